@@ -17,6 +17,6 @@
     @endif
   @endfor
   @if(request.needsOpenToken())
-    @template.ui.field(label = "User PIN", name = "pin", type = "password", hint = "Not needed while the token is still open. It closes after ten minutes without use.")
+    @template.ui.field(label = "User PIN", name = "pin", type = "password", hint = "Only for an attended token that is no longer open.")
   @endif
 `)

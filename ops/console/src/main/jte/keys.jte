@@ -12,6 +12,7 @@
 @param Frame frame
 @param String slot
 @param boolean loggedIn
+@param boolean isOpened
 @param KeyList found
 @param Listing<KeyEntry> list
 @param boolean filtered
@@ -22,7 +23,9 @@
     @template.key-dialogs(frame = frame, slot = slot, token = CommandLines.token(found.token(), slot))
   @endif
   <a class="button quiet" href="/slots/${slot}/transfer">Transfer</a>
-  @template.ui.action(frame = frame, label = "Close token", action = "/keys/close")
+  @if(isOpened)
+    @template.ui.action(frame = frame, label = "Close token", action = "/keys/close")
+  @endif
 `, content = @`
 @template.ui.filters(action = list.path(), active = filtered, content = @`
   @if(!isSorted)

@@ -60,9 +60,13 @@
       @template.device(device = token.device())
       <p class="muted">To use a key that is already in the device, adopt it.</p>
       <div>@template.ui.needs(frame = frame, operation = AdminOperation.DEVICE_KEYS, content = @`
-        @template.ui.dialog(frame = frame, label = "Adopt a key", submit = "List the keys", action = "/slots/" + row.slot() + "/open", fields = Map.of("adopt", "true"), cli = row.cli("device keys"), content = @`
-          @template.ui.field(label = "User PIN", name = "pin", type = "password", required = true)
-        `)
+        @if(token.unattended())
+          <a class="button" href="/slots/${row.slot()}/device-keys">Adopt a key</a>
+        @else
+          @template.ui.dialog(frame = frame, label = "Adopt a key", submit = "List the keys", action = "/slots/" + row.slot() + "/open", fields = Map.of("adopt", "true"), cli = row.cli("device keys"), content = @`
+            @template.ui.field(label = "User PIN", name = "pin", type = "password", required = true)
+          `)
+        @endif
       `)</div>
     </section>
   @endif

@@ -15,8 +15,9 @@
       @if(places.size() > 2)
         @template.ui.select(label = "Keep keys in", name = "device", options = places, hint = "This cannot be changed later.")
       @endif
+      @template.ui.select(label = "Mode", name = "unattended", options = List.of("true", "Unattended", "false", "Attended"), hint = "Only a PIN opens the keys of an attended token, and only PKCS#11 can use them. Choose it for a root CA.")
       @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true, hint = "The security officer's PIN. It can set a new user PIN.")
-      @template.ui.field(label = "User PIN", name = "userPin", type = "password", required = true, hint = "Applications log in with it.")
+      @template.ui.field(label = "User PIN", name = "userPin", type = "password", required = true, hint = "PKCS#11 applications log in with it.")
       @template.ui.field(label = "Minimum PIN length", name = "minPinLength", type = "number", hint = "Optional, 6 to 64 bytes.")
     `)
   @endif
@@ -25,13 +26,13 @@
   @template.ui.empty(title = "No tokens", text = "A token holds keys. A security officer can create one.")
 @else
   <table class="stack">
-    <thead><tr><th scope="col">Token</th><th scope="col">State</th><th scope="col">Slot</th><th scope="col">Contents</th><th scope="col" class="wide-only">Applications with access</th><th scope="col">Sessions</th></tr></thead>
+    <thead><tr><th scope="col">Token</th><th scope="col">State</th><th scope="col">Mode</th><th scope="col">Contents</th><th scope="col" class="wide-only">Applications with access</th><th scope="col">Sessions</th></tr></thead>
     <tbody>
       @for(TokenRow row : tokens.rows())
         <tr>
           <th scope="row"><a href="/slots/${row.slot()}">${row.name()}</a></th>
           <td>@template.ui.badge(text = row.state().text(), tone = row.state().tone())</td>
-          <td data-label="Slot">${row.slot()}</td>
+          <td data-label="Mode">${!row.exists() ? "" : row.token().unattended() ? "Unattended" : "Attended"}</td>
           <td>${row.exists() ? row.token().contentsInWords() : "Its leader does not answer."}</td>
           <td class="wide-only">${row.exists() ? Format.count(row.token().grants().all().size()) : ""}</td>
           <td data-label="Sessions">${row.exists() ? Format.count(row.token().sessions()) : "unknown"}</td>

@@ -311,12 +311,12 @@ public enum AdminOperation {
     TOKEN_LIST(
             "token.list",
             GET,
-            "/api/v1/slots",
+            "/api/v1/tokens",
             VIEW_STATUS,
             "List the tokens and the first empty slot",
             NONE,
             Trait.TEAMS),
-    TOKEN_SHOW("token.show", GET, "/api/v1/slots/{slot}", VIEW_STATUS, "Show a slot and its token", NONE),
+    TOKEN_SHOW("token.show", GET, "/api/v1/tokens/{token}", VIEW_STATUS, "Show a token", NONE),
     TOKEN_CREATE(
             "token.create",
             POST,
@@ -328,14 +328,14 @@ public enum AdminOperation {
     TOKEN_RENAME(
             "token.rename",
             PUT,
-            "/api/v1/slots/{slot}/label",
+            "/api/v1/tokens/{token}/label",
             MANAGE_TOKENS,
             "Change the label of a token",
             Set.of(ACCESS)),
     TOKEN_INIT(
             "token.init",
             POST,
-            "/api/v1/slots/{slot}/token",
+            "/api/v1/tokens/{token}/init",
             MANAGE_TOKENS,
             "Initialise a token, which destroys all its objects",
             Set.of(ACCESS),
@@ -343,7 +343,7 @@ public enum AdminOperation {
     TOKEN_FORCE_INIT(
             "token.force-init",
             POST,
-            "/api/v1/slots/{slot}/force-init",
+            "/api/v1/tokens/{token}/force-init",
             MANAGE_TOKENS,
             "Initialise a token without its SO PIN, which destroys all its objects",
             Set.of(OVERRIDE),
@@ -351,21 +351,21 @@ public enum AdminOperation {
     TOKEN_STATEFUL_SIGNING_SHOW(
             "token.show-stateful-signing",
             GET,
-            "/api/v1/slots/{slot}/stateful-signing",
+            "/api/v1/tokens/{token}/stateful-signing",
             VIEW_STATUS,
             "Show whether the HSS and XMSS keys of a token may sign",
             NONE),
     TOKEN_STATEFUL_SIGNING_SET(
             "token.set-stateful-signing",
             PUT,
-            "/api/v1/slots/{slot}/stateful-signing",
+            "/api/v1/tokens/{token}/stateful-signing",
             MANAGE_TOKENS,
             "Turn signing with the HSS and XMSS keys of a token on or off",
             Set.of(ACCESS)),
     TOKEN_BACKUP(
             "token.backup",
             POST,
-            "/api/v1/slots/{slot}/backup",
+            "/api/v1/tokens/{token}/backup",
             MANAGE_TOKENS,
             "Export a token with all its keys to a backup under a passphrase or shares",
             Set.of(OVERRIDE),
@@ -373,7 +373,7 @@ public enum AdminOperation {
     TOKEN_BACKUP_PROGRESS(
             "token-backup.progress",
             GET,
-            "/api/v1/slots/{slot}/backup-progress",
+            "/api/v1/tokens/{token}/backup-progress",
             MANAGE_TOKENS,
             "Show the progress of a token backup or restore on this node",
             NONE),
@@ -395,7 +395,7 @@ public enum AdminOperation {
     TOKEN_RESTORE(
             "token.restore",
             POST,
-            "/api/v1/slots/{slot}/restore",
+            "/api/v1/tokens/{token}/restore",
             MANAGE_TOKENS,
             "Restore a token backup into an empty slot",
             Set.of(ACCESS),
@@ -403,14 +403,14 @@ public enum AdminOperation {
     TOKEN_DESTROY(
             "token.destroy",
             POST,
-            "/api/v1/slots/{slot}/blank",
+            "/api/v1/tokens/{token}/blank",
             MANAGE_TOKENS,
             "Delete a token with all its objects and grants, without the SO PIN",
             Set.of(OVERRIDE)),
     PIN_RESET(
             "pin.reset",
             PUT,
-            "/api/v1/slots/{slot}/user-pin",
+            "/api/v1/tokens/{token}/user-pin",
             MANAGE_TOKENS,
             "Set and unlock the user PIN (requires the SO PIN)",
             Set.of(ACCESS),
@@ -418,7 +418,7 @@ public enum AdminOperation {
     PIN_CHANGE_SO(
             "pin.change-so",
             PUT,
-            "/api/v1/slots/{slot}/so-pin",
+            "/api/v1/tokens/{token}/so-pin",
             MANAGE_TOKENS,
             "Change the SO PIN (requires the current one)",
             Set.of(ACCESS),
@@ -426,14 +426,14 @@ public enum AdminOperation {
     TOKEN_SET_POLICY(
             "token.set-policy",
             PUT,
-            "/api/v1/slots/{slot}/policy",
+            "/api/v1/tokens/{token}/policy",
             MANAGE_TOKENS,
             "Change the key policy of a token, and what it allows",
             Set.of(ACCESS)),
     TOKEN_SET_UNATTENDED(
             "token.set-unattended",
             PUT,
-            "/api/v1/slots/{slot}/unattended",
+            "/api/v1/tokens/{token}/unattended",
             MANAGE_TOKENS,
             "Make a token unattended, or attended again (requires the user PIN)",
             Set.of(ACCESS),
@@ -441,7 +441,7 @@ public enum AdminOperation {
     PIN_SET(
             "pin.set",
             PUT,
-            "/api/v1/slots/{slot}/application-pin",
+            "/api/v1/tokens/{token}/application-pin",
             MANAGE_TOKENS,
             "Give an application its own PIN for an unattended token (requires the user PIN)",
             Set.of(ACCESS),
@@ -449,56 +449,56 @@ public enum AdminOperation {
     PIN_REVOKE(
             "pin.revoke",
             POST,
-            "/api/v1/slots/{slot}/application-pin/revoke",
+            "/api/v1/tokens/{token}/application-pin/revoke",
             MANAGE_TOKENS,
             "Revoke the PIN of an application and end its logins",
             Set.of(STOP)),
     PIN_REMOVE(
             "pin.remove",
             POST,
-            "/api/v1/slots/{slot}/application-pin/remove",
+            "/api/v1/tokens/{token}/application-pin/remove",
             MANAGE_TOKENS,
             "Remove the PIN of an application, so that it uses the user PIN again",
             Set.of(ACCESS)),
     PIN_SET_POLICY(
             "pin.set-policy",
             PUT,
-            "/api/v1/slots/{slot}/pin-policy",
+            "/api/v1/tokens/{token}/pin-policy",
             MANAGE_TOKENS,
             "Set the minimum length of new PINs of a token",
             Set.of(ACCESS)),
     PIN_UNLOCK(
             "pin.unlock",
             POST,
-            "/api/v1/slots/{slot}/unlock",
+            "/api/v1/tokens/{token}/unlock",
             MANAGE_TOKENS,
             "Unlock a PIN (resets its failed attempts)",
             Set.of(ACCESS)),
     APPLICATION_LIST(
             "application.list",
             GET,
-            "/api/v1/slots/{slot}/applications",
+            "/api/v1/tokens/{token}/applications",
             VIEW_STATUS,
             "List the processes that use a token",
             NONE),
     APPLICATION_EVICT(
             "application.evict",
             DELETE,
-            "/api/v1/slots/{slot}/applications/{application}",
+            "/api/v1/tokens/{token}/applications/{application}",
             OPERATE_NODES,
             "Close all sessions of a process and log it out",
             Set.of(STOP)),
     SESSION_LIST(
             "session.list",
             GET,
-            "/api/v1/slots/{slot}/sessions",
+            "/api/v1/tokens/{token}/sessions",
             VIEW_STATUS,
             "List the open sessions of a token",
             NONE),
     SESSION_CLOSE(
             "session.close",
             DELETE,
-            "/api/v1/slots/{slot}/sessions/{session}",
+            "/api/v1/tokens/{token}/sessions/{session}",
             OPERATE_NODES,
             "Close any application's session",
             Set.of(STOP)),
@@ -521,17 +521,19 @@ public enum AdminOperation {
     DEVICE_KEYS(
             "device.keys",
             GET,
-            "/api/v1/token-sessions/{token-session}/device-keys",
+            "/api/v1/tokens/{token}/device-keys",
             MANAGE_OBJECTS,
-            "List the keys in a token's device (requires the user PIN)",
-            NONE),
+            "List the keys in a token's device",
+            NONE,
+            Trait.LOGIN),
     DEVICE_ADOPT(
             "device.adopt",
             POST,
-            "/api/v1/token-sessions/{token-session}/device-keys",
+            "/api/v1/tokens/{token}/device-keys",
             MANAGE_OBJECTS,
-            "Make an existing key of a device usable through a token (requires the user PIN)",
-            Set.of(OVERRIDE)),
+            "Make an existing key of a device usable through a token",
+            Set.of(OVERRIDE),
+            Trait.LOGIN),
 
     // Registered applications
     APPLICATION_LIST_REGISTERED(
@@ -640,264 +642,275 @@ public enum AdminOperation {
             Set.of(STOP)),
 
     // Objects and keys
-    TOKEN_SESSION_OPEN(
-            "token-session.open",
-            POST,
-            "/api/v1/slots/{slot}/sessions",
-            MANAGE_OBJECTS,
-            "Open a token session, with or without the user PIN",
-            NONE,
-            Trait.SECRET),
-    TOKEN_SESSION_CLOSE(
-            "token-session.close",
-            DELETE,
-            "/api/v1/token-sessions/{token-session}",
-            MANAGE_OBJECTS,
-            "Close your token session",
-            NONE),
     OBJECT_LIST(
             "object.list",
             GET,
-            "/api/v1/token-sessions/{token-session}/objects",
+            "/api/v1/tokens/{token}/objects",
             MANAGE_OBJECTS,
             "List or search the objects of a token",
-            NONE),
+            NONE,
+            Trait.LOGIN),
     OBJECT_SHOW(
             "object.show",
             GET,
-            "/api/v1/token-sessions/{token-session}/objects/{object}",
+            "/api/v1/tokens/{token}/objects/{object}",
             MANAGE_OBJECTS,
             "Show an object and its public attributes",
-            NONE),
+            NONE,
+            Trait.LOGIN),
     OBJECT_DESTROY(
             "object.destroy",
             DELETE,
-            "/api/v1/token-sessions/{token-session}/objects/{object}",
+            "/api/v1/tokens/{token}/objects/{object}",
             MANAGE_OBJECTS,
             "Destroy an object, or several objects of one key",
-            Set.of(DESTRUCTION)),
+            Set.of(DESTRUCTION),
+            Trait.LOGIN),
     KEY_GENERATE(
             "key.generate",
             POST,
-            "/api/v1/token-sessions/{token-session}/keys",
+            "/api/v1/tokens/{token}/keys",
             MANAGE_OBJECTS,
             "Generate a private, sensitive key or key pair, by default not extractable",
-            Set.of(CREATION)),
+            Set.of(CREATION),
+            Trait.LOGIN),
     KEY_LIST(
             "key.list",
             GET,
-            "/api/v1/token-sessions/{token-session}/keys",
+            "/api/v1/tokens/{token}/keys",
             MANAGE_OBJECTS,
             "List the keys of a token with their use, each key pair as one entry",
-            NONE),
+            NONE,
+            Trait.LOGIN),
     KEY_SHOW(
             "key.show",
             GET,
-            "/api/v1/token-sessions/{token-session}/keys/{key}",
+            "/api/v1/tokens/{token}/keys/{key}",
             MANAGE_OBJECTS,
             "Show a key with its public key, certificates, statistics and users",
-            NONE),
+            NONE,
+            Trait.LOGIN),
     KEY_DESTROY(
             "key.destroy",
             DELETE,
-            "/api/v1/token-sessions/{token-session}/keys/{key}",
+            "/api/v1/tokens/{token}/keys/{key}",
             MANAGE_OBJECTS,
             "Destroy one or all versions of a key, with their public keys and certificates",
-            Set.of(DESTRUCTION)),
+            Set.of(DESTRUCTION),
+            Trait.LOGIN),
     KEY_DELETION_SET(
             "key.schedule-deletion",
             PUT,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/deletion",
+            "/api/v1/tokens/{token}/keys/{key}/deletion",
             MANAGE_OBJECTS,
             "Destroy all versions of a key after a waiting period",
-            Set.of(DESTRUCTION)),
+            Set.of(DESTRUCTION),
+            Trait.LOGIN),
     KEY_DELETION_CANCEL(
             "key.cancel-deletion",
             DELETE,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/deletion",
+            "/api/v1/tokens/{token}/keys/{key}/deletion",
             MANAGE_OBJECTS,
             "Cancel the scheduled deletion of a key",
-            Set.of(ACCESS)),
+            Set.of(ACCESS),
+            Trait.LOGIN),
     KEY_RENAME(
             "key.rename",
             POST,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/rename",
+            "/api/v1/tokens/{token}/keys/{key}/rename",
             MANAGE_OBJECTS,
             "Rename all versions of a key, with their public keys and certificates",
-            Set.of(ACCESS)),
+            Set.of(ACCESS),
+            Trait.LOGIN),
     KEY_ROTATION_UNDO(
             "key.undo-rotation",
             POST,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/undo-rotation",
+            "/api/v1/tokens/{token}/keys/{key}/undo-rotation",
             MANAGE_OBJECTS,
             "Make the previous version of a key current again, and keep the newer one",
-            Set.of(ACCESS)),
+            Set.of(ACCESS),
+            Trait.LOGIN),
     KEY_TAG(
             "key.tag",
             POST,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/tags",
+            "/api/v1/tokens/{token}/keys/{key}/tags",
             MANAGE_OBJECTS,
             "Set or remove tags of a key",
-            Set.of(CREATION)),
+            Set.of(CREATION),
+            Trait.LOGIN),
     KEY_LIMIT_SHOW(
             "key-limit.show",
             GET,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/limits",
+            "/api/v1/tokens/{token}/keys/{key}/limits",
             MANAGE_OBJECTS,
             "Show the usage limits and counters of a key",
-            NONE),
+            NONE,
+            Trait.LOGIN),
     KEY_LIMIT_SET(
             "key-limit.set",
             POST,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/limits",
+            "/api/v1/tokens/{token}/keys/{key}/limits",
             MANAGE_OBJECTS,
             "Set a usage limit of a key, or unblock it after a restore",
-            Set.of(ACCESS)),
+            Set.of(ACCESS),
+            Trait.LOGIN),
     KEY_LIMIT_REMOVE(
             "key-limit.remove",
             DELETE,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/limits",
+            "/api/v1/tokens/{token}/keys/{key}/limits",
             MANAGE_OBJECTS,
             "Remove a usage limit of a key",
-            Set.of(ACCESS)),
+            Set.of(ACCESS),
+            Trait.LOGIN),
     KEY_IMPORT(
             "key.import",
             POST,
-            "/api/v1/token-sessions/{token-session}/imports",
+            "/api/v1/tokens/{token}/imports",
             MANAGE_OBJECTS,
             "Import keys and certificates from a file, a new version of a key, or a secret",
             Set.of(ACCESS),
-            Trait.SECRET),
+            Trait.SECRET,
+            Trait.LOGIN),
     KEY_IMPORT_CHECK(
             "key.import-check",
             POST,
-            "/api/v1/token-sessions/{token-session}/import-checks",
+            "/api/v1/tokens/{token}/import-checks",
             MANAGE_OBJECTS,
             "Show what an import would create, without changing anything",
             NONE,
-            Trait.SECRET),
+            Trait.SECRET,
+            Trait.LOGIN),
     KEY_EXPORT(
             "key.export",
             POST,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/export",
+            "/api/v1/tokens/{token}/keys/{key}/export",
             MANAGE_OBJECTS,
             "Export a readable key and its certificates under a password, or read a secret",
             Set.of(DISCLOSURE),
-            Trait.SECRET),
+            Trait.SECRET,
+            Trait.LOGIN),
     MIGRATION_START(
             "migration.start",
             POST,
-            "/api/v1/token-sessions/{token-session}/migration",
+            "/api/v1/tokens/{token}/migration",
             MANAGE_OBJECTS,
             "Announce the batches of a migration from another token",
             Set.of(ACCESS),
-            Trait.SECRET),
+            Trait.SECRET,
+            Trait.LOGIN),
     MIGRATION_BATCH(
             "migration.batch",
             POST,
-            "/api/v1/token-sessions/{token-session}/migration/batches",
+            "/api/v1/tokens/{token}/migration/batches",
             MANAGE_OBJECTS,
             "Import an announced batch of objects, or check any batch",
             NONE,
-            Trait.SECRET),
+            Trait.SECRET,
+            Trait.LOGIN),
     KEY_CSR(
             "key.csr",
             POST,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/csr",
+            "/api/v1/tokens/{token}/keys/{key}/csr",
             MANAGE_OBJECTS,
             "Sign a certificate signing request with a key",
-            Set.of(DISCLOSURE)),
+            Set.of(DISCLOSURE),
+            Trait.LOGIN),
     KEY_SUSPEND(
             "key.suspend",
             POST,
-            "/api/v1/slots/{slot}/keys/{key}/suspend",
+            "/api/v1/tokens/{token}/keys/{key}/suspend",
             MANAGE_OBJECTS,
             "Suspend a key, so that it can only verify, decrypt and unwrap",
             Set.of(STOP)),
     KEY_ACTIVATE(
             "key.activate",
             POST,
-            "/api/v1/slots/{slot}/keys/{key}/activate",
+            "/api/v1/tokens/{token}/keys/{key}/activate",
             MANAGE_OBJECTS,
             "End the suspension of a key, or activate it before its start date",
             Set.of(ACCESS)),
     KEY_DISABLE(
             "key.disable",
             POST,
-            "/api/v1/slots/{slot}/keys/{key}/disable",
+            "/api/v1/tokens/{token}/keys/{key}/disable",
             MANAGE_OBJECTS,
             "Stop every use of a key or secret, including decryption",
             Set.of(STOP)),
     KEY_ENABLE(
             "key.enable",
             POST,
-            "/api/v1/slots/{slot}/keys/{key}/enable",
+            "/api/v1/tokens/{token}/keys/{key}/enable",
             MANAGE_OBJECTS,
             "Enable a key or secret that an operator or application has disabled",
             Set.of(ACCESS)),
     KEY_CONSTRAINT_REMOVE(
             "key.remove-constraint",
             POST,
-            "/api/v1/slots/{slot}/keys/{key}/remove-constraint",
+            "/api/v1/tokens/{token}/keys/{key}/remove-constraint",
             MANAGE_OBJECTS,
             "Remove a constraint that an application has set on a key or secret",
             Set.of(ACCESS)),
     KEY_DEACTIVATE(
             "key.deactivate",
             POST,
-            "/api/v1/slots/{slot}/keys/{key}/deactivate",
+            "/api/v1/tokens/{token}/keys/{key}/deactivate",
             MANAGE_OBJECTS,
             "Deactivate a key permanently",
             Set.of(DESTRUCTION)),
     KEY_COMPROMISE(
             "key.compromise",
             POST,
-            "/api/v1/slots/{slot}/keys/{key}/compromise",
+            "/api/v1/tokens/{token}/keys/{key}/compromise",
             MANAGE_OBJECTS,
             "Mark a key as compromised",
             Set.of(DESTRUCTION)),
     KEY_SHOW_STATE(
             "key.show-state",
             GET,
-            "/api/v1/slots/{slot}/keys/{key}/state",
+            "/api/v1/tokens/{token}/keys/{key}/state",
             MANAGE_OBJECTS,
             "Show the recorded state of a key, without the PIN",
             NONE),
     KEY_ROTATE(
             "key.rotate",
             POST,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/rotation",
+            "/api/v1/tokens/{token}/keys/{key}/rotation",
             MANAGE_OBJECTS,
             "Generate the next version of a key",
-            Set.of(CREATION, DESTRUCTION)),
+            Set.of(CREATION, DESTRUCTION),
+            Trait.LOGIN),
     KEY_ROTATION_COMPLETE(
             "key.complete-rotation",
             POST,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/rotation/completion",
+            "/api/v1/tokens/{token}/keys/{key}/rotation/completion",
             MANAGE_OBJECTS,
             "Make the staged version of a key current",
-            Set.of(CREATION, DESTRUCTION)),
+            Set.of(CREATION, DESTRUCTION),
+            Trait.LOGIN),
     KEY_ROTATION_SET(
             "key.set-rotation",
             PUT,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/rotation/schedule",
+            "/api/v1/tokens/{token}/keys/{key}/rotation/schedule",
             MANAGE_OBJECTS,
             "Rotate a key on a schedule",
-            Set.of(CREATION, DESTRUCTION)),
+            Set.of(CREATION, DESTRUCTION),
+            Trait.LOGIN),
     KEY_ROTATION_REMOVE(
             "key.remove-rotation",
             DELETE,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/rotation/schedule",
+            "/api/v1/tokens/{token}/keys/{key}/rotation/schedule",
             MANAGE_OBJECTS,
             "Remove the rotation schedule of a key",
-            Set.of(STOP)),
+            Set.of(STOP),
+            Trait.LOGIN),
     KEY_VERSIONS(
             "key.versions",
             GET,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/versions",
+            "/api/v1/tokens/{token}/keys/{key}/versions",
             MANAGE_OBJECTS,
             "List the versions of a key, with its rotation schedule",
-            NONE),
+            NONE,
+            Trait.LOGIN),
     KEY_FIND("key.find", GET, "/api/v1/keys", VIEW_STATUS, "Find keys in all tokens by their label", NONE, Trait.TEAMS),
     KEY_INVENTORY(
             "key.inventory",
@@ -910,10 +923,11 @@ public enum AdminOperation {
     KEY_SELF_SIGN(
             "key.self-sign",
             POST,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/self-signed-certificate",
+            "/api/v1/tokens/{token}/keys/{key}/self-signed-certificate",
             MANAGE_OBJECTS,
             "Issue and store a self-signed certificate for a key",
-            Set.of(DISCLOSURE, CREATION)),
+            Set.of(DISCLOSURE, CREATION),
+            Trait.LOGIN),
     USAGE_SHOW(
             "usage.show",
             GET,
@@ -949,35 +963,39 @@ public enum AdminOperation {
     KEY_ATTEST(
             "key.attest",
             POST,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/attestation",
+            "/api/v1/tokens/{token}/keys/{key}/attestation",
             MANAGE_OBJECTS,
             "Sign a statement about the origin and protection of a key",
-            NONE),
+            NONE,
+            Trait.LOGIN),
     KEY_USAGE_STATEMENT(
             "key.usage-statement",
             POST,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/usage-statement",
+            "/api/v1/tokens/{token}/keys/{key}/usage-statement",
             MANAGE_OBJECTS,
             "Sign a statement with the usage limits and counters of a key",
-            NONE),
+            NONE,
+            Trait.LOGIN),
     TRANSFER_LIST(
             "transfer.list",
             GET,
-            "/api/v1/token-sessions/{token-session}/transport-keys",
+            "/api/v1/tokens/{token}/transport-keys",
             MANAGE_OBJECTS,
             "List the transport keys of a token, and those that it trusts",
-            NONE),
+            NONE,
+            Trait.LOGIN),
     TRANSFER_PREPARE(
             "transfer.prepare",
             POST,
-            "/api/v1/token-sessions/{token-session}/transport-keys",
+            "/api/v1/tokens/{token}/transport-keys",
             MANAGE_OBJECTS,
             "Generate a transport key, with which a token receives keys",
-            Set.of(CREATION)),
+            Set.of(CREATION),
+            Trait.LOGIN),
     TRANSFER_TRUST(
             "transfer.trust",
             POST,
-            "/api/v1/slots/{slot}/trusted-transport-keys",
+            "/api/v1/tokens/{token}/trusted-transport-keys",
             MANAGE_TOKENS,
             "Trust the transport key of another token (requires the SO PIN)",
             Set.of(ACCESS),
@@ -985,18 +1003,20 @@ public enum AdminOperation {
     TRANSFER_EXPORT(
             "transfer.export",
             POST,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/transfer",
+            "/api/v1/tokens/{token}/keys/{key}/transfer",
             MANAGE_OBJECTS,
             "Wrap an extractable key for a trusted transport key",
-            Set.of(DISCLOSURE)),
+            Set.of(DISCLOSURE),
+            Trait.LOGIN),
     TRANSFER_IMPORT(
             "transfer.import",
             POST,
-            "/api/v1/token-sessions/{token-session}/transfers",
+            "/api/v1/tokens/{token}/transfers",
             MANAGE_OBJECTS,
             "Unwrap a key from another token",
             Set.of(ACCESS),
-            Trait.SECRET),
+            Trait.SECRET,
+            Trait.LOGIN),
 
     // Audit log
     AUDIT_STATUS(
@@ -1294,12 +1314,14 @@ public enum AdminOperation {
         TEAMS,
         /** The request can contain a PIN, a password or a sign-in token. */
         SECRET,
+        /** The request logs in to its token, which takes the user PIN if the token is attended. */
+        LOGIN,
         /** The response contains a secret that approvers must not see. */
         RETURNS_SECRET
     }
 
-    /** The path variable that names one of the caller's token sessions. */
-    public static final String TOKEN_SESSION = "token-session";
+    /** The path variable that holds a {@link TokenSelector}. */
+    public static final String TOKEN = "token";
 
     private static final Pattern VARIABLE = Pattern.compile("\\{([a-z-]+)}");
     private static final Map<String, AdminOperation> BY_NAME = byName();
@@ -1313,6 +1335,7 @@ public enum AdminOperation {
     private final boolean isForTeams;
     private final boolean carriesSecret;
     private final boolean returnsSecret;
+    private final boolean logsIn;
 
     AdminOperation(
             String id,
@@ -1330,6 +1353,7 @@ public enum AdminOperation {
         this.effects = effects;
         this.isForTeams = Arrays.asList(traits).contains(Trait.TEAMS);
         this.carriesSecret = Arrays.asList(traits).contains(Trait.SECRET);
+        this.logsIn = Arrays.asList(traits).contains(Trait.LOGIN);
         this.returnsSecret = Arrays.asList(traits).contains(Trait.RETURNS_SECRET);
     }
 
@@ -1366,7 +1390,8 @@ public enum AdminOperation {
     }
 
     /**
-     * The path with its variables replaced by {@code values}, in order and URL-encoded.
+     * The path with its variables replaced by {@code values}, in order and URL-encoded. A token is given by
+     * its label, or by the number of its slot as an {@link Integer}.
      *
      * @throws IllegalArgumentException if there is not exactly one value for each variable
      */
@@ -1375,7 +1400,13 @@ public enum AdminOperation {
             throw new IllegalArgumentException(id + " takes the path variables " + variables());
         }
         Iterator<Object> next = List.of(values).iterator();
-        return VARIABLE.matcher(path).replaceAll(_ -> percentEncode(next.next().toString()));
+        return VARIABLE.matcher(path).replaceAll(variable -> {
+            Object value = next.next();
+            return percentEncode(
+                    variable.group(1).equals(TOKEN) && value instanceof Integer slot
+                            ? new TokenSelector.InSlot(slot).text()
+                            : value.toString());
+        });
     }
 
     /** Encodes every byte except the unreserved characters of RFC 3986, section 2.3. */
@@ -1409,7 +1440,7 @@ public enum AdminOperation {
 
     /** Whether the path names the token that the operation concerns. */
     public boolean namesToken() {
-        return path.contains("{slot}") || path.contains("{" + TOKEN_SESSION + "}");
+        return path.contains("{" + TOKEN + "}");
     }
 
     /** Whether a role that is limited to tokens can be enough. Otherwise the role must cover the whole cluster. */
@@ -1421,14 +1452,16 @@ public enum AdminOperation {
         return carriesSecret;
     }
 
+    /** Whether the request logs in to its token, which takes the user PIN if the token is attended. */
+    public boolean logsIn() {
+        return logsIn;
+    }
+
     /**
-     * Whether the last approval executes the change. If the request carries or returns a secret, or needs the requester's token
-     * session, the requester has to repeat it instead.
+     * Whether the last approval executes the change. If the request carries or returns a secret, or logs in to a token,
+     * the requester has to repeat it instead.
      */
     public boolean executesOnApproval() {
-        return supportsApproval()
-                && !carriesSecret
-                && !returnsSecret
-                && !variables().contains(TOKEN_SESSION);
+        return supportsApproval() && !carriesSecret && !returnsSecret && !logsIn;
     }
 }

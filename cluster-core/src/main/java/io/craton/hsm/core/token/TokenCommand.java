@@ -156,6 +156,7 @@ public sealed interface TokenCommand {
             int minPinBytes,
             WrappedSecret soPin,
             WrappedSecret userPin,
+            Optional<Octets> unattendedKey,
             Optional<DeviceBinding> device)
             implements Requested {}
 

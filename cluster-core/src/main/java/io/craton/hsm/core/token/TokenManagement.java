@@ -13,7 +13,7 @@ import java.util.List;
 final class TokenManagement {
     private TokenManagement() {}
 
-    /** The events are written together, so a crash never leaves a token without its user PIN or its device. */
+    /** The events are written together, so a crash never leaves a token without its user PIN, its mode or its device. */
     static Decision<TokenEvent> create(TokenState state, TokenCommand.CreateToken it) {
         if (!state.identity().map(Identity::serial).orElse("").equals(it.replaces())) {
             return Decision.refused(Fault.ACTION_PROHIBITED);
@@ -28,9 +28,12 @@ final class TokenManagement {
         List<TokenEvent> events = new ArrayList<>(List.of(
                 new TokenEvent.TokenInitialized(it.cause(), it.label(), it.serial(), it.soPin()),
                 new TokenEvent.TokenConfigured(it.label(), it.minPinBytes(), state.policy(), by),
-                new TokenEvent.PinSet(it.cause(), Role.USER, it.userPin()),
-                // Setting the PIN has recorded a result for the operator's application, which never returns.
-                new TokenEvent.ApplicationEvicted(by.application(), by)));
+                new TokenEvent.PinSet(it.cause(), Role.USER, it.userPin())));
+        it.unattendedKey()
+                .ifPresent(key -> events.add(
+                        new TokenEvent.UnattendedChanged(it.cause(), new UnattendedChange.Enabled(key), false)));
+        // Setting the PIN has recorded a result for the operator's application, which never returns.
+        events.add(new TokenEvent.ApplicationEvicted(by.application(), by));
         if (!it.device().equals(state.device())) {
             events.add(new TokenEvent.DeviceLedgerChanged(it.device(), List.of(), List.of()));
         }

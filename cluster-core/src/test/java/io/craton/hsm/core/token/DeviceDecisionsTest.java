@@ -37,7 +37,8 @@ final class DeviceDecisionsTest {
 
     private SessionHandle create(String replaces, Optional<DeviceBinding> device) {
         token.done(new TokenCommand.CloseAllSessions(token.next(APP)));
-        token.done(new TokenCommand.CreateToken(token.next(APP), replaces, "t", "ff", 0, PIN, PIN, device));
+        token.done(new TokenCommand.CreateToken(
+                token.next(APP), replaces, "t", "ff", 0, PIN, PIN, Optional.empty(), device));
         return token.open(APP, true);
     }
 

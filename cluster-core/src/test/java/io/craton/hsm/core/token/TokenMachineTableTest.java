@@ -185,10 +185,11 @@ final class TokenMachineTableTest {
         WrappedSecret pin = new WrappedSecret(TokenBuilder.INPUT, 1, TokenBuilder.INPUT);
         commands.put(
                 "CreateToken(empty slot)",
-                new TokenCommand.CreateToken(mine, "", "new", "ff", 0, pin, pin, Optional.empty()));
+                new TokenCommand.CreateToken(mine, "", "new", "ff", 0, pin, pin, Optional.empty(), Optional.empty()));
         commands.put(
                 "CreateToken(replacing)",
-                new TokenCommand.CreateToken(mine, "0123456789abcdef", "new", "ff", 0, pin, pin, Optional.empty()));
+                new TokenCommand.CreateToken(
+                        mine, "0123456789abcdef", "new", "ff", 0, pin, pin, Optional.empty(), Optional.empty()));
         commands.put("ReserveEncryptions", new TokenCommand.ReserveEncryptions(TokenBuilder.INPUT, 1_000));
         commands.put(
                 "CreateObjects(public)",

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A principal's way into one token. The admin API uses the operator's token session, and adapters for applications use
+ * A principal's way into one token. The admin API uses a login for each request, and adapters for applications use
  * {@link ResidentSessions}. Implementations are thread-safe.
  */
 public interface KeyCaller {

@@ -3,13 +3,16 @@ package io.craton.hsm.ops.http;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.tls.OpenConnections;
+import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.ops.api.token.TokenBackupApi;
+import io.craton.hsm.ops.api.token.TokenHeaders;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.listener.ClientEndPoint;
 import io.craton.hsm.ops.listener.HttpsServer;
 import io.craton.hsm.ops.listener.ListenerSettings;
 import io.craton.hsm.ops.listener.SecurityHeaders;
 import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.TokenCredential;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
@@ -26,6 +29,8 @@ import java.util.function.Supplier;
 public final class ApiListener implements AutoCloseable {
     private static final String ANSWERED = "craton.answered";
     private static final String SEE_ROUTES = "See /api/v1/openapi.json for all routes.";
+    private static final String MALFORMED_CREDENTIAL = "Send either " + TokenHeaders.USER_PIN
+            + " with the percent-encoded PIN, or " + TokenHeaders.PUBLIC_ONLY + ": true.";
 
     /** The connection whose request this thread serves. */
     private static final ScopedValue<ClientEndPoint> CLIENT = ScopedValue.newInstance();
@@ -101,7 +106,8 @@ public final class ApiListener implements AutoCloseable {
         int maxBytes = HttpsServer.MAX_BODY_BYTES;
         if (route.operation() == AdminOperation.TOKEN_BACKUP_UPLOAD) {
             // The sender of a long body occupies a thread and memory, so it must be known first.
-            Optional<ApiResponse> refusal = dispatcher.refusalOfSender(route, request(context, new byte[0]));
+            Optional<ApiResponse> refusal =
+                    dispatcher.refusalOfSender(route, request(context, new byte[0], TokenCredential.WithoutPin.ROLE));
             if (refusal.isPresent()) {
                 answer(context, refusal.get());
                 return;
@@ -122,10 +128,35 @@ public final class ApiListener implements AutoCloseable {
                             "The request body exceeds the limit of " + maxBytes + " bytes."));
             return;
         }
-        answer(context, dispatcher.serve(route, request(context, body)));
+        Optional<TokenCredential> offered = credential(context);
+        if (offered.isEmpty()) {
+            Arrays.fill(body, (byte) 0);
+            answer(context, dispatcher.unknown(context.ip(), ProblemKind.MALFORMED_REQUEST, MALFORMED_CREDENTIAL));
+            return;
+        }
+        try (TokenCredential credential = offered.get()) {
+            answer(context, dispatcher.serve(route, request(context, body, credential)));
+        }
     }
 
-    private static ApiRequest request(Context context, byte[] body) {
+    /** Empty if the headers are malformed, or contradict each other. */
+    private static Optional<TokenCredential> credential(Context context) {
+        String pin = context.header(TokenHeaders.USER_PIN);
+        String publicOnly = context.header(TokenHeaders.PUBLIC_ONLY);
+        if (publicOnly != null && !publicOnly.equals("false")) {
+            return pin == null && publicOnly.equals("true")
+                    ? Optional.of(TokenCredential.WithoutPin.PUBLIC_ONLY)
+                    : Optional.empty();
+        }
+        if (pin == null) {
+            return Optional.of(TokenCredential.WithoutPin.ROLE);
+        }
+        return pin.isEmpty() || pin.length() > 3 * TokenLimits.MAX_PIN_BYTES
+                ? Optional.empty()
+                : TokenHeaders.decode(pin).map(TokenCredential.UserPin::new);
+    }
+
+    private static ApiRequest request(Context context, byte[] body, TokenCredential credential) {
         return new ApiRequest(
                 context.ip(),
                 chain(context.req()),
@@ -136,7 +167,8 @@ public final class ApiListener implements AutoCloseable {
                         .map(key -> IdempotencyKey.of(key, context.header("Idempotency-Attempt"))),
                 context.pathParamMap(),
                 context.queryParamMap(),
-                body);
+                body,
+                credential);
     }
 
     private static List<X509Certificate> chain(HttpServletRequest request) {

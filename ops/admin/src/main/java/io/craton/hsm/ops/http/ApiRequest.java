@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.http;
 
+import io.craton.hsm.ops.route.TokenCredential;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,8 @@ record ApiRequest(
         Optional<IdempotencyKey> idempotencyKey,
         Map<String, String> pathParameters,
         Map<String, List<String>> query,
-        byte[] body) {
+        byte[] body,
+        TokenCredential credential) {
     /** Whether the request only asks for the answer to an earlier one, and must not be executed. */
     boolean isRepetition() {
         return idempotencyKey

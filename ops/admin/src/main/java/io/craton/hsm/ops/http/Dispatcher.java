@@ -3,6 +3,7 @@ package io.craton.hsm.ops.http;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.IndicatorMark;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.random.RandomFailureException;
@@ -12,6 +13,7 @@ import io.craton.hsm.ops.route.Access;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.PendingApproval;
 import io.craton.hsm.ops.route.Problem;
+import io.craton.hsm.ops.route.RequestLogin;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteAudit;
 import io.craton.hsm.ops.route.RouteResult;
@@ -217,20 +219,22 @@ final class Dispatcher {
                             "This node has no answer to the first attempt. Check whether the change was made."),
                     id);
         }
-        try (RequestPins pins = new RequestPins()) {
+        try (RequestPins pins = new RequestPins();
+                RequestLogin login = new RequestLogin(request.credential())) {
             Q parsed = read(route, request, pins);
             long deadline = System.nanoTime() + DEADLINE.toNanos();
             IndicatorMark mark = new IndicatorMark();
-            RouteResult<R> answer = mark.collect(() -> audit.handle(
+            RouteResult<R> answer = mark.collect(() -> resolveAndHandle(
                     route,
                     new ApiCall<>(
-                            id,
-                            request.source(),
-                            request.chain(),
-                            operator,
-                            request.pathParameters(),
-                            parsed,
-                            deadline)));
+                                    id,
+                                    request.source(),
+                                    request.chain(),
+                                    operator,
+                                    request.pathParameters(),
+                                    parsed,
+                                    deadline)
+                            .with(login)));
             ApiResponse response = written(route, answer, id);
             return mark.header(response.status())
                     .map(it -> response.with(IndicatorMark.HEADER, it))
@@ -238,6 +242,16 @@ final class Dispatcher {
         } catch (ApiJson.MalformedException e) {
             return problem(Problem.of(ProblemKind.MALFORMED_REQUEST, e.getMessage() + "."), id);
         }
+    }
+
+    private <Q extends Record, R> RouteResult<R> resolveAndHandle(Route<Q, R> route, ApiCall<Q> call) {
+        ApiCall<Q> resolved;
+        try {
+            resolved = route.resolver().apply(call);
+        } catch (Refusal refusal) {
+            return audit.handle(route.handledBy(_ -> new RouteResult.Refused<>(Problem.of(refusal))), call);
+        }
+        return audit.handle(route, resolved);
     }
 
     private static <Q extends Record> Q read(Route<Q, ?> route, ApiRequest request, RequestPins pins)

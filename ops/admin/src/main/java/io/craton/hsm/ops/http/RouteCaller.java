@@ -9,6 +9,7 @@ import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.route.PendingApproval;
 import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.TokenCredential;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +47,15 @@ public final class RouteCaller {
      *
      * @param chain the client certificate chain, which is checked again before an approved change is executed
      */
-    public record Caller(Operator operator, String source, List<X509Certificate> chain) {
+    public record Caller(Operator operator, String source, List<X509Certificate> chain, TokenCredential credential) {
+        public Caller(Operator operator, String source, List<X509Certificate> chain) {
+            this(operator, source, chain, TokenCredential.WithoutPin.ROLE);
+        }
+
+        public Caller offering(TokenCredential other) {
+            return new Caller(operator, source, chain, other);
+        }
+
         /** A caller without a client certificate. */
         public Caller(Operator operator, String source) {
             this(operator, source, List.of());
@@ -94,7 +103,8 @@ public final class RouteCaller {
             Map<String, String> query,
             byte[] body) {
         UnauthenticatedCaller peer = new UnauthenticatedCaller(caller.source(), caller.chain(), Optional.empty());
-        return ScopedValue.where(CALLER, caller.operator()).call(() -> ask(peer, operation, parameters, query, body));
+        return ScopedValue.where(CALLER, caller.operator())
+                .call(() -> ask(peer, operation, parameters, query, body, caller.credential()));
     }
 
     private Reply ask(
@@ -102,7 +112,8 @@ public final class RouteCaller {
             AdminOperation operation,
             Map<String, String> parameters,
             Map<String, String> query,
-            byte[] body) {
+            byte[] body,
+            TokenCredential credential) {
         Route<?, ?> route = routes.get(operation);
         if (route == null) {
             return reply(dispatcher.unknown(
@@ -118,7 +129,8 @@ public final class RouteCaller {
                 parameters,
                 query.entrySet().stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, entry -> List.of(entry.getValue()))),
-                body);
+                body,
+                credential);
         return reply(dispatcher.serve(route, request));
     }
 
@@ -135,12 +147,12 @@ public final class RouteCaller {
 
     /** Calls a read operation for a caller that the gate must authenticate. */
     public Reply get(UnauthenticatedCaller caller, AdminOperation operation, Map<String, String> query) {
-        return ask(caller, operation, Map.of(), query, new byte[0]);
+        return ask(caller, operation, Map.of(), query, new byte[0], TokenCredential.WithoutPin.ROLE);
     }
 
     /** Calls an operation that needs no sign-in. Wipes {@code body}. */
     public Reply post(UnauthenticatedCaller caller, AdminOperation operation, byte[] body) {
-        return ask(caller, operation, Map.of(), Map.of(), body);
+        return ask(caller, operation, Map.of(), Map.of(), body, TokenCredential.WithoutPin.ROLE);
     }
 
     private static Reply reply(ApiResponse response) {

@@ -11,12 +11,11 @@ import io.craton.hsm.ops.route.Access;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.Route.Text;
-import io.craton.hsm.ops.route.TokenSessions;
+import io.craton.hsm.ops.route.TokenResolver;
 import io.craton.hsm.ops.route.UnknownOutcome;
 import io.craton.hsm.ops.route.application.ApplicationResource;
 import io.craton.hsm.ops.route.application.CredentialResource;
 import io.craton.hsm.ops.route.application.RegistryResource;
-import io.craton.hsm.ops.route.application.TokenSessionResource;
 import io.craton.hsm.ops.route.audit.AuditQueryResource;
 import io.craton.hsm.ops.route.audit.AuditResource;
 import io.craton.hsm.ops.route.audit.AuditVerificationResource;
@@ -72,12 +71,9 @@ public final class Api {
 
     /** The routes with an empty traffic history. */
     public static List<Route<?, ?>> routes(
-            NodeConfiguration configuration,
-            NodeAccess node,
-            TokenSessions sessions,
-            Supplier<Text> metrics,
-            String version) {
-        return routes(configuration, node, sessions, metrics, version, new TrafficHistory(TimeOfDay.CLOCK));
+            NodeConfiguration configuration, NodeAccess node, Supplier<Text> metrics, String version) {
+
+        return routes(configuration, node, metrics, version, new TrafficHistory(TimeOfDay.CLOCK));
     }
 
     /**
@@ -87,7 +83,6 @@ public final class Api {
     public static List<Route<?, ?>> routes(
             NodeConfiguration configuration,
             NodeAccess node,
-            TokenSessions sessions,
             Supplier<Text> metrics,
             String version,
             TrafficHistory traffic) {
@@ -95,7 +90,8 @@ public final class Api {
         boolean openMetrics =
                 configuration.admin().map(NodeConfiguration.Admin::openMetrics).orElse(false);
         TokenBackupFiles tokenFiles = new TokenBackupFiles(configuration.node().dataDirectory());
-        ApprovalGate approvals = new ApprovalGate(node, sessions);
+        ApprovalGate approvals = new ApprovalGate(node);
+        TokenResolver tokens = new TokenResolver(node);
         List<Route<?, ?>> routes = new ArrayList<>(Stream.of(
                         new HealthResource(node).routes(),
                         new SignInResource(node, cluster).routes(),
@@ -141,12 +137,11 @@ public final class Api {
                         new RegistryResource(node).routes(),
                         new CredentialResource(node).routes(),
                         new ApplicationResource(node).routes(),
-                        new TokenSessionResource(node, sessions).routes(),
-                        KeyRoutes.all(node, sessions),
+                        KeyRoutes.all(node),
                         new InventoryResource(node, cluster).routes(),
                         new UsageResource(node).routes())
                 .flatMap(List::stream)
-                .<Route<?, ?>>map(route -> approvals.before(UnknownOutcome.reportedBy(route)))
+                .<Route<?, ?>>map(route -> tokens.before(approvals.before(UnknownOutcome.reportedBy(route))))
                 .toList());
         routes.add(new Route<>(
                 AdminOperation.METRICS_READ,

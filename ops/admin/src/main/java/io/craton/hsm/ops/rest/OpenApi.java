@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.token.TokenHeaders;
 import io.craton.hsm.ops.route.Access;
 import io.craton.hsm.ops.route.PendingApproval;
 import io.craton.hsm.ops.route.Problem;
@@ -73,6 +74,10 @@ final class OpenApi {
             }
         } else {
             body(operation.putObject("requestBody").put("required", true), route.bodyType(), schema(route.request()));
+        }
+        if (route.operation().logsIn()) {
+            parameter(parameters, TokenHeaders.USER_PIN, "header", false, schema(Pin.class));
+            parameter(parameters, TokenHeaders.PUBLIC_ONLY, "header", false, schema(Boolean.class));
         }
         if (route.method().changes()) {
             parameter(parameters, "Idempotency-Key", "header", false, string());

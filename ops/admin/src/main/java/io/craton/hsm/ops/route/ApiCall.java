@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param source the caller's address
  * @param chain the client certificate chain; empty if there is none
  * @param operator the caller; empty only on open routes
- * @param parameters the path variables, by name
+ * @param parameters the path variables, by name, and the slot that {@link TokenResolver} has found
  * @param request the query of a GET or DELETE request, otherwise the body
  * @param deadlineNanos on the clock of {@link System#nanoTime}
  * @param clearance the approvals that the call has
@@ -30,8 +30,9 @@ public record ApiCall<Q>(
         Map<String, String> parameters,
         Q request,
         long deadlineNanos,
-        Clearance clearance) {
-    /** A call without approvals. */
+        Clearance clearance,
+        RequestLogin login) {
+    /** A call without approvals, which cannot log in to a token. */
     public ApiCall(
             String requestId,
             String source,
@@ -40,7 +41,16 @@ public record ApiCall<Q>(
             Map<String, String> parameters,
             Q request,
             long deadlineNanos) {
-        this(requestId, source, chain, operator, parameters, request, deadlineNanos, Clearance.NONE);
+        this(
+                requestId,
+                source,
+                chain,
+                operator,
+                parameters,
+                request,
+                deadlineNanos,
+                Clearance.NONE,
+                RequestLogin.ended());
     }
 
     /** The value of a path variable. */
@@ -53,13 +63,23 @@ public record ApiCall<Q>(
     }
 
     public ApiCall<Q> withDeadline(long newDeadlineNanos) {
-        return new ApiCall<>(requestId, source, chain, operator, parameters, request, newDeadlineNanos, clearance);
+        return new ApiCall<>(
+                requestId, source, chain, operator, parameters, request, newDeadlineNanos, clearance, login);
+    }
+
+    ApiCall<Q> withParameters(Map<String, String> resolved) {
+        return new ApiCall<>(requestId, source, chain, operator, resolved, request, deadlineNanos, clearance, login);
+    }
+
+    public ApiCall<Q> with(RequestLogin newLogin) {
+        return new ApiCall<>(
+                requestId, source, chain, operator, parameters, request, deadlineNanos, clearance, newLogin);
     }
 
     /** This call with the caller's roles as they are now. */
     public ApiCall<Q> by(Operator caller) {
         return new ApiCall<>(
-                requestId, source, chain, Optional.of(caller), parameters, request, deadlineNanos, clearance);
+                requestId, source, chain, Optional.of(caller), parameters, request, deadlineNanos, clearance, login);
     }
 
     public ApiCall<Q> approvedAs(ChangeSummary change, int approvals) {
@@ -71,7 +91,8 @@ public record ApiCall<Q>(
                 parameters,
                 request,
                 deadlineNanos,
-                new Clearance(approvals, Optional.of(change)));
+                new Clearance(approvals, Optional.of(change)),
+                login);
     }
 
     /** Whether the caller's roles and the approvals of this call are enough for an impact. */

@@ -17,10 +17,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The PKCS#11 application through which an operator uses a token. It needs the token's PINs like any other application.
- * Not thread-safe.
- */
+/** The PKCS#11 application through which an operator uses a token for one request. Not thread-safe. */
 public final class OperatorApplication {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorApplication.class);
 
@@ -57,7 +54,7 @@ public final class OperatorApplication {
         node.hsm().ifPresent(hsm -> hsm.applicationEnded(application));
     }
 
-    /** The key service for one call without a token session. It reads keys, and changes their states and limits. */
+    /** The key service for one call without a login. It reads keys, and changes their states and limits. */
     public static KeyService keys(NodeAccess node, ApiCall<?> api, SlotId slot) {
         return keys(node, new KeyCaller() {
             @Override

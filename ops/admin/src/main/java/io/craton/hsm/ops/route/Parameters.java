@@ -14,6 +14,9 @@ import java.util.Optional;
  * treated as not found.
  */
 public final class Parameters {
+    /** The parameter that {@link TokenResolver} adds to a call. */
+    public static final String SLOT = "slot";
+
     private Parameters() {}
 
     public static Optional<SlotId> slot(String text) {
@@ -22,9 +25,9 @@ public final class Parameters {
                 : Optional.empty();
     }
 
-    /** The path variable {@code slot}. Throws a {@link Refusal} if it is not the number of a slot. */
+    /** The slot of the call's token. Throws a {@link Refusal} if there is no such slot. */
     public static SlotId slot(ApiCall<?> call) {
-        return slot(call.parameter("slot")).orElseThrow(() -> noSuch("slot"));
+        return slot(call.parameter(SLOT)).orElseThrow(() -> noSuch("slot"));
     }
 
     public static Optional<ApplicationId> application(String text) {

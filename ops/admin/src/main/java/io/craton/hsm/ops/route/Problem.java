@@ -33,6 +33,8 @@ public record Problem(
     /** The reasons for which the admin API refuses by itself. */
     public enum Cause implements Reason {
         NODE_STARTING,
+        /** The token is attended, and the request has no PIN. */
+        PIN_REQUIRED,
         /** Repeating the request cannot execute it; it needs a new approval. */
         APPROVAL_OUTDATED
     }
@@ -40,7 +42,9 @@ public record Problem(
     public static final String CONTENT_TYPE = "application/problem+json";
 
     private static final String CURRENT_VERSION =
-            "The current version cannot be destroyed while the key has other versions. Destroy the whole key with 'craton-admin key destroy --all-versions'. Or make another version current with 'key rotate' or 'key rotate --undo', and then destroy this one.";
+            "The current version cannot be destroyed while the key has other versions. Destroy the whole key with"
+                    + " 'craton-admin key destroy --all-versions'. Or make another version current with 'key rotate' or"
+                    + " 'key rotate --undo', and then destroy this one.";
 
     private static final String ROTATE_INSTEAD =
             " Choose another label or ID, or replace that key with 'craton-admin key rotate'.";

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.TokenSelector;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.ops.api.Digested;
 import io.craton.hsm.ops.api.Pin;
@@ -32,9 +34,6 @@ import org.jspecify.annotations.Nullable;
  * @param secrets in field order; the request owns them
  */
 public record RequestText(String shown, List<Pin> secrets) {
-    /** Stands for a token session in the path, before the number of its slot. */
-    public static final String SESSION_OF_SLOT = "slot-";
-
     public static final String SECRET = "(secret)";
 
     /** Approvers compare fingerprints, which are SHA-256 values too. */
@@ -50,6 +49,11 @@ public record RequestText(String shown, List<Pin> secrets) {
         for (Map.Entry<String, String> parameter : parameters.entrySet()) {
             path = path.replace(
                     "{" + parameter.getKey() + "}", URLEncoder.encode(parameter.getValue(), StandardCharsets.UTF_8));
+        }
+        if (parameters.containsKey(Parameters.SLOT)) {
+            // An empty slot has no label.
+            int slot = Integer.parseInt(parameters.get(Parameters.SLOT));
+            path = path.replace("{" + AdminOperation.TOKEN + "}", new TokenSelector.InSlot(slot).text());
         }
         List<Pin> secrets = new ArrayList<>();
         JsonNode fields = json(request, secrets);

@@ -6,6 +6,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.ops.api.Endpoint;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param status the HTTP status of a successful response
  * @param describer required if the operation supports approval
  * @param assessor null if a call has all effects of the operation, in the token of its path or else in all tokens
+ * @param resolver finds what the path names, before the call is audited and handled; may throw a {@link Refusal}
  */
 public record Route<Q extends Record, R>(
         AdminOperation operation,
@@ -26,7 +28,8 @@ public record Route<Q extends Record, R>(
         Handler<Q, R> handler,
         int status,
         @Nullable Function<ApiCall<Q>, ChangeSummary> describer,
-        @Nullable Function<ApiCall<Q>, Impact> assessor) {
+        @Nullable Function<ApiCall<Q>, Impact> assessor,
+        UnaryOperator<ApiCall<Q>> resolver) {
     /** A route that responds with status 200. */
     public static <Q extends Record, R extends Record> Route<Q, R> of(
             Endpoint<Q, R> endpoint, Function<ApiCall<Q>, R> handler) {
@@ -63,7 +66,8 @@ public record Route<Q extends Record, R>(
                 call -> new RouteResult.Value<>(handler.apply(call)),
                 status,
                 null,
-                null);
+                null,
+                UnaryOperator.identity());
     }
 
     /**
@@ -97,7 +101,11 @@ public record Route<Q extends Record, R>(
 
     /** Returns this route with a different handler. */
     public Route<Q, R> handledBy(Handler<Q, R> next) {
-        return new Route<>(operation, access, request, response, next, status, describer, assessor);
+        return new Route<>(operation, access, request, response, next, status, describer, assessor, resolver);
+    }
+
+    Route<Q, R> resolvedBy(UnaryOperator<ApiCall<Q>> next) {
+        return new Route<>(operation, access, request, response, handler, status, describer, assessor, next);
     }
 
     /**
@@ -105,7 +113,7 @@ public record Route<Q extends Record, R>(
      * unread. If it refuses, the requester gets the refusal and no request is stored.
      */
     public Route<Q, R> describedBy(Function<ApiCall<Q>, ChangeSummary> next) {
-        return new Route<>(operation, access, request, response, handler, status, next, assessor);
+        return new Route<>(operation, access, request, response, handler, status, next, assessor, resolver);
     }
 
     /**
@@ -113,7 +121,7 @@ public record Route<Q extends Record, R>(
      * on state that another call can change, the handler checks it again in its commit.
      */
     public Route<Q, R> assessedBy(Function<ApiCall<Q>, Impact> next) {
-        return new Route<>(operation, access, request, response, handler, status, describer, next);
+        return new Route<>(operation, access, request, response, handler, status, describer, next, resolver);
     }
 
     /** Declares that the handler shows a caller nothing of tokens that their roles do not cover. */

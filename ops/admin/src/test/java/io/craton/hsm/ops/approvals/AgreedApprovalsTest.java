@@ -30,7 +30,7 @@ class AgreedApprovalsTest {
     }
 
     private static StoredRequest request(ApprovalService service, int slot) {
-        String text = "POST /api/v1/slots/" + slot + "/token\n\n\n2";
+        String text = "POST /api/v1/tokens/slot:" + slot + "/init\n\n\n2";
         ProposedChange change = new ProposedChange(ANNE, AdminOperation.TOKEN_INIT, 1, text);
         return ((ApprovalStatus.Pending) service.ask(change, text.toCharArray(), "0" + slot)).stored();
     }

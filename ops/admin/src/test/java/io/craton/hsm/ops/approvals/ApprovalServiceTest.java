@@ -25,7 +25,7 @@ class ApprovalServiceTest {
     private static final OperatorId ANNE = new OperatorId("ldap", "anne");
     private static final OperatorId BOB = new OperatorId("ldap", "bob");
     private static final ProposedChange CHANGE =
-            new ProposedChange(ANNE, AdminOperation.TOKEN_INIT, 1, "POST /api/v1/slots/1/token\n\n\n2");
+            new ProposedChange(ANNE, AdminOperation.TOKEN_INIT, 1, "POST /api/v1/tokens/slot:1/init\n\n\n2");
 
     private final InMemoryApprovalState state = new InMemoryApprovalState();
     private final TestClock clock = new TestClock();

@@ -34,7 +34,6 @@ import io.craton.hsm.ops.route.ClusterOfTwo;
 import io.craton.hsm.ops.route.FakeNode;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.TokenSessions;
 import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -72,7 +71,6 @@ final class GrpcNode implements AutoCloseable {
     final GrpcListener listener;
 
     private final Path directory;
-    private final TokenSessions sessions;
     private final List<ManagedChannel> channels = new ArrayList<>();
 
     private static final class Directory implements Authenticator<NameAndPassword> {
@@ -116,9 +114,7 @@ final class GrpcNode implements AutoCloseable {
                 Optional.of(service),
                 cluster.self(),
                 MemoryTrail.service(data.resolve("audit"), log));
-        this.sessions = new TokenSessions(node);
-        this.routes =
-                Api.routes(new NodeFiles(data).load(), node, sessions, () -> new Route.Text("text/plain", ""), "test");
+        this.routes = Api.routes(new NodeFiles(data).load(), node, () -> new Route.Text("text/plain", ""), "test");
         this.listener = GrpcListener.start(
                 new ListenerSettings("127.0.0.1", 0, tls()),
                 new SessionGate(
@@ -210,7 +206,6 @@ final class GrpcNode implements AutoCloseable {
     public void close() {
         channels.forEach(ManagedChannel::shutdownNow);
         listener.close();
-        sessions.close();
         service.close();
         log.close();
     }

@@ -14,7 +14,6 @@ import io.craton.hsm.ops.grpc.v1.Tree;
 import io.craton.hsm.ops.rest.Api;
 import io.craton.hsm.ops.route.FakeNode;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.TokenSessions;
 import io.craton.hsm.ops.route.audit.RecordEntry;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -38,14 +37,8 @@ class MessagesTest {
 
     @BeforeEach
     void declareRoutes() throws Exception {
-        try (TokenSessions sessions = new TokenSessions(FakeNode.AWAY)) {
-            routes = Api.routes(
-                    new NodeFiles(directory).load(),
-                    FakeNode.AWAY,
-                    sessions,
-                    () -> new Route.Text("text/plain", ""),
-                    "test");
-        }
+        routes = Api.routes(
+                new NodeFiles(directory).load(), FakeNode.AWAY, () -> new Route.Text("text/plain", ""), "test");
     }
 
     private Route<?, ?> route(AdminOperation operation) {

@@ -27,6 +27,7 @@ import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.route.PendingApproval;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.TokenCredential;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -373,7 +374,8 @@ class DispatcherTest {
                         Optional.empty(),
                         Map.of(),
                         parameters,
-                        new byte[0]));
+                        new byte[0],
+                        TokenCredential.WithoutPin.ROLE));
     }
 
     private static ApiRequest request(String body, String contentType, @Nullable String key) {
@@ -390,7 +392,8 @@ class DispatcherTest {
                 Optional.ofNullable(key).map(text -> IdempotencyKey.of(text, attempt)),
                 Map.of("id", "7"),
                 Map.of(),
-                body.getBytes(UTF_8));
+                body.getBytes(UTF_8),
+                TokenCredential.WithoutPin.ROLE);
     }
 
     private static Operator operator(Role role) {

@@ -20,7 +20,7 @@ import io.craton.hsm.ops.route.Access;
 import io.craton.hsm.ops.route.FakeNode;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.TokenSessions;
+import io.craton.hsm.ops.route.TokenCredential;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.file.Path;
@@ -33,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,21 +62,14 @@ class RoutePermissionTest {
     @TempDir
     Path directory;
 
-    private TokenSessions sessions;
     private List<Route<?, ?>> routes;
     private Decision caller = Decision.Anonymous.ANONYMOUS;
 
     @BeforeEach
     void declareRoutes() throws Exception {
         NodeAccess away = FakeNode.AWAY;
-        sessions = new TokenSessions(away);
         routes = Api.routes(
-                new NodeFiles(directory).load(), away, sessions, () -> new Route.Text("text/plain", "numbers"), "test");
-    }
-
-    @AfterEach
-    void endSessions() {
-        sessions.close();
+                new NodeFiles(directory).load(), away, () -> new Route.Text("text/plain", "numbers"), "test");
     }
 
     @Test
@@ -113,10 +105,8 @@ class RoutePermissionTest {
         Set<AdminOperation> harmless = Set.of(
                 AdminOperation.APPROVAL_APPROVE,
                 AdminOperation.APPROVAL_DENY,
-                AdminOperation.TOKEN_SESSION_OPEN,
                 AdminOperation.BACKUP_CREATE,
                 AdminOperation.OPERATOR_CERTIFICATE_RENEW,
-                AdminOperation.TOKEN_SESSION_CLOSE,
                 AdminOperation.KEY_IMPORT_CHECK,
                 // Creates only what an approved migration.start has announced.
                 AdminOperation.MIGRATION_BATCH,
@@ -242,6 +232,7 @@ class RoutePermissionTest {
                                 route.operation().variables().stream()
                                         .collect(Collectors.toMap(name -> name, _ -> "1")),
                                 Map.of(),
-                                "{}".getBytes(UTF_8)));
+                                "{}".getBytes(UTF_8),
+                                TokenCredential.WithoutPin.ROLE));
     }
 }

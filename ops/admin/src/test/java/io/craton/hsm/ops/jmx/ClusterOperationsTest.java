@@ -26,7 +26,6 @@ import io.craton.hsm.ops.route.FakeNode;
 import io.craton.hsm.ops.route.PendingApproval;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
-import io.craton.hsm.ops.route.TokenSessions;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -60,7 +59,6 @@ class ClusterOperationsTest {
     private final ClusterOfTwo cluster = new ClusterOfTwo();
     private FakeNode node = new FakeNode(
             Optional.of(cluster.admin()), Optional.empty(), Optional.empty(), cluster.self(), MemoryTrail.service());
-    private final TokenSessions sessions = new TokenSessions(node);
     private final MemoryTrail trail = new MemoryTrail();
 
     @TempDir
@@ -77,11 +75,10 @@ class ClusterOperationsTest {
     @AfterEach
     void disconnect() {
         Peer.leave();
-        sessions.close();
     }
 
     private List<Route<?, ?>> routes(NodeFiles files) throws Exception {
-        return Api.routes(files.load(), node, sessions, () -> new Route.Text("text/plain", ""), "test");
+        return Api.routes(files.load(), node, () -> new Route.Text("text/plain", ""), "test");
     }
 
     private MBeanServer server(Role role) {

@@ -44,7 +44,7 @@ class AdminOperationTest {
 
         [Approval rules](../operate/approvals.md) apply to these effects. Other operations have none.
         After the last approval, either the cluster executes the change, or the requester must repeat the
-        request because it carries a secret or needs their token session.
+        request because it carries a secret or logs in to a token.
 
         | ID | Effects | After the last approval |
         |---|---|---|
@@ -69,7 +69,7 @@ class AdminOperationTest {
     @Test
     void encodesPathValuesAndRequiresOneForEachVariable() {
         assertThat(AdminOperation.SESSION_CLOSE.pathWith(1, "a/b $1{slot}é"))
-                .isEqualTo("/api/v1/slots/1/sessions/a%2Fb%20%241%7Bslot%7D%C3%A9");
+                .isEqualTo("/api/v1/tokens/slot%3A1/sessions/a%2Fb%20%241%7Bslot%7D%C3%A9");
         assertThatIllegalArgumentException().isThrownBy(() -> AdminOperation.SESSION_CLOSE.pathWith(1));
     }
 
@@ -120,9 +120,7 @@ class AdminOperationTest {
         if (!operation.supportsApproval()) {
             return "";
         }
-        String repeat = operation.carriesSecret() || !operation.variables().contains(AdminOperation.TOKEN_SESSION)
-                ? "repeat (secret)"
-                : "repeat (token session)";
+        String repeat = operation.carriesSecret() || !operation.logsIn() ? "repeat (secret)" : "repeat (login)";
         return "| `%s` | %s | %s |\n"
                 .formatted(
                         operation.id(),

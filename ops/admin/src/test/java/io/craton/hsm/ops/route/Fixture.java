@@ -12,11 +12,13 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.crypto.custody.SoftwareCustodian;
 import io.craton.hsm.crypto.seal.PinWrap;
 import io.craton.hsm.keys.KeyGrants;
 import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.ops.alerts.AlertBoard;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
@@ -41,7 +43,10 @@ public final class Fixture implements NodeAccess, AutoCloseable {
     public final InMemoryNode node = InMemoryNode.blank();
     public final HsmService hsm = node.service();
     public final FakeAdmin admin = new FakeAdmin(node);
-    public final TokenSessions sessions = new TokenSessions(this);
+
+    /** What {@link #call} offers to tokens. */
+    public TokenCredential credential = TokenCredential.WithoutPin.ROLE;
+
     public String operator = "anne";
     public Optional<OperatorSignInService> service = Optional.empty();
     public Optional<ApplicationService> applications = Optional.empty();
@@ -179,18 +184,29 @@ public final class Fixture implements NodeAccess, AutoCloseable {
         for (int i = 0; i < variables.length; i += 2) {
             parameters.put(variables[i], variables[i + 1]);
         }
-        return ((Route<Q, R>) route)
-                .handle(new ApiCall<>(
-                        "0123",
-                        "192.0.2.1",
-                        List.of(),
-                        Optional.of(new Operator(
-                                new OperatorId("certificate", operator),
-                                Set.of(Role.CRYPTO_OFFICER),
-                                SecondFactorUse.NOT_REQUIRED)),
-                        parameters,
-                        request,
-                        System.nanoTime() + Duration.ofSeconds(10).toNanos()));
+        try (RequestLogin login = new RequestLogin(credential)) {
+            return ((Route<Q, R>) route).handle(call(parameters, request).with(login));
+        }
+    }
+
+    private <Q> ApiCall<Q> call(Map<String, String> parameters, Q request) {
+        Operator caller = new Operator(
+                new OperatorId("certificate", operator), Set.of(Role.CRYPTO_OFFICER), SecondFactorUse.NOT_REQUIRED);
+        long deadlineNanos = System.nanoTime() + Duration.ofSeconds(10).toNanos();
+        return new ApiCall<>("0123", "192.0.2.1", List.of(), Optional.of(caller), parameters, request, deadlineNanos);
+    }
+
+    /** A login to the token in slot 0 that lasts until it is closed, like that of a slow request. */
+    public RequestLogin logIn(String pin) {
+        try (TokenCredential offered = userPin(pin)) {
+            RequestLogin login = new RequestLogin(offered);
+            var _ = login.keys(this, call(Map.of(), new Nothing()), new SlotId(0));
+            return login;
+        }
+    }
+
+    public static TokenCredential userPin(String text) {
+        return new TokenCredential.UserPin(pin(text).utf8());
     }
 
     public static <T> T value(RouteResult<?> answer, Class<T> type) {
@@ -221,6 +237,6 @@ public final class Fixture implements NodeAccess, AutoCloseable {
 
     @Override
     public void close() {
-        sessions.close();
+        credential.close();
     }
 }

@@ -17,6 +17,7 @@ import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Input;
@@ -37,7 +38,6 @@ import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
-import io.craton.hsm.ops.route.application.TokenSessionResource;
 import io.craton.hsm.ops.route.key.InventoryResource;
 import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.key.UsageResource;
@@ -57,7 +57,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The routes for keys on a real in-memory node, called with JSON as a crypto officer who has opened the demo token. */
+/** The routes for keys on a real in-memory node, called with JSON as a crypto officer who has the attended demo token's PIN. */
 public final class KeyFixture implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -65,7 +65,13 @@ public final class KeyFixture implements AutoCloseable {
 
     private final Fixture fixture;
     private final int slot;
-    private final String session;
+
+    /** Stays logged in, like an application. */
+    private final OperatorApplication process;
+
+    private final SessionHandle session;
+    private final TokenCredential pin = Fixture.userPin("1234");
+    private TokenCredential offered = pin;
 
     public static final Operator SECURITY_OFFICER = new Operator(
             new OperatorId("certificate", "sam"), Set.of(Role.SECURITY_OFFICER), SecondFactorUse.NOT_REQUIRED);
@@ -99,14 +105,13 @@ public final class KeyFixture implements AutoCloseable {
         device.ifPresentOrElse(
                 it -> fixture.node.initialize(new SlotId(slot), label, it),
                 () -> fixture.node.initialize(new SlotId(slot), label));
-        session = done(api.ask(
-                        caller,
-                        AdminOperation.TOKEN_SESSION_OPEN,
-                        Map.of("slot", Integer.toString(slot)),
-                        Map.of(),
-                        json(Map.of("pin", "1234"))))
-                .path("tokenSession")
-                .asText();
+        process = new OperatorApplication(fixture.hsm, caller.operator().id());
+        session = Refusal.valueOf(fixture.hsm.ask(next(), new HsmRequest.OpenSession(new SlotId(slot), true)));
+        logIn();
+    }
+
+    private Call next() {
+        return process.next(Principal.operator("test"), System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
     }
 
     private static List<Route<?, ?>> routes(Fixture fixture) {
@@ -115,11 +120,11 @@ public final class KeyFixture implements AutoCloseable {
                         new TokenResource(fixture).routes(),
                         new DeviceResource(fixture).routes(),
                         new UnattendedResource(fixture).routes(),
-                        new TokenSessionResource(fixture, fixture.sessions).routes(),
-                        KeyRoutes.all(fixture, fixture.sessions),
+                        KeyRoutes.all(fixture),
                         new InventoryResource(fixture, "test").routes(),
                         new UsageResource(fixture).routes())
                 .flatMap(List::stream)
+                .<Route<?, ?>>map(new TokenResolver(fixture)::before)
                 .toList();
     }
 
@@ -148,13 +153,9 @@ public final class KeyFixture implements AutoCloseable {
         return list(Map.of("search", label)).at("/keys/0/key").asText();
     }
 
-    /** Sends one request as the user of the operator's session. */
+    /** Sends one request in a session of the operator. */
     public <R> Outcome<R> once(Function<SessionHandle, HsmRequest<R>> request) {
-        TokenSession open = fixture.sessions.require(session, caller.operator().id());
-        return open.use(
-                Principal.operator("test"),
-                System.nanoTime() + TimeUnit.MINUTES.toNanos(1),
-                call -> fixture.hsm.ask(call, request.apply(open.handle())));
+        return ask(request);
     }
 
     /** Gives slot 1 its leader back. */
@@ -174,21 +175,15 @@ public final class KeyFixture implements AutoCloseable {
                         Rates.UNLIMITED));
     }
 
-    public TokenSessions sessions() {
-        return fixture.sessions;
-    }
-
     public NodeAccess node() {
         return fixture;
     }
 
     /** @param key the path variable for a key or an object; empty if the route has none */
     public Reply call(AdminOperation operation, String key, Map<String, ?> fields) {
-        Map<String, String> path = new HashMap<>();
-        operation
-                .variables()
-                .forEach(name -> path.put(name, name.equals(AdminOperation.TOKEN_SESSION) ? session : key));
-        path.replace("slot", "0");
+        Map<String, String> path = path(operation, key);
+        RouteCaller.Caller caller =
+                this.caller.offering(operation.logsIn() ? offered : TokenCredential.WithoutPin.ROLE);
         return operation.method().hasBody()
                 ? api.ask(caller, operation, path, Map.of(), json(fields))
                 : api.ask(
@@ -199,6 +194,15 @@ public final class KeyFixture implements AutoCloseable {
                         new byte[0]);
     }
 
+    private Map<String, String> path(AdminOperation operation, String key) {
+        Map<String, String> path = new HashMap<>();
+        operation.variables().forEach(name -> path.put(name, key));
+        if (path.remove(AdminOperation.TOKEN) != null) {
+            path.put("slot", Integer.toString(slot));
+        }
+        return path;
+    }
+
     /** Approves a request as it would be described now. The result runs its handler, after the approval's last check. */
     @SuppressWarnings("unchecked")
     public Supplier<RouteResult<?>> approve(AdminOperation operation, String key, Record request) {
@@ -206,22 +210,26 @@ public final class KeyFixture implements AutoCloseable {
                 .filter(each -> each.operation() == operation)
                 .findFirst()
                 .orElseThrow();
-        Map<String, String> path =
-                new HashMap<>(Map.of(AdminOperation.TOKEN_SESSION, session, "slot", "0", "key", key));
-        path.keySet().retainAll(operation.variables());
+        Map<String, String> path = path(operation, key);
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
         ApiCall<Record> call =
                 new ApiCall<>("0123", "192.0.2.1", List.of(), Optional.of(caller.operator()), path, request, deadline);
-        ChangeSummary approved = route.describe(call);
-        return () -> route.handle(call.approvedAs(approved, 1));
+        ChangeSummary approved = inLogin(call, route::describe);
+        return () -> inLogin(call.approvedAs(approved, 1), route::handle);
+    }
+
+    private <T> T inLogin(ApiCall<Record> call, Function<ApiCall<Record>, T> work) {
+        try (RequestLogin login = new RequestLogin(offered)) {
+            return work.apply(call.with(login));
+        }
     }
 
     /** Like {@link #call}, for a body with numbers. */
     public Reply post(AdminOperation operation, String key, String json) {
         return api.ask(
-                caller,
+                caller.offering(offered),
                 operation,
-                Map.of(AdminOperation.TOKEN_SESSION, session, "key", key),
+                path(operation, key),
                 Map.of(),
                 json.getBytes(StandardCharsets.UTF_8));
     }
@@ -300,28 +308,27 @@ public final class KeyFixture implements AutoCloseable {
 
     @Override
     public void close() {
+        pin.close();
         fixture.close();
     }
 
-    /** Sends one request in the operator's token session. */
-    public <R> Outcome<R> ask(Function<SessionHandle, HsmRequest<R>> request) {
-        TokenSession open = fixture.sessions.require(session, caller.operator().id());
-        return open.use(
-                Principal.operator("test"),
-                System.nanoTime() + TimeUnit.MINUTES.toNanos(1),
-                call -> fixture.hsm.ask(call, request.apply(open.handle())));
+    /** Sends one request in a session of the operator. */
+    public synchronized <R> Outcome<R> ask(Function<SessionHandle, HsmRequest<R>> request) {
+        return fixture.hsm.ask(next(), request.apply(session));
     }
 
     public InMemoryNode token() {
         return fixture.node;
     }
 
-    /** Logs the operator out of the token, and keeps the session. */
+    /** Logs the operator out of the token. Further calls ask for public objects only. */
     public void logOut() {
+        offered = TokenCredential.WithoutPin.PUBLIC_ONLY;
         assertThat(ask(HsmRequest.Logout::new).isDone()).isTrue();
     }
 
     public void logIn() {
+        offered = pin;
         assertThat(ask(handle -> new HsmRequest.Login(
                                 handle,
                                 io.craton.hsm.core.id.Role.USER,

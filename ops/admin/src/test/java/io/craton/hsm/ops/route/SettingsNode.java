@@ -37,7 +37,6 @@ public final class SettingsNode implements AutoCloseable {
     public final OperatorSignInService signIn;
     private final ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES]);
     private final ApprovalService approvals;
-    private final TokenSessions sessions = new TokenSessions(FakeNode.AWAY);
     private final List<Route<?, ?>> routes;
     private final TestAuthority authority;
     private final CertificateProvider certificates;
@@ -56,7 +55,6 @@ public final class SettingsNode implements AutoCloseable {
         routes = Api.routes(
                 configuration,
                 FakeNode.with(signIn, approvals).with(settings),
-                sessions,
                 () -> new Route.Text("text/plain", ""),
                 "test");
     }
@@ -107,7 +105,6 @@ public final class SettingsNode implements AutoCloseable {
     public void close() {
         approvals.close();
         signIn.close();
-        sessions.close();
         key.close();
     }
 }

@@ -57,7 +57,13 @@ class UnknownOutcomeTest {
 
     private static CreateRequest newToken() {
         return new CreateRequest(
-                "late", new Pin("officer-pin".toCharArray()), new Pin("user-pin-1".toCharArray()), null, null, null);
+                "late",
+                new Pin("officer-pin".toCharArray()),
+                new Pin("user-pin-1".toCharArray()),
+                null,
+                null,
+                null,
+                null);
     }
 
     @Test
@@ -83,7 +89,7 @@ class UnknownOutcomeTest {
     void canTellAfterwardsWhetherAKeyWasSuspended() {
         try (KeyFixture keys = new KeyFixture()) {
             Map<String, String> path = Map.of("slot", "0", "key", keys.generate("aes", "stopped"));
-            var route = (Route<StateRequest, ?>) KeyRoutes.all(keys.node(), keys.sessions()).stream()
+            var route = (Route<StateRequest, ?>) KeyRoutes.all(keys.node()).stream()
                     .filter(each -> each.operation() == AdminOperation.KEY_SUSPEND)
                     .findFirst()
                     .orElseThrow();

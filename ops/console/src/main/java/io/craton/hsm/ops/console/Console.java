@@ -52,7 +52,7 @@ public final class Console implements AutoCloseable {
         this.unseal = new UnsealPage(api, writer::alone, () -> "");
         this.dashboard = new DashboardPages(api, writer);
         this.routes = Areas.routes(api, writer, dashboard);
-        this.authenticator = new ConsoleAuthenticator(gate, node, api);
+        this.authenticator = new ConsoleAuthenticator(gate, node);
         this.signIn = new SignInSteps(gate, node, authenticator, new SignInPages(writer));
     }
 

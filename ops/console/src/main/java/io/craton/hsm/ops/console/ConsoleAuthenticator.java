@@ -6,6 +6,7 @@ import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.Response;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.console.page.Times;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Authenticates console requests by the sign-in token in the cookie, using the cluster's sign-in state and the same
- * checks as the API. When a sign-in ends on any node, its token session on this node is closed. Thread-safe.
+ * checks as the API. When a sign-in ends on any node, its open token on this node is closed. Thread-safe.
  */
 final class ConsoleAuthenticator implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleAuthenticator.class);
@@ -41,11 +42,10 @@ final class ConsoleAuthenticator implements AutoCloseable {
     private final ScheduledExecutorService cleanup = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-console-sign-ins").factory());
 
-    ConsoleAuthenticator(SessionGate gate, NodeAccess node, RouteCaller api) {
+    ConsoleAuthenticator(SessionGate gate, NodeAccess node) {
         this.gate = gate;
         this.node = node;
-        this.sessions = new LocalSessions(
-                session -> session.use(Optional.empty()).ifPresent(opened -> opened.close(api, session.owner())));
+        this.sessions = new LocalSessions(ConsoleSession::closeToken);
         long every = CLEANUP_INTERVAL.toMillis();
         var _ = cleanup.scheduleWithFixedDelay(this::closeEndedSessions, every, every, TimeUnit.MILLISECONDS);
     }

@@ -2,7 +2,6 @@ package io.craton.hsm.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Printable;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.formats.record.AuditRecord;
 import io.craton.hsm.ops.console.page.Chart;
 import io.craton.hsm.ops.console.page.Format;
@@ -50,7 +49,7 @@ public record FoundRecords(List<AuditRecord> records, List<String> gaps, String 
 
     /** The start of the details, without the slot, handle and ID of what the columns name. */
     public static String details(AuditRecord record) {
-        Set<String> repeated = new HashSet<>(Set.of(AdminOperation.TOKEN_SESSION));
+        Set<String> repeated = new HashSet<>();
         if (!record.token().isEmpty()) {
             repeated.add("slot");
         }

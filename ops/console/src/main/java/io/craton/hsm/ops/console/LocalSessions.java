@@ -65,11 +65,11 @@ final class LocalSessions {
         ended.ifPresent(onRemoval);
     }
 
-    /** The sign-ins with an open token, which must be closed when the sign-in ends. */
+    /** The sign-ins with an open token, which must be closed when the sign-in ends. Closes those that have expired. */
     synchronized Set<Octets> withTokens() {
         Set<Octets> found = new HashSet<>();
         sessions.forEach((hash, session) -> {
-            if (session.token().isPresent()) {
+            if (session.token(System.nanoTime()).isPresent()) {
                 found.add(hash);
             }
         });

@@ -38,7 +38,9 @@ final class TokenPages implements Area {
         routes.page("/slots", this::slots);
         routes.page("/slots/{slot}", (request, parameters) -> slot(request, parameters.pathParam("slot")));
         routes.change(Change.of("/slots/create", AdminOperation.TOKEN_CREATE, "/slots", "")
-                .with(List.of("label", "soPin", "userPin", "minPinLength", "device"), List.of("minPinLength")));
+                .with(
+                        List.of("label", "soPin", "userPin", "minPinLength", "device", "unattended"),
+                        List.of("minPinLength", "unattended")));
         routes.change(change("rename", AdminOperation.TOKEN_RENAME, "").with("label"));
         routes.change(change("initialise", AdminOperation.TOKEN_INIT, "Token initialised. Now set its user PIN.")
                 .with("label", "soPin"));

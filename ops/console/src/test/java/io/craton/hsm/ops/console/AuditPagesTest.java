@@ -27,7 +27,6 @@ import io.craton.hsm.ops.rest.Api;
 import io.craton.hsm.ops.route.FakeNode;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.TokenSessions;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -49,7 +48,6 @@ class AuditPagesTest {
     private Path directory;
 
     private AuditLog log;
-    private TokenSessions sessions;
     private PageWriter writer;
     private AuditPages pages;
     private KeyUsagePages usage;
@@ -71,14 +69,8 @@ class AuditPagesTest {
                     .isTrue();
         }
         NodeAccess node = FakeNode.with(MemoryTrail.service(directory.resolve("audit")));
-        sessions = new TokenSessions(node);
         RouteCaller api = new RouteCaller(
-                Api.routes(
-                        new NodeFiles(directory).load(),
-                        node,
-                        sessions,
-                        () -> new Route.Text("text/plain", ""),
-                        "test"),
+                Api.routes(new NodeFiles(directory).load(), node, () -> new Route.Text("text/plain", ""), "test"),
                 new MemoryTrail().operators());
         writer = new PageWriter(node, "test", Assets.load());
         pages = new AuditPages(api, writer);
@@ -87,7 +79,6 @@ class AuditPagesTest {
 
     @AfterEach
     void close() {
-        sessions.close();
         log.close();
     }
 
@@ -148,11 +139,11 @@ class AuditPagesTest {
     @Test
     void namesNodesWhoseLogWasChanged() throws Exception {
         var tree = new ObjectMapper().readTree("""
-                {"size": 1234, "checkpoint": "craton-hsm/demo\\n1230\\nAAAA\\n\\n", "logs": [
-                  {"node": "n1", "anchored": 42, "time": "2026-12-18T12:00:00Z", "key": "", "cosigned": true},
-                  {"node": "n2", "anchored": 7, "time": "2026-12-18T12:00:00Z", "key": "", "cosigned": false,
-                   "broken": "vouched for others"}]}
-                """);
+            {"size": 1234, "checkpoint": "craton-hsm/demo\\n1230\\nAAAA\\n\\n", "logs": [
+              {"node": "n1", "anchored": 42, "time": "2026-12-18T12:00:00Z", "key": "", "cosigned": true},
+              {"node": "n2", "anchored": 7, "time": "2026-12-18T12:00:00Z", "key": "", "cosigned": false,
+               "broken": "vouched for others"}]}
+            """);
         Frame frame = writer.frame(request(Role.AUDITOR), Frame.Section.AUDIT, "Audit", CommandLines.AUDIT);
         String page =
                 writer.page("audit-integrity.jte", frame, Map.of("tree", tree)).html();
@@ -187,13 +178,13 @@ class AuditPagesTest {
         write(Act.of("GenerateKeyPair", slot, Act.detail("public_key", "2"), Act.detail("private_key", "33554435")));
         write(Act.of("DeriveKey", slot, Act.detail("key", "4"), Act.detail("object", "33554435")));
         write(Act.of("Sign", slot, Act.detail("key", "4")));
-        Stream.of("application.grant", "token-session.open", "DeleteAuditRecords")
+        Stream.of("application.grant", "backup.verify", "DeleteAuditRecords")
                 .map(Act::of)
                 .forEach(this::write);
 
         assertThat(page(false, Map.of("changes", "true")))
                 .contains("GenerateKeyPair<", "application.grant<", "DeleteAuditRecords<", "audit search --changes<")
-                .doesNotContain("DeriveKey<", "Sign<", "token-session.open<", "Act60<");
+                .doesNotContain("DeriveKey<", "Sign<", "backup.verify<", "Act60<");
     }
 
     @Test

@@ -15,9 +15,7 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
-import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.http.CertificateGate;
-import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.SessionGate;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.operators.CertificateProvider;
@@ -60,9 +58,7 @@ class ConsoleAuthenticatorTest {
         service = TestSignInService.of(new InMemoryOperatorState(), certificates);
         present = Optional.of(service);
         authenticator = new ConsoleAuthenticator(
-                new SessionGate(() -> present, new CertificateGate(certificates, () -> present)),
-                new Node(),
-                new RouteCaller(List.of(), new MemoryTrail().operators()));
+                new SessionGate(() -> present, new CertificateGate(certificates, () -> present)), new Node());
         token = ((SignIn.Accepted) service.signIn(new ClientCertificate(olga), new SourceAddress(HERE))).token();
     }
 

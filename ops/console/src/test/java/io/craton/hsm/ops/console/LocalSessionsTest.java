@@ -10,10 +10,10 @@ import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.ConsoleSession.OpenToken;
 import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.route.TokenCredential;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +47,7 @@ class LocalSessionsTest {
         SessionToken none = token();
         sessions.of(none, ANNE);
         ConsoleSession kept = sessions.of(open, ANNE);
-        assertThat(kept.use(Optional.of(new OpenToken("0", "id", true)))).isEmpty();
+        kept.open(new OpenToken("0", TokenCredential.WithoutPin.PUBLIC_ONLY));
         assertThat(sessions.withTokens()).containsExactly(open.hash());
         sessions.end(open.hash());
         sessions.end(open.hash());

@@ -10,8 +10,6 @@ import java.util.Set;
 final class RecordedChanges {
     /** Every other admin operation with a writing method counts, so that a new one is not hidden by mistake. */
     private static final Set<AdminOperation> READS = Set.of(
-            AdminOperation.TOKEN_SESSION_OPEN,
-            AdminOperation.TOKEN_SESSION_CLOSE,
             AdminOperation.BACKUP_DOWNLOAD,
             AdminOperation.BACKUP_VERIFY,
             AdminOperation.AUDIT_VERIFY,

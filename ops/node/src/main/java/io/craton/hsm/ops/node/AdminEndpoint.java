@@ -28,7 +28,6 @@ import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.ops.rest.Api;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.TokenSessions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +37,7 @@ import java.util.stream.Stream;
 final class AdminEndpoint implements AutoCloseable {
     private final ApiListener listener;
     private final Optional<ApiListener> health;
-    private final TokenSessions sessions;
+
     private final PrometheusExporter metrics;
     private final TrafficRecorder traffic;
     private final Optional<Console> console;
@@ -48,7 +47,6 @@ final class AdminEndpoint implements AutoCloseable {
     private AdminEndpoint(
             ApiListener listener,
             Optional<ApiListener> health,
-            TokenSessions sessions,
             PrometheusExporter metrics,
             TrafficRecorder traffic,
             Optional<Console> console,
@@ -56,7 +54,7 @@ final class AdminEndpoint implements AutoCloseable {
             Optional<GrpcListener> grpc) {
         this.listener = listener;
         this.health = health;
-        this.sessions = sessions;
+
         this.metrics = metrics;
         this.traffic = traffic;
         this.console = console;
@@ -80,13 +78,13 @@ final class AdminEndpoint implements AutoCloseable {
                     new SlotReadings(node),
                     () -> signIns(node, certificates),
                     TimeOfDay.CLOCK);
-            TokenSessions sessions = started.add(new TokenSessions(node));
+
             PrometheusExporter metrics = started.add(new PrometheusExporter(readings));
             TrafficRecorder traffic = started.add(TrafficRecorder.start(
                     configuration.node().dataDirectory(),
                     () -> node.admin().map(AdminService::lastKnown).orElse(List.of())));
-            List<Route<?, ?>> routes = Api.routes(
-                    configuration, node, sessions, metrics::scrape, ProgramVersion.number(), traffic.history());
+            List<Route<?, ?>> routes =
+                    Api.routes(configuration, node, metrics::scrape, ProgramVersion.number(), traffic.history());
             ApiListener listener = started.add(
                     ApiListener.start("admin", listenOn(admin.host(), admin.port(), tls), gate, trail, routes));
             Optional<ApiListener> health = Optional.empty();
@@ -119,7 +117,7 @@ final class AdminEndpoint implements AutoCloseable {
             }
             Optional<GrpcListener> grpc = grpc(configuration, tls, gate, trail, node, routes);
             started.keep();
-            return new AdminEndpoint(listener, health, sessions, metrics, traffic, console, jmx, grpc);
+            return new AdminEndpoint(listener, health, metrics, traffic, console, jmx, grpc);
         } catch (IllegalArgumentException | TlsFilesException e) {
             throw new NodeStartException("admin.operators: " + e.getMessage(), e);
         } catch (IOException e) {
@@ -161,7 +159,6 @@ final class AdminEndpoint implements AutoCloseable {
         grpc.ifPresent(GrpcListener::close);
         health.ifPresent(ApiListener::close);
         listener.close();
-        sessions.close();
         metrics.close();
         traffic.close();
     }

@@ -172,7 +172,7 @@ class ImageIT {
 
     private static void createToken() throws IOException {
         Files.setAttribute(Files.writeString(home().resolve("pin"), PIN), "unix:mode", 0600);
-        admin("token create --label first --unattended --so-pin-file pin --pin-file pin");
+        admin("token create --label first --so-pin-file pin --pin-file pin");
     }
 
     private static void signFromAnApplicationPod() throws IOException {

@@ -76,8 +76,8 @@ final class Probes implements AutoCloseable {
     void start() {
         AdminProgram admin = operators.securityOfficer();
         Path pin = cluster.clients().pinFile();
-        admin.doneWhenAvailable("token create --unattended --slot " + Token.PROBED.ordinal() + " --label "
-                + Token.PROBED + " --so-pin-file " + pin + " --pin-file " + pin);
+        admin.doneWhenAvailable("token create --slot " + Token.PROBED.ordinal() + " --label " + Token.PROBED
+                + " --so-pin-file " + pin + " --pin-file " + pin);
         HttpClient certified = onboard(admin, APPLICATION, "use,export,create,destroy,lifecycle");
         String apiToken =
                 admin.done("application api-token create " + APPLICATION).strip();

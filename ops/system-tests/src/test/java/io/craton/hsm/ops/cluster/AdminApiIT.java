@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.api.token.TokenHeaders;
 import io.craton.hsm.ops.cluster.ApiClient.Reply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.StreamSupport;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -38,13 +38,16 @@ class AdminApiIT {
     private static TestCluster cluster;
     private static ApiClient api;
 
+    private static final String API = "/api/v1/tokens/api";
+    private static final String PIN = TokenHeaders.USER_PIN;
+
     /** The slot in which the test creates its token. */
     private static String slot;
 
     @BeforeAll
     static void start() {
         cluster = TestCluster.shared().withOwnToken("many-objects");
-        slot = "/api/v1/slots/" + cluster.takeSlot();
+        slot = "/api/v1/tokens/slot:" + cluster.takeSlot();
         api = ApiClient.demo(cluster.home(), "n1");
     }
 
@@ -149,93 +152,92 @@ class AdminApiIT {
     @Test
     @Order(3)
     void initialisesATokenCreatesKeysAndPagesThroughThem() {
-        assertDone(api.post(slot + "/token", "{\"label\":\"api\",\"soPin\":\"" + SO_PIN + "\"}"));
+        assertDone(api.post(slot + "/init", "{\"label\":\"api\",\"soPin\":\"" + SO_PIN + "\"}"));
         assertDone(api.put(slot + "/user-pin", "{\"soPin\":\"" + SO_PIN + "\",\"newPin\":\"" + USER_PIN + "\"}"));
         assertThat(api.get(slot).at("/token/label").asText()).isEqualTo("api");
-        assertThat(api.get("/api/v1/slots").at("/slots").findValuesAsText("label"))
+        assertThat(api.get("/api/v1/tokens").at("/slots").findValuesAsText("label"))
                 .contains("api");
 
-        Reply wrong = api.post(slot + "/sessions", "{\"pin\":\"not the pin\"}");
+        Reply wrong = api.get(API + "/keys", PIN, "not%20the pin");
         assertThat(wrong.status()).isEqualTo(422);
         assertThat(wrong.at("/fault").asText()).isEqualTo("PIN_INCORRECT");
 
-        String session = open("{\"pin\":\"" + USER_PIN + "\"}");
+        assertThat(api.get(API + "/keys").at("/reason").asText()).isEqualTo("pin-required");
+        assertThat(api.get(API + "/keys", PIN, "100%").status()).isEqualTo(400);
+
         for (int i = 0; i < 5; i++) {
-            Reply made =
-                    api.post(session + "/keys", "{\"type\":\"ec\",\"label\":\"Key " + i + "\",\"id\":\"0" + i + "\"}");
+            Reply made = api.post(
+                    API + "/keys",
+                    "{\"type\":\"ec\",\"label\":\"Key " + i + "\",\"id\":\"0" + i + "\"}",
+                    PIN,
+                    USER_PIN);
             assertThat(made.status()).as(made.body()).isEqualTo(200);
         }
         List<String> seen = new ArrayList<>();
         String next = "";
         do {
-            Reply page = api.get(session + "/objects?limit=3" + (next.isEmpty() ? "" : "&cursor=" + next));
+            Reply page = api.get(API + "/objects?limit=3" + (next.isEmpty() ? "" : "&cursor=" + next), PIN, USER_PIN);
             assertThat(page.status()).as(page.body()).isEqualTo(200);
             page.at("/objects").forEach(object -> seen.add(object.get("object").asText()));
             next = page.at("/next").asText();
         } while (!next.isEmpty());
         assertThat(seen).hasSize(10).doesNotHaveDuplicates();
 
-        Reply found = api.get(session + "/objects?labelPart=KEY%203&objectClass=private-key");
+        Reply found = api.get(API + "/objects?labelPart=KEY%203&objectClass=private-key", PIN, USER_PIN);
         assertThat(found.at("/objects")).hasSize(1);
         String object = found.at("/objects/0/object").asText();
-        assertThat(api.get(session + "/objects/" + object).at("/extractable").asBoolean())
+        assertThat(api.get(API + "/objects/" + object, PIN, USER_PIN)
+                        .at("/extractable")
+                        .asBoolean())
                 .isFalse();
-        assertDone(api.delete(session + "/objects/" + object));
-        assertThat(api.get(session + "/objects/" + object).status()).isEqualTo(404);
+        assertDone(api.delete(API + "/objects/" + object, PIN, USER_PIN));
+        assertThat(api.get(API + "/objects/" + object, PIN, USER_PIN).status()).isEqualTo(404);
 
-        String open = open("{}");
-        assertThat(api.get(open + "/objects?limit=1000").at("/objects"))
+        assertThat(api.get(API + "/objects?limit=1000", TokenHeaders.PUBLIC_ONLY, "true")
+                        .at("/objects"))
                 .as("without a PIN public keys alone are seen")
                 .hasSize(5);
-        assertDone(api.delete(open));
-        assertDone(api.delete(session));
-        assertThat(api.get(session + "/objects").status()).isEqualTo(404);
+        assertThat(api.get(slot + "/sessions").at("/sessions")).isEmpty();
     }
 
     @Test
     @Order(4)
     void evictsAnApplicationThatHoldsASession() {
-        String held = open("{\"pin\":\"" + USER_PIN + "\"}");
-        JsonNode applications = api.get(slot + "/applications").at("/applications");
-        assertThat(applications).hasSize(1);
-        assertThat(applications.at("/0/login").asText()).isEqualTo("user");
-        String application = applications.at("/0/application").asText();
-        assertThat(api.get(slot + "/sessions?application=" + application).at("/sessions"))
-                .hasSize(1);
-
+        String token = "/api/v1/tokens/" + cluster.token();
+        LoopClient loop = cluster.loop(cluster.preferring("n1"), "sign", "held", 60);
         try (ApiClient elsewhere = ApiClient.demo(cluster.home(), "n3")) {
-            Awaitility.await()
-                    .atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(elsewhere
-                                    .get(slot + "/sessions")
-                                    .at("/sessions/0/name")
-                                    .asText())
-                            .isEqualTo("certificate:demo"));
-            assertDone(elsewhere.delete(slot + "/applications/certificate:demo"));
+            JsonNode process = await().atMost(Duration.ofMinutes(1))
+                    .until(
+                            () -> elsewhere.get(token + "/applications").at("/applications/0"),
+                            found -> found.path("login").asText().equals("user") && found.has("name"));
+            String id = process.path("application").asText();
+            String name = process.path("name").asText();
+            assertThat(api.get(token + "/sessions?application=" + id).at("/sessions"))
+                    .hasSize(1);
+
+            assertDone(elsewhere.delete(token + "/applications/" + name.replace(" ", "%20")));
+
             assertThat(elsewhere
                             .get("/api/v1/audit/records?operation=application.evict")
                             .at("/records/0/line")
                             .asText())
-                    .contains("\"name\":\"certificate:demo\"", "\"processes\":1", "\"token\":\"");
+                    .contains("\"name\":\"" + name + "\"", "\"processes\":1", "\"token\":\"" + cluster.token());
+        } finally {
+            loop.kill();
         }
-
-        assertThat(api.get(slot + "/applications").at("/applications")).isEmpty();
-        Reply refused = api.post(held + "/keys", "{\"type\":\"aes\",\"label\":\"late\"}");
-        assertThat(refused.status()).isEqualTo(404);
-        assertThat(refused.at("/fault").asText()).isEqualTo("SESSION_HANDLE_INVALID");
     }
 
     @Test
     @Order(5)
     void executesARepeatedRequestOnce() {
-        String session = open("{\"pin\":\"" + USER_PIN + "\"}");
+
         String body = "{\"type\":\"aes\",\"label\":\"once\"}";
-        Reply first = api.post(session + "/keys", body, "Idempotency-Key", "it-1");
-        Reply again = api.post(session + "/keys", body, "Idempotency-Key", "it-1");
+        Reply first = api.post(API + "/keys", body, "Idempotency-Key", "it-1", PIN, USER_PIN);
+        Reply again = api.post(API + "/keys", body, "Idempotency-Key", "it-1", PIN, USER_PIN);
 
         assertThat(again.body()).isEqualTo(first.body());
-        assertThat(api.get(session + "/objects?label=once").at("/objects")).hasSize(1);
-        assertDone(api.delete(session));
+        assertThat(api.get(API + "/objects?label=once", PIN, USER_PIN).at("/objects"))
+                .hasSize(1);
     }
 
     /** 12 000 objects with {@code -Dcraton.long=true}, which fit into the smallest heap. */
@@ -254,15 +256,15 @@ class AdminApiIT {
                 "fill",
                 String.valueOf(objects));
         try (ApiClient elsewhere = ApiClient.demo(cluster.home(), "n3")) {
-            Reply opened =
-                    elsewhere.post("/api/v1/slots/" + cluster.slot() + "/sessions", "{\"pin\":\"" + demoPin() + "\"}");
-            String session = prefix() + opened.at("/tokenSession").asText();
             Set<String> seen = new HashSet<>();
             String next = "";
             int pages = 0;
             do {
-                Reply page = elsewhere.get(session + "/objects?objectClass=secret-key&limit=1000"
-                        + (next.isEmpty() ? "" : "&cursor=" + next));
+                Reply page = elsewhere.get(
+                        "/api/v1/tokens/" + cluster.token() + "/objects?objectClass=secret-key&limit=1000"
+                                + (next.isEmpty() ? "" : "&cursor=" + next),
+                        PIN,
+                        demoPin());
                 assertThat(page.status()).as(page.body()).isEqualTo(200);
                 assertThat(page.at("/objects").size()).isBetween(1, 1_000);
                 page.at("/objects")
@@ -274,7 +276,6 @@ class AdminApiIT {
             } while (!next.isEmpty());
             assertThat(seen).hasSize(objects);
             assertThat(pages).isBetween(objects / 1_000, objects / 1_000 + 1);
-            assertDone(elsewhere.delete(session));
         }
     }
 
@@ -284,16 +285,6 @@ class AdminApiIT {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static String prefix() {
-        return "/api/v1/token-sessions/";
-    }
-
-    private static String open(String body) {
-        Reply opened = api.post(slot + "/sessions", body);
-        assertThat(opened.status()).as(opened.body()).isEqualTo(201);
-        return prefix() + opened.at("/tokenSession").asText();
     }
 
     private static void assertDone(Reply reply) {

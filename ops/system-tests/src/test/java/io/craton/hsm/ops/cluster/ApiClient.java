@@ -125,8 +125,8 @@ public final class ApiClient implements AutoCloseable {
         return send(headers.length == 0 ? request : request.headers(headers));
     }
 
-    Reply delete(String path) {
-        return send(withHeaders(request(path)).DELETE());
+    Reply delete(String path, String... headers) {
+        return send(withHeaders(request(path), headers).DELETE());
     }
 
     Reply post(String path, String body, String... headers) {

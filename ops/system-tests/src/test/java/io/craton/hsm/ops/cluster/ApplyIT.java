@@ -244,7 +244,7 @@ class ApplyIT {
             assertThat(access("store-b")).containsExactly("label=tls allow=sign");
             assertThat(apply(wanted, "--yes").out()).contains(requests(run));
 
-            for (int round = 0; round < 3; round++) {
+            for (int round = 0; round < 2; round++) {
                 ended(ExitCode.APPROVAL_PENDING, run);
                 requests(run)
                         .forEach(it -> ended(

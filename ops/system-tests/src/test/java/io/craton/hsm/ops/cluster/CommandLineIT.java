@@ -176,7 +176,7 @@ class CommandLineIT {
             assertThat(admin.json("fips status"))
                     .isEqualTo(api.get("/api/v1/self-tests").at(""));
             assertThat(admin.json("token list").at("/slots/0/token/serial"))
-                    .isEqualTo(api.get("/api/v1/slots").at("/slots/0/token/serial"));
+                    .isEqualTo(api.get("/api/v1/tokens").at("/slots/0/token/serial"));
         }
     }
 

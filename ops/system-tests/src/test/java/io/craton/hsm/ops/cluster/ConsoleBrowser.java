@@ -158,6 +158,12 @@ final class ConsoleBrowser implements AutoCloseable {
         return String.join(" ", page.locator("main > .notice").allInnerTexts());
     }
 
+    /** Goes to the keys of an unattended token. */
+    static void openKeys(Page page, String token) {
+        follow(page, "Keys");
+        follow(page, "Open token " + token);
+    }
+
     /** Clicks something that replaces the page. Fails at once if a form is rejected instead. */
     static void leave(Page page, Locator target) {
         page.evaluate(

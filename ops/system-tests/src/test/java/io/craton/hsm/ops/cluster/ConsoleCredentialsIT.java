@@ -179,10 +179,7 @@ class ConsoleCredentialsIT {
     }
 
     private void thePageOfTheKeyNamesTheApplication(Page page) throws IOException {
-        follow(page, "Keys");
-        button(page, "Open token " + cluster.token()).click();
-        field(page, "User PIN").fill(Files.readString(cluster.pinFile()).strip());
-        submit(page);
+        ConsoleBrowser.openKeys(page, cluster.token());
         follow(page, "orders");
         assertThat(page.locator(".facts").innerText()).contains("ChaCha20 256", "Derived and convergent");
         Awaitility.await()

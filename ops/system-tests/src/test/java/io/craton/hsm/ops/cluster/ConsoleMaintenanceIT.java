@@ -188,7 +188,7 @@ class ConsoleMaintenanceIT {
     }
 
     private void adoptAKeyOfTheDevice() throws IOException {
-        admin.done("token create --label signing --device hsm --so-pin-file %1$s --pin-file %1$s"
+        admin.done("token create --label signing --attended --device hsm --so-pin-file %1$s --pin-file %1$s"
                 .formatted(cluster.pinFile()));
         String pin = Files.readString(cluster.pinFile()).strip();
         open("/slots");
@@ -214,19 +214,14 @@ class ConsoleMaintenanceIT {
 
     private void completeChangesOfAKey() throws IOException {
         admin.done("approval require stop 1");
-        open("/keys");
-        button(page, "Open token " + cluster.token()).click();
-        String pin = Files.readString(cluster.pinFile()).strip();
-        field(page, "User PIN").fill(pin);
-        submit(page);
+        ConsoleBrowser.openKeys(page, cluster.token());
         button(page, "Generate key").click();
         field(page, "Label").fill("invoices");
         approve(submit(page), "\"invoices\"");
         button(page, "Complete").click();
-        field(page, "User PIN").fill(pin);
         assertThat(submit(page)).contains("Request completed");
 
-        open("/keys");
+        ConsoleBrowser.openKeys(page, cluster.token());
         follow(page, "invoices");
         button(page, "Change state").click();
         button(page, "Suspend").click();

@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import io.craton.hsm.auth.Role;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -107,9 +106,7 @@ class ConsoleTasksIT {
     private void generateAKeyAndRequestItsCertificate(Page page) throws IOException {
         follow(page, "Keys");
         checks.check(page, "choice of a token", Set.of(Role.CRYPTO_OFFICER));
-        button(page, "Open token " + cluster.token()).click();
-        field(page, "User PIN").fill(Files.readString(cluster.pinFile()).strip());
-        submit(page);
+        follow(page, "Open token " + cluster.token());
         generateTheKey(page);
 
         openTheKey(page);
@@ -128,8 +125,8 @@ class ConsoleTasksIT {
         submit(page);
     }
 
-    private static void openTheKey(Page page) {
-        follow(page, "Keys");
+    private void openTheKey(Page page) {
+        ConsoleBrowser.openKeys(page, cluster.token());
         follow(page, KEY);
     }
 
@@ -151,7 +148,7 @@ class ConsoleTasksIT {
         seen(page.locator("tbody th").getByText(KEY));
     }
 
-    private static void seeWhoMayUseTheKeyAndWhoDid(Page page) {
+    private void seeWhoMayUseTheKeyAndWhoDid(Page page) {
         openTheKey(page);
         seen(page.locator("[aria-labelledby=permitted]").getByText("billing"));
         Awaitility.await()
@@ -252,7 +249,7 @@ class ConsoleTasksIT {
         field(officer, "Change").selectOption("key.suspend");
         submit(officer);
 
-        follow(page, "Keys");
+        ConsoleBrowser.openKeys(page, cluster.token());
         field(page, "Select " + KEY).check();
         button(page, "Suspend").click();
         seen(page.locator("dialog[open] .picked").getByText(KEY));
@@ -265,7 +262,7 @@ class ConsoleTasksIT {
         seen(page.locator("tbody").getByText("Enabled"));
     }
 
-    private static void destroyTheKey(Page page) {
+    private void destroyTheKey(Page page) {
         openTheKey(page);
         button(page, "Destroy").click();
         seen(page.locator("dialog[open] .loss").getByText("billing"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import io.craton.hsm.core.SoftHsm;
 import io.craton.hsm.ops.alerts.AlertKind;
+import io.craton.hsm.ops.api.token.TokenHeaders;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,13 +105,10 @@ class DeviceAdminIT {
     private static void adopt(TestCluster cluster, AdminProgram admin) throws Exception {
         String login = " --token signing --pin-file " + cluster.pinFile();
         try (ApiClient api = ApiClient.demo(cluster.home(), "n1")) {
-            String withoutPin = "/api/v1/token-sessions/"
-                    + api.post("/api/v1/slots/1/sessions", "{}")
-                            .at("/tokenSession")
-                            .asText();
+            String keys = "/api/v1/tokens/signing/device-keys";
             assertThat(List.of(
-                            api.get(withoutPin + "/device-keys"),
-                            api.post(withoutPin + "/device-keys", "{\"label\":\"root-ca\"}")))
+                            api.get(keys, TokenHeaders.PUBLIC_ONLY, "true"),
+                            api.post(keys, "{\"label\":\"root-ca\"}", TokenHeaders.PUBLIC_ONLY, "true")))
                     .allSatisfy(reply -> assertThat(reply.body()).contains("USER_NOT_LOGGED_IN"));
         }
         assertThat(admin.done("device keys" + login))

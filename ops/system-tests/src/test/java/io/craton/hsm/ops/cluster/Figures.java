@@ -214,7 +214,7 @@ final class Figures implements AutoCloseable {
         String slot = String.valueOf(cluster.slot());
         String labels = "{id=\"" + slot + "\"}";
         Awaitility.await().atMost(DEADLINE).untilAsserted(() -> {
-            JsonNode token = api.get("/api/v1/slots/" + slot).at("/token");
+            JsonNode token = api.get("/api/v1/tokens/slot:" + slot).at("/token");
             assertThat(token.path("sessions").asInt()).isEqualTo(sessions);
             assertThat(token.path("objects").asInt()).isPositive();
             // The list omits the slots of tokens that other tests have deleted.

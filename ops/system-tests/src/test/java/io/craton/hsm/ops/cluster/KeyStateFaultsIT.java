@@ -91,7 +91,7 @@ class KeyStateFaultsIT {
                 .detail();
 
         try (ApiClient api = ApiClient.demo(cluster.home(), "n1")) {
-            String path = "/api/v1/slots/0/keys/" + key;
+            String path = "/api/v1/tokens/slot:0/keys/" + key;
             assertThat(api.get(path + "/state").status()).isEqualTo(200);
             cluster.signal("n3", "KILL");
             await().atMost(DEADLINE)

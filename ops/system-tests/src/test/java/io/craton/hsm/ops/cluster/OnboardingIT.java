@@ -223,16 +223,11 @@ class OnboardingIT {
                 .containsPattern("Permitted users .*" + PREFIX + "fetching");
         try (ConsoleBrowser browser = new ConsoleBrowser(cluster)) {
             Page page = browser.signIn(browser.operator("n1"), "n1");
-            ConsoleBrowser.follow(page, "Keys");
-            ConsoleBrowser.button(page, "Open token " + cluster.token()).click();
-            ConsoleBrowser.field(page, "User PIN")
-                    .fill(Files.readString(cluster.pinFile()).strip());
-            ConsoleBrowser.submit(page);
+            ConsoleBrowser.openKeys(page, cluster.token());
             assertThat(page.locator("tbody th:has(.pill:text-is('extractable')) a")
                             .allInnerTexts())
                     .contains("fetched")
                     .doesNotContain("kept");
-            ConsoleBrowser.leave(page, ConsoleBrowser.button(page, "Close token"));
         }
         // The profile has reached the listener: this key is active.
         client("fetching").call(Operation.DESTROY, fetched);

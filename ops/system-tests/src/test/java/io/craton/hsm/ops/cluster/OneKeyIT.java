@@ -17,7 +17,6 @@ import io.craton.hsm.ops.cluster.Signer.RefusedException;
 import io.craton.hsm.ops.cluster.Signer.Signature;
 import java.io.IOException;
 import java.net.http.HttpClient;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,17 +145,10 @@ class OneKeyIT {
         assertThat(audited("Sign", key)).isEqualTo(uses);
         try (ConsoleBrowser browser = new ConsoleBrowser(cluster)) {
             Page page = browser.signIn(browser.operator("n1"), "n1");
-            ConsoleBrowser.follow(page, "Keys");
-            ConsoleBrowser.button(page, "Open token " + cluster.token()).click();
-            ConsoleBrowser.field(page, "User PIN")
-                    .fill(Files.readString(cluster.pinFile()).strip());
-            ConsoleBrowser.submit(page);
+            ConsoleBrowser.openKeys(page, cluster.token());
             ConsoleBrowser.follow(page, key.name());
             assertThat(page.locator("section[aria-labelledby=recent] tbody th").allInnerTexts())
                     .containsExactlyInAnyOrderElementsOf(uses.keySet());
-            // The operator's session would prevent the deletion of the token.
-            page.goBack();
-            ConsoleBrowser.leave(page, ConsoleBrowser.button(page, "Close token"));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.ops.api.token.TokenHeaders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,8 @@ class SupportBundleIT {
         signInToken = cluster.signIn("n1");
         admin.done("key list --slot 0 --pin-file " + cluster.pinFile());
         try (ApiClient api = ApiClient.demo(cluster.home(), "n1")) {
-            api.post("/api/v1/slots/0/sessions", "{\"pin\":[\"" + WRONG_PIN + "\"");
+            api.put("/api/v1/tokens/slot:0/user-pin", "{\"soPin\":[\"" + WRONG_PIN + "\"");
+            api.get("/api/v1/tokens/slot:0/keys", TokenHeaders.USER_PIN, WRONG_PIN + "%");
             api.post(
                     "/api/v1/sign-in",
                     "{\"provider\":\"local\",\"name\":\"support\",\"password\":\"" + WRONG_PASSWORD + "\"}");

@@ -189,8 +189,8 @@ final class TestCluster implements AutoCloseable {
         AdminProgram.demo(this, directory)
                 .doneApproved(
                         this,
-                        "token create --unattended --slot " + slot + " --label " + device + " --device " + device
-                                + " --so-pin-file " + pinFile() + " --pin-file " + pinFile());
+                        "token create --slot " + slot + " --label " + device + " --device " + device + " --so-pin-file "
+                                + pinFile() + " --pin-file " + pinFile());
         return view(new Token(slot, device));
     }
 

@@ -50,27 +50,28 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("own-cluster")
 class ApprovedModeIT {
     private static final String SIGNED = """
-            eval "$("$0" env --for aws)"
-            curl -sS --cacert "$AWS_CA_BUNDLE" -u "$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY" -w '%header{craton-fips-approved} %{http_code}' -d "$2" \\
-            """;
+        eval "$("$0" env --for aws)"
+        curl -sS --cacert "$AWS_CA_BUNDLE" -u "$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY" -w '%header{craton-fips-approved} %{http_code}' -d "$2" \\
+        """;
     private static final String AWS = SIGNED + """
-            --aws-sigv4 "aws:amz:$AWS_REGION:kms" -H "Content-Type: application/x-amz-json-1.1" \\
-            -H "X-Amz-Target: TrentService.$1" "$AWS_ENDPOINT_URL_KMS/"
-            """;
+        --aws-sigv4 "aws:amz:$AWS_REGION:kms" -H "Content-Type: application/x-amz-json-1.1" \\
+        -H "X-Amz-Target: TrentService.$1" "$AWS_ENDPOINT_URL_KMS/"
+        """;
     private static final String XKS = SIGNED + """
-            --aws-sigv4 "aws:amz:$AWS_REGION:kms-xks-proxy" -H "Content-Type: application/json" \\
-            "$AWS_ENDPOINT_URL_KMS/kms/xks/v1$1"
-            """;
+        --aws-sigv4 "aws:amz:$AWS_REGION:kms-xks-proxy" -H "Content-Type: application/json" \\
+        "$AWS_ENDPOINT_URL_KMS/kms/xks/v1$1"
+        """;
     private static final String AZURE = """
-            eval "$("$0" env --for azure)"
-            curl -sS --cacert "$SSL_CERT_FILE" -H "Authorization: Bearer $IDENTITY_HEADER" -w '%header{craton-fips-approved} %{http_code}' \\
-                --json "$2" "$AZURE_KEYVAULT_URL$1"
-            """;
+        eval "$("$0" env --for azure)"
+        curl -sS --cacert "$SSL_CERT_FILE" -H "Authorization: Bearer $IDENTITY_HEADER" -w '%header{craton-fips-approved} %{http_code}' \\
+            --json "$2" "$AZURE_KEYVAULT_URL$1"
+        """;
 
     private static final String SHA256_OF_ABC = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
     private static final String LIBRARY = "pkcs11-gateway/client/target/native/libcraton_hsm.so";
     private static final String IMPORT =
-            "eval \"$($0/bin/craton env)\"; $0/bin/craton-admin key import --label old --token craton-demo --pin-file user.pin old.pem";
+            "eval \"$($0/bin/craton env)\"; $0/bin/craton-admin key import --label old --token craton-demo --pin-file"
+                    + " user.pin old.pem";
 
     @TempDir
     Path directory;
@@ -101,8 +102,8 @@ class ApprovedModeIT {
                         .succeeds()
                         .out())
                 .contains("old");
-        shell(
-                        "eval \"$($0/bin/craton env)\"; $0/bin/craton-admin token policy --token craton-demo --add-exemption prehashed-signing")
+        shell("eval \"$($0/bin/craton env)\"; $0/bin/craton-admin token policy --token craton-demo"
+                        + " --add-exemption prehashed-signing")
                 .succeeds();
         // Keys are marked only once every node is known to be able to read the mark.
         Awaitility.await()
@@ -310,11 +311,10 @@ class ApprovedModeIT {
 
     private void appliesToOperators() throws IOException, InterruptedException {
         String script = """
-                cd "$CRATON_HOME"
-                post() { curl -sS --cacert ca/ca.pem --cert operators/demo.pem --key operators/demo.key --json "$@"; }
-                session=$(post "{\\"pin\\":\\"$(cat user.pin)\\"}" "$1/slots/0/sessions" | cut -d '"' -f 4)
-                post "$2" -w '%header{craton-fips-approved}' "$1/token-sessions/$session/keys"
-                """;
+            cd "$CRATON_HOME"
+            post() { curl -sS --cacert ca/ca.pem --cert operators/demo.pem --key operators/demo.key --json "$@"; }
+            post "$2" -w '%header{craton-fips-approved}' "$1/tokens/slot:0/keys"
+            """;
         String api = NodeConf.read(configuration).adminUrl().orElseThrow() + "/api/v1";
 
         assertThat(curl(script, api, "{'type':'aes','label':'of-an-operator'}")).endsWith("true");
@@ -325,11 +325,11 @@ class ApprovedModeIT {
 
     private void appliesToAFileOfKeys() throws IOException, InterruptedException {
         String apply = """
-                eval "$($0/bin/craton env)"
-                cp -p user.pin craton-demo.user.pin
-                echo 'tokens: {craton-demo: {keys: {applied-TYPE: {type: TYPE}}}}' >hsm.yaml
-                $0/bin/craton-admin apply hsm.yaml --only keys --pin-directory . --yes
-                """;
+            eval "$($0/bin/craton env)"
+            cp -p user.pin craton-demo.user.pin
+            echo 'tokens: {craton-demo: {keys: {applied-TYPE: {type: TYPE}}}}' >hsm.yaml
+            $0/bin/craton-admin apply hsm.yaml --only keys --pin-directory . --yes
+            """;
 
         assertThat(shell(apply.replace("TYPE", "ec-p-256")).succeeds().out()).contains("applied-", "matches hsm.yaml");
         assertThat(shell(apply.replace("TYPE", "ed25519")).err()).contains("approved mode");
@@ -388,10 +388,10 @@ class ApprovedModeIT {
     /** Posts JSON with single quotes as the demo application. Returns the body of the response, its indicator and its status. */
     private String kms(String path, String json) throws IOException, InterruptedException {
         String script = """
-                eval "$("$0" env --for vault)"
-                curl -sS --cacert "$VAULT_CACERT" -H "Authorization: Bearer $VAULT_TOKEN" -w '%header{craton-fips-approved} %{http_code}' \\
-                    --json "$2" "$VAULT_ADDR$1"
-                """;
+            eval "$("$0" env --for vault)"
+            curl -sS --cacert "$VAULT_CACERT" -H "Authorization: Bearer $VAULT_TOKEN" -w '%header{craton-fips-approved} %{http_code}' \\
+                --json "$2" "$VAULT_ADDR$1"
+            """;
         return curl(script, path, json);
     }
 

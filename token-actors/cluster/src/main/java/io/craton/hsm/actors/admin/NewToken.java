@@ -11,11 +11,17 @@ import java.util.Optional;
  * @param minPinBytes the token's minimum length of new PINs, including these two; 0 if it has none of its own
  */
 public record NewToken(
-        String replaces, String label, int minPinBytes, Secret soPin, Secret userPin, Optional<DeviceBinding> device)
+        String replaces,
+        String label,
+        int minPinBytes,
+        Secret soPin,
+        Secret userPin,
+        boolean isUnattended,
+        Optional<DeviceBinding> device)
         implements AutoCloseable {
-    /** A software token. */
+    /** An attended software token. */
     public NewToken(String replaces, String label, int minPinBytes, Secret soPin, Secret userPin) {
-        this(replaces, label, minPinBytes, soPin, userPin, Optional.empty());
+        this(replaces, label, minPinBytes, soPin, userPin, false, Optional.empty());
     }
 
     @Override

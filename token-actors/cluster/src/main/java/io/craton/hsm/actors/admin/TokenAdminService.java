@@ -86,6 +86,7 @@ final class TokenAdminService implements TokenManager {
                                         token.minPinBytes(),
                                         soPin,
                                         userPin,
+                                        token.isUnattended(),
                                         token.device(),
                                         replyTo),
                                 TokenReply.Answer.class)))

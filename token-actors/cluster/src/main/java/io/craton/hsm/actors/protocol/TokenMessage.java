@@ -60,11 +60,14 @@ public sealed interface TokenMessage extends ClusterMessage {
             int minPinBytes,
             Octets soPin,
             Octets userPin,
+            boolean isUnattended,
             Optional<DeviceBinding> device,
             ActorRef<TokenReply> replyTo)
             implements Requested {}
 
-    record LogIn(Cause cause, SessionHandle session, Role role, Octets pin, ActorRef<TokenReply> replyTo)
+    /** @param isOperator an operator logs in again for each request, so the leader remembers the result for a minute */
+    record LogIn(
+            Cause cause, SessionHandle session, Role role, Octets pin, boolean isOperator, ActorRef<TokenReply> replyTo)
             implements Requested {}
 
     /**

@@ -1,6 +1,7 @@
 package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.seal.LoginKeys;
 import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.SlotId;
@@ -13,6 +14,7 @@ import io.craton.hsm.crypto.seal.DataKey;
 import io.craton.hsm.crypto.seal.PinWrap;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /** Opens the PINs that nodes send to a token's leader, and encrypts data keys with new ones. Thread-safe. */
 final class NewPins {
@@ -59,7 +61,7 @@ final class NewPins {
     }
 
     /** Slow. */
-    TokenCommand creation(TokenMessage.CreateToken it) {
+    TokenCommand creation(TokenMessage.CreateToken it, LoginKeys loginKeys) {
         try (DataKey key = DataKey.generate(crypto::random)) {
             return new TokenCommand.CreateToken(
                     it.cause(),
@@ -69,6 +71,7 @@ final class NewPins {
                     it.minPinBytes(),
                     wrap(key, it.soPin()),
                     wrap(key, it.userPin()),
+                    it.isUnattended() ? Optional.of(loginKeys.sealUnattended(key)) : Optional.empty(),
                     it.device());
         }
     }

@@ -90,11 +90,18 @@ final class PinService implements AutoCloseable {
     /**
      * @param sealedPin as received from the application's node
      * @param isOwnPinOnly whether the request is prohibited unless it concerns the application's own PIN
+     * @param isRemembered see {@link PinVerifier#openForOperator}
      */
     private record Check(
-            Role role, Cause cause, PinUse use, Octets sealedPin, boolean isOwnPinOnly, OnCorrectPin then) {
+            Role role,
+            Cause cause,
+            PinUse use,
+            Octets sealedPin,
+            boolean isOwnPinOnly,
+            boolean isRemembered,
+            OnCorrectPin then) {
         Check(Role role, Cause cause, PinUse use, Octets sealedPin, OnCorrectPin then) {
-            this(role, cause, use, sealedPin, false, then);
+            this(role, cause, use, sealedPin, false, false, then);
         }
 
         OwnerId owner() {
@@ -109,6 +116,7 @@ final class PinService implements AutoCloseable {
     private final PinVerifier verifier;
     private final PinRequests requests;
     private final PinBackOff backOff = new PinBackOff();
+    private boolean isExpiryScheduled;
 
     /** @param iterations of PBKDF2 for PINs that are set from now on */
     PinService(SlotId slot, CryptoModule crypto, ClusterKey clusterKey, int iterations, ObjectVault vault, Host host) {
@@ -129,6 +137,8 @@ final class PinService implements AutoCloseable {
                 it.cause(),
                 new PinUse.ForLogin(it.session(), it.role()),
                 it.pin(),
+                false,
+                it.isOperator() && it.role() == Role.USER,
                 key -> new TokenCommand.LogIn(
                         it.cause(), it.session(), it.role(), vault.loginKeys().seal(key, crypto))));
     }
@@ -157,6 +167,7 @@ final class PinService implements AutoCloseable {
                 new PinUse.ForChange(it.session(), role),
                 it.oldPin(),
                 !it.mayChangeShared(),
+                false,
                 key -> new TokenCommand.ChangePin(it.cause(), it.session(), role, newPins.wrap(key, it.newPin()))));
     }
 
@@ -191,7 +202,7 @@ final class PinService implements AutoCloseable {
         requests.inTurn(
                 Role.SECURITY_OFFICER,
                 it.cause(),
-                (_, turn) -> requests.finishWith(it.cause(), turn, () -> newPins.creation(it)));
+                (_, turn) -> requests.finishWith(it.cause(), turn, () -> newPins.creation(it, vault.loginKeys())));
     }
 
     /** Refuses a new PIN that is too short for this token, unless the request is a retry that has a result. */
@@ -321,9 +332,11 @@ final class PinService implements AutoCloseable {
     }
 
     private void verify(TokenState state, Check check, Ticket turn) {
+        long nowNanos = host.nanoTime();
         host.continueWith(
-                requests.offload(() -> commandOf(state, check)),
+                requests.offload(() -> commandOf(state, check, nowNanos)),
                 (now, command) -> {
+                    expireRemembered();
                     // A PIN that was replaced during the check is no longer valid.
                     boolean stillThePin = PinVerifier.wrapped(now, check.role(), check.owner())
                             .equals(PinVerifier.wrapped(state, check.role(), check.owner()));
@@ -339,15 +352,32 @@ final class PinService implements AutoCloseable {
                                     .orElseGet(() -> new TokenCommand.FailPinTry(check.cause())));
                 },
                 () -> {
+                    expireRemembered();
                     requests.end(turn);
                     requests.failed(check.cause());
                 });
     }
 
+    /** Keeps one timer running while the verifier remembers a key. */
+    private void expireRemembered() {
+        if (!isExpiryScheduled) {
+            verifier.expire(host.nanoTime()).ifPresent(left -> {
+                isExpiryScheduled = true;
+                host.later(left, _ -> {
+                    isExpiryScheduled = false;
+                    expireRemembered();
+                });
+            });
+        }
+    }
+
     /** The command that follows from a correct PIN, or empty if it is wrong. */
-    private Optional<TokenCommand> commandOf(TokenState state, Check check) {
+    private Optional<TokenCommand> commandOf(TokenState state, Check check, long nowNanos) {
         try (Secret pin = newPins.open(check.sealedPin())) {
-            return verifier.open(state, check.role(), check.owner(), pin).map(key -> {
+            Optional<DataKey> opened = check.isRemembered()
+                    ? verifier.openForOperator(state, check.owner(), pin, nowNanos)
+                    : verifier.open(state, check.role(), check.owner(), pin);
+            return opened.map(key -> {
                 try (key) {
                     return check.then().command(key);
                 }
@@ -380,5 +410,6 @@ final class PinService implements AutoCloseable {
     @Override
     public void close() {
         requests.close();
+        verifier.close();
     }
 }

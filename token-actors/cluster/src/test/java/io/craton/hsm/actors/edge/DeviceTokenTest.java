@@ -180,6 +180,7 @@ final class DeviceTokenTest {
                 0,
                 user.pin(TestApplication.SO_PIN),
                 user.pin(TestApplication.USER_PIN),
+                false,
                 Optional.of(DEVICE))) {
             done(cluster.admin("n1").tokenManager().create(fresh, token, call.request(), call.deadlineNanos()));
         }

@@ -268,7 +268,7 @@ public final class InMemoryNode {
     /** Like {@link #initialize(SlotId, String)}, for a token in an attached device. */
     public void initialize(SlotId slot, String label, DeviceBinding device) {
         hasDemoPins = false;
-        try (NewToken token = new NewToken("", label, 0, pin(SO_PIN), pin(USER_PIN), Optional.of(device))) {
+        try (NewToken token = new NewToken("", label, 0, pin(SO_PIN), pin(USER_PIN), false, Optional.of(device))) {
             done(admin.tokenManager().create(slot, token, call().request(), deadline()));
         }
         setPolicy(slot, policyOfNewTokens);

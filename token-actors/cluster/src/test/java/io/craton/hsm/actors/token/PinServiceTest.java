@@ -83,6 +83,53 @@ class PinServiceTest {
         assertThat(vault.dataKey(host.state)).isPresent();
     }
 
+    /** A derivation starts the minute again, so the time that is left shows whether there was one. */
+    @Test
+    void remembersAnOperatorsCheckForAMinuteAndOnlyForTheSamePin() {
+        PinVerifier verifier = new PinVerifier(CRYPTO.pinWrap(), clusterKey, vault);
+        long minute = PinVerifier.REMEMBERED.toNanos();
+
+        assertThat(opens(verifier, "right pin", 0)).isTrue();
+        verifier.forget();
+        assertThat(opens(verifier, "wrong pin", 1)).isFalse();
+        assertThat(opens(verifier, "right pin", minute - 1)).isTrue();
+        assertThat(verifier.expire(minute - 1)).contains(Duration.ofNanos(1));
+        assertThat(verifier.expire(minute)).isEmpty();
+
+        assertThat(opens(verifier, "right pin", minute)).isTrue();
+        host.happened(new TokenEvent.PinSet(next(), Role.USER, wrapped("another pin")));
+        assertThat(opens(verifier, "right pin", minute)).isFalse();
+        verifier.close();
+        assertThat(verifier.expire(minute)).isEmpty();
+    }
+
+    private boolean opens(PinVerifier verifier, String pin, long nowNanos) {
+        try (Secret secret = secret(pin)) {
+            Optional<DataKey> key = verifier.openForOperator(host.state, APPLICATION.owner(), secret, nowNanos);
+            key.ifPresent(DataKey::close);
+            return key.isPresent();
+        }
+    }
+
+    @Test
+    void setsATimerForTheRememberedKeyOfAnOperatorOnly() {
+        logIn(next(), "right pin");
+        host.runLongWork();
+        assertThat(host.waited).isZero();
+
+        host.happened(new TokenEvent.SessionOpened(cause(5, 2), session(5), true, "n1"));
+        service.logIn(new TokenMessage.LogIn(
+                cause(5, 3),
+                session(5),
+                Role.USER,
+                sealed("right pin"),
+                true,
+                TestInbox.<TokenReply>create().getRef()));
+        host.runLongWork();
+
+        assertThat(host.waited).isEqualTo(PinVerifier.REMEMBERED);
+    }
+
     @Test
     void chargesATryBeforeThePinIsLookedAt() {
         TestInbox<TokenReply> reply = logIn(next(), "wrong pin");
@@ -318,7 +365,7 @@ class PinServiceTest {
 
     private TestInbox<TokenReply> logIn(Cause cause, SessionHandle in, String pin) {
         TestInbox<TokenReply> reply = TestInbox.create();
-        service.logIn(new TokenMessage.LogIn(cause, in, Role.USER, sealed(pin), reply.getRef()));
+        service.logIn(new TokenMessage.LogIn(cause, in, Role.USER, sealed(pin), false, reply.getRef()));
         return reply;
     }
 
@@ -352,7 +399,8 @@ class PinServiceTest {
     @Test
     void answersADeviceErrorToAPinThatWasNotSealedByThisCluster() {
         TestInbox<TokenReply> reply = TestInbox.create();
-        service.logIn(new TokenMessage.LogIn(next(), session, Role.USER, Octets.wrap(new byte[60]), reply.getRef()));
+        service.logIn(
+                new TokenMessage.LogIn(next(), session, Role.USER, Octets.wrap(new byte[60]), false, reply.getRef()));
         host.runLongWork();
         assertThat(reply.receiveMessage()).isEqualTo(new TokenReply.Refusal(Fault.DEVICE_ERROR));
     }
@@ -363,7 +411,7 @@ class PinServiceTest {
         ended.close();
         TestInbox<TokenReply> reply = TestInbox.create();
         new PinService(SLOT, ended, clusterKey, PinWrap.MIN_ITERATIONS, vault, host)
-                .logIn(new TokenMessage.LogIn(next(), session, Role.USER, sealed("right pin"), reply.getRef()));
+                .logIn(new TokenMessage.LogIn(next(), session, Role.USER, sealed("right pin"), false, reply.getRef()));
         host.runLongWork();
         assertThat(reply.receiveMessage()).isEqualTo(new TokenReply.Refusal(Fault.DEVICE_ERROR));
         assertThat(host.state.login(APPLICATION)).isEmpty();
@@ -400,7 +448,7 @@ class PinServiceTest {
     void spendsNoTryOnARequestThatMayNotLogIn() {
         TestInbox<TokenReply> reply = TestInbox.create();
         SessionHandle foreign = SessionHandle.of(SLOT, 99);
-        service.logIn(new TokenMessage.LogIn(next(), foreign, Role.USER, sealed("right pin"), reply.getRef()));
+        service.logIn(new TokenMessage.LogIn(next(), foreign, Role.USER, sealed("right pin"), false, reply.getRef()));
         assertThat(reply.receiveMessage()).isEqualTo(new TokenReply.Refusal(Fault.SESSION_HANDLE_INVALID));
         assertThat(tries()).isZero();
         assertThat(host.longWork).isEmpty();

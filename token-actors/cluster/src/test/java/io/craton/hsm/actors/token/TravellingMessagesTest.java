@@ -327,7 +327,8 @@ class TravellingMessagesTest {
                 new TokenCommand.LogInWithoutPin(CAUSE, SESSION, BLOB),
                 new TokenCommand.ChangeUnattended(CAUSE, "serial", new UnattendedChange.Enabled(BLOB)),
                 new TokenCommand.RestrictUnattended(new UnattendedChange.Disabled(), CAUSE.request()),
-                new TokenCommand.CreateToken(CAUSE, "", "label", "serial", 0, wrapped, wrapped, Optional.of(DEVICE)),
+                new TokenCommand.CreateToken(
+                        CAUSE, "", "label", "serial", 0, wrapped, wrapped, Optional.of(BLOB), Optional.of(DEVICE)),
                 new TokenCommand.LogIn(CAUSE, SESSION, Role.USER, BLOB),
                 new TokenCommand.LogInForUse(CAUSE, SESSION, OBJECT, 7, 1_000),
                 new TokenCommand.SetUserPin(CAUSE, SESSION, wrapped),
@@ -364,7 +365,7 @@ class TravellingMessagesTest {
                 new TokenMessage.ReadLedger(DEVICE, "k", replyTo),
                 new TokenMessage.Change(new TokenCommand.LogOut(CAUSE, SESSION), replyTo),
                 new TokenMessage.InitializeToken(CAUSE, BLOB, "label", replyTo),
-                new TokenMessage.LogIn(CAUSE, SESSION, Role.SECURITY_OFFICER, BLOB, replyTo),
+                new TokenMessage.LogIn(CAUSE, SESSION, Role.SECURITY_OFFICER, BLOB, true, replyTo),
                 new TokenMessage.LogInForUse(CAUSE, SESSION, OBJECT, 7, BLOB, replyTo),
                 new TokenMessage.LendKey(APPLICATION, SESSION, OBJECT, 7, replyTo),
                 new TokenMessage.SetUserPin(CAUSE, SESSION, BLOB, replyTo),
@@ -410,7 +411,8 @@ class TravellingMessagesTest {
                 new TokenMessage.LeaseKeyState(OBJECT, "n2", 4, replyTo),
                 new TokenMessage.ReadBusiest(20_000, 5, replyTo),
                 new TokenMessage.InspectToken(replyTo),
-                new TokenMessage.CreateToken(CAUSE, "00ff", "label", 12, BLOB, BLOB, Optional.of(DEVICE), replyTo),
+                new TokenMessage.CreateToken(
+                        CAUSE, "00ff", "label", 12, BLOB, BLOB, true, Optional.of(DEVICE), replyTo),
                 new TokenMessage.ListApplications(Optional.of(APPLICATION), 10, replyTo),
                 new TokenMessage.ListSessions(Optional.empty(), SESSION, 10, replyTo),
                 new TokenMessage.AttachApplication(APPLICATION, "n2/0011/1", replyTo),

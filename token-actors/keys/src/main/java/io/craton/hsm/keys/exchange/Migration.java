@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The batches that a token session may import. It ends with the session. Thread-safe. */
+/** The batches that an operator has announced, and may therefore import. Thread-safe. */
 public final class Migration {
     private final Set<Octets> batches;
     private int objectsLeft;

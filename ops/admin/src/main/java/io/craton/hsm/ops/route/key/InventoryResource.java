@@ -81,9 +81,18 @@ public final class InventoryResource {
                 Route.of(InventoryApi.LIST, call -> {
                             HsmService hsm = ServingNode.hsm(node);
                             Query query = query(call.request(), hsm.slots());
+                            logInIfAsked(call);
                             return page(hsm, ServingNode.admin(node), query, call);
                         })
                         .keptToOwnTokens());
+    }
+
+    /** While anyone is logged in, an attended token describes its private keys. Other roles must not try PINs. */
+    private void logInIfAsked(ApiCall<InventoryRequest> call) {
+        Integer slot = call.request().slot();
+        if (slot != null && call.caller().may(AdminOperation.KEY_LIST, SlotSet.of(new SlotId(slot)))) {
+            var _ = call.login().keysWithOptionalPin(node, call, new SlotId(slot));
+        }
     }
 
     private static Query query(InventoryRequest request, int slots) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Removes the constraints that applications have set. Like a change of state, this needs no token session. */
+/** Removes the constraints that applications have set. Like a change of state, this needs no login. */
 final class KeyConstraintResource {
     private final KeyRoutes routes;
 
@@ -57,7 +57,7 @@ final class KeyConstraintResource {
 
     private KeyChanged remove(KeyCall<?> call, Key key, ConstraintKind kind, String name) {
         UnknownOutcome.checkBy(
-                call.api(), later -> kind.of(routes.open(later).key()).isEmpty());
+                call.api(), later -> kind.of(routes.withoutLogin(later).key()).isEmpty());
         Key after = call.keys().edit(key, List.of(kind.removal()));
         if (kind.of(after).isPresent()) {
             throw Refusal.conflict(KeyWords.capitalized(name) + " is a copy. Remove the constraint from its original.");

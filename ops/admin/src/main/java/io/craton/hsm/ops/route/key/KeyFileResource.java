@@ -57,7 +57,8 @@ final class KeyFileResource {
                                     return plan.action().get();
                                 }))
                         .describedBy(api -> withPlan(
-                                routes.open(api), plan -> plan.summary().get())),
+                                routes.open(KeyApi.IMPORT, api),
+                                plan -> plan.summary().get())),
                 routes.direct(
                         KeyApi.CHECK_IMPORT,
                         call -> withPlan(call, plan -> plan.preview().get())),

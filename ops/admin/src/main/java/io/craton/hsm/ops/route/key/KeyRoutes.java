@@ -1,10 +1,7 @@
 package io.craton.hsm.ops.route.key;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.keys.KeyService;
@@ -15,10 +12,7 @@ import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.TokenSession;
-import io.craton.hsm.ops.route.TokenSessions;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -40,16 +34,14 @@ public final class KeyRoutes {
     }
 
     private final NodeAccess node;
-    private final TokenSessions sessions;
 
-    KeyRoutes(NodeAccess node, TokenSessions sessions) {
+    KeyRoutes(NodeAccess node) {
         this.node = node;
-        this.sessions = sessions;
     }
 
     /** All routes for keys and objects. */
-    public static List<Route<?, ?>> all(NodeAccess node, TokenSessions sessions) {
-        KeyRoutes routes = new KeyRoutes(node, sessions);
+    public static List<Route<?, ?>> all(NodeAccess node) {
+        KeyRoutes routes = new KeyRoutes(node);
         return Stream.of(
                         new ObjectResource(routes).routes(),
                         new KeyResource(routes).routes(),
@@ -77,14 +69,14 @@ public final class KeyRoutes {
 
     /** A route that needs no approval. */
     <Q extends Record, R extends Record> Route<Q, R> direct(Endpoint<Q, R> endpoint, Function<KeyCall<Q>, R> handler) {
-        return Route.of(endpoint, call -> handler.apply(open(call)));
+        return Route.of(endpoint, call -> handler.apply(open(endpoint, call)));
     }
 
     /** A route whose plan is shown to approvers if it needs any. */
     <Q extends Record, R extends Record> Route<Q, R> planned(
             Endpoint<Q, R> endpoint, Function<KeyCall<Q>, Plan<R>> planner) {
         return direct(endpoint, call -> execute(call, planner.apply(call))).describedBy(api -> {
-            KeyCall<Q> call = open(api);
+            KeyCall<Q> call = open(endpoint, api);
             return summary(call, planner.apply(call));
         });
     }
@@ -98,29 +90,27 @@ public final class KeyRoutes {
         return call.summary(plan.words()).basedOn(plan.basis());
     }
 
-    /** Reaches the token through the caller's token session, or without a session if the route names a slot. */
-    <Q> KeyCall<Q> open(ApiCall<Q> call) {
-        if (!call.parameters().containsKey(AdminOperation.TOKEN_SESSION)) {
-            return new KeyCall<>(call, node, OperatorApplication.keys(node, call, slot(call)));
-        }
-        return new KeyCall<>(call, node, session(call).keys(node, call));
+    /** Reaches the call's token, with a login if the operation needs one. */
+    <Q extends Record> KeyCall<Q> open(Endpoint<Q, ?> endpoint, ApiCall<Q> call) {
+        SlotId slot = Parameters.slot(call);
+        return new KeyCall<>(
+                call,
+                node,
+                endpoint.operation().logsIn()
+                        ? call.login().keys(node, call, slot)
+                        : call.login().keysWithOptionalPin(node, call, slot));
     }
 
-    TokenSession session(ApiCall<?> call) {
-        return sessions.require(
-                call.parameter(AdminOperation.TOKEN_SESSION), call.caller().id());
+    /** For finding out the outcome of a change after its request has ended. */
+    <Q> KeyCall<Q> withoutLogin(ApiCall<Q> call) {
+        return new KeyCall<>(call, node, OperatorApplication.keys(node, call, Parameters.slot(call)));
     }
 
     /** The token asks for the PIN only if a part of the key is private. */
     <Q> KeyCall<Q> asUser(KeyCall<Q> call) {
-        if (!session(call.api()).login().equals(Optional.of(Role.USER))) {
+        if (call.api().login().isPublicOnly()) {
             throw Refusal.of(Fault.USER_NOT_LOGGED_IN);
         }
         return call;
-    }
-
-    static SlotId slot(ApiCall<?> call) {
-        return Parameters.slot(call.parameter("slot"))
-                .orElseThrow(() -> new Refusal(ProblemKind.NOT_FOUND, "There is no such slot."));
     }
 }

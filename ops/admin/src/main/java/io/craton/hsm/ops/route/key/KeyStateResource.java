@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
-/** Shows and changes the states of keys. It needs no token session, so a key can be suspended without the PIN. */
+/** Shows and changes the states of keys. It needs no login, so a key can be suspended without the PIN. */
 final class KeyStateResource {
     private static final String SEE_SHOW = " To see whether it works now, run \"key show\".";
 
@@ -68,7 +68,7 @@ final class KeyStateResource {
 
     private StateChanged setHold(KeyCall<StateRequest> call, Key key, boolean disables) {
         UnknownOutcome.checkBy(call.api(), later -> {
-            List<KeyHold> holds = routes.open(later)
+            List<KeyHold> holds = routes.withoutLogin(later)
                     .keys()
                     .states()
                     .status(key.current().handle())
@@ -128,7 +128,7 @@ final class KeyStateResource {
                     return change.apply(call, key);
                 })
                 .describedBy(api -> {
-                    KeyCall<StateRequest> call = routes.open(api);
+                    KeyCall<StateRequest> call = routes.open(endpoint, api);
                     return summary.apply(call, target(call));
                 });
     }
@@ -175,7 +175,7 @@ final class KeyStateResource {
         String name = KeyWords.capitalized(call.keys().inWords(key));
         List<Key> covered = covered(call, key, to);
         UnknownOutcome.checkBy(call.api(), later -> {
-            KeyStateChanges states = routes.open(later).keys().states();
+            KeyStateChanges states = routes.withoutLogin(later).keys().states();
             return covered.stream()
                     .allMatch(it -> states.status(it.selected())
                             .record()

@@ -14,8 +14,10 @@ import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Migrations;
 import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.token.TokenWords;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -26,6 +28,7 @@ final class MigrationResource {
     private static final int DIGEST_BYTES = 32;
 
     private final KeyRoutes routes;
+    private final AnnouncedMigrations announced = new AnnouncedMigrations();
 
     MigrationResource(KeyRoutes routes) {
         this.routes = routes;
@@ -51,16 +54,15 @@ final class MigrationResource {
                         + Wording.quote(Printable.shortened(request.source())),
                 "",
                 () -> {
-                    routes.session(call.api()).begin(new Migration(batches, request.objects()));
+                    announced.begin(name(call), new Migration(batches, request.objects()), System.nanoTime());
                     return Done.DONE;
                 });
     }
 
     private Migrations.Results batch(KeyCall<Migrations.Batch> call) {
         boolean isDryRun = KeyCall.isSet(call.request().dryRun());
-        Migration migration = isDryRun
-                ? new Migration(List.of(), 0)
-                : routes.session(call.api()).migration();
+        Migration migration = (isDryRun ? Optional.<Migration>empty() : announced.use(name(call), System.nanoTime()))
+                .orElseGet(() -> new Migration(List.of(), 0));
         byte[] text = call.request().objects().utf8();
         List<byte[]> objects = ObjectText.split(text);
         try (BatchImport batch = new BatchImport(call.keys(), migration)) {
@@ -69,7 +71,7 @@ final class MigrationResource {
                         ProblemKind.TOO_LARGE, "A batch may have at most " + ObjectText.MAX_OBJECTS + " objects.");
             }
             if (!isDryRun && !migration.admit(Octets.wrap(Sha256.newDigest().digest(text)), objects.size())) {
-                throw Refusal.conflict("This batch was not announced in this token session, or was sent before.");
+                throw Refusal.conflict("This batch was not announced on this node, or was sent before.");
             }
             return new Migrations.Results(batch.run(objects, isDryRun).stream()
                     .map(it -> new Migrations.MigratedObject(
@@ -82,5 +84,10 @@ final class MigrationResource {
             Arrays.fill(text, (byte) 0);
             objects.forEach(object -> Arrays.fill(object, (byte) 0));
         }
+    }
+
+    private static AnnouncedMigrations.Name name(KeyCall<?> call) {
+        TokenWords token = TokenWords.of(call.node(), call.api());
+        return new AnnouncedMigrations.Name(call.api().caller().id(), token.slot(), token.serial());
     }
 }

@@ -13,8 +13,8 @@ import io.craton.hsm.keys.transfer.TransportKeys;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Transfers;
+import io.craton.hsm.ops.route.RequestLogin;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.TokenSession;
 import io.craton.hsm.ops.route.key.KeyRoutes.Plan;
 import java.util.List;
 import java.util.Objects;
@@ -69,7 +69,7 @@ final class TransferResource {
                         + Wording.quote(request.label()) + ": every extractable key of " + token
                         + " can then be sent to its owner",
                 "",
-                () -> TokenSession.asSecurityOfficer(
+                () -> RequestLogin.asSecurityOfficer(
                         call.node(),
                         call.api(),
                         call.keys().slot(),

@@ -18,22 +18,19 @@ import io.craton.hsm.ops.approvals.ApprovalService.ProposedChange;
 import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ApprovalEntry;
-import io.craton.hsm.ops.route.CallTarget;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OptionalServices;
+import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.PendingApproval;
 import io.craton.hsm.ops.route.Problem;
 import io.craton.hsm.ops.route.RequestText;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteAudit;
 import io.craton.hsm.ops.route.RouteResult;
-import io.craton.hsm.ops.route.TokenSession;
-import io.craton.hsm.ops.route.TokenSessions;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,13 +52,9 @@ public final class ApprovalGate {
     private static final ScopedValue<String> COMPLETED = ScopedValue.newInstance();
 
     private final NodeAccess node;
-    private final TokenSessions sessions;
-    private final CallTarget target;
 
-    public ApprovalGate(NodeAccess node, TokenSessions sessions) {
+    public ApprovalGate(NodeAccess node) {
         this.node = node;
-        this.sessions = sessions;
-        this.target = new CallTarget(sessions);
     }
 
     /**
@@ -95,13 +88,13 @@ public final class ApprovalGate {
         AdminOperation operation = route.operation();
         Impact impact = route.assessor() instanceof Function<ApiCall<Q>, Impact> assessor
                 ? assessor.apply(call)
-                : Impact.of(operation, target.tokens(operation, call));
+                : Impact.of(operation, operation.namesToken() ? SlotSet.of(Parameters.slot(call)) : SlotSet.ALL);
         impact.requireAllowed(call.caller());
         return impact;
     }
 
     private <Q extends Record, R> RouteResult<R> ask(Route<Q, R> route, Impact impact, int needed, ApiCall<Q> call) {
-        RequestText text = RequestText.of(route, stableParameters(call), call.request());
+        RequestText text = RequestText.of(route, call.parameters(), call.request());
         ChangeSummary summary = route.describe(call);
         String described = text.with(summary, impact.tokens()).joined();
         if (described.length() > ApprovalLimits.MAX_TEXT_CHARS) {
@@ -149,23 +142,6 @@ public final class ApprovalGate {
                 .orElseThrow(() -> Refusal.conflict(
                         "This differs from the approved request. Enter exactly the same values. If you did,"
                                 + " its subject or its rule has changed since: request the change again."));
-    }
-
-    /**
-     * The path variables with the token session replaced by its slot, so that a repeated request matches even from a
-     * new session. Refuses a session that the caller does not own.
-     */
-    private Map<String, String> stableParameters(ApiCall<?> call) {
-        String session = call.parameters().get(AdminOperation.TOKEN_SESSION);
-        if (session == null) {
-            return call.parameters();
-        }
-        TokenSession found = sessions.require(session, call.caller().id());
-        Map<String, String> parameters = new HashMap<>(call.parameters());
-        parameters.put(
-                AdminOperation.TOKEN_SESSION,
-                RequestText.SESSION_OF_SLOT + found.handle().slot().value());
-        return parameters;
     }
 
     /** Checks the requester again, then executes their original call and audits it under their name. */

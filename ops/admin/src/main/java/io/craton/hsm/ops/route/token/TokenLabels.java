@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route.token;
 
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.admin.TokenSelector;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.ops.api.token.SlotView;
@@ -27,6 +28,9 @@ public final class TokenLabels {
                 || INVISIBLE.matcher(label).find()) {
             throw Refusal.malformed("The label must have 1 to " + TokenLimits.MAX_LABEL_BYTES
                     + " bytes, no control characters, and no spaces at its ends.");
+        }
+        if (TokenSelector.parse(label) instanceof TokenSelector.InSlot) {
+            throw Refusal.malformed("The label must not have the form slot:N, which names a slot.");
         }
         for (SlotView slot : slots) {
             if (slot.slot() != own

@@ -56,7 +56,7 @@ public final class TokenResource {
                         this::emptySlot,
                         this::create,
                         (token, request) -> "Create token " + quote(request.label()) + " in slot " + token.slot()
-                                + inDevice(request)
+                                + inDevice(request) + (request.wantsUnattended() ? "" : ", attended")
                                 + (request.minPinLength() == null
                                         ? ""
                                         : " with PINs of at least " + request.minPinLength() + " bytes")
@@ -174,12 +174,21 @@ public final class TokenResource {
     private TokenChanged create(TokenWords slot, ApiCall<CreateRequest> call) {
         CreateRequest request = call.request();
         int minimum = Objects.requireNonNullElse(request.minPinLength(), 0);
-        initialise(slot, call, request.label(), minimum, request.soPin(), request.userPin(), device(request));
+        initialise(
+                slot,
+                call,
+                request.label(),
+                minimum,
+                request.soPin(),
+                request.userPin(),
+                request.wantsUnattended(),
+                device(request));
         return new TokenChanged(
                 slot.slot(),
                 request.label(),
                 "Token " + quote(request.label()) + " created in slot " + slot.slot() + inDevice(request)
-                        + TokenWords.clause("existing grants give access to", permitted(slot)) + ".");
+                        + TokenWords.clause("existing grants give access to", permitted(slot))
+                        + (request.wantsUnattended() ? "." : ". It is attended: its keys need the user PIN."));
     }
 
     private TokenChanged forceInit(TokenWords token, ApiCall<ForceInitRequest> call) {
@@ -189,7 +198,15 @@ public final class TokenResource {
                         ServingNode.admin(node).token(token.id(), call.deadlineNanos()))
                 .view()
                 .device();
-        initialise(token, call, token.label(), minimum, request.soPin(), request.userPin(), device);
+        initialise(
+                token,
+                call,
+                token.label(),
+                minimum,
+                request.soPin(),
+                request.userPin(),
+                token.token().unattended(),
+                device);
         return new TokenChanged(
                 token.slot(),
                 token.label(),
@@ -204,13 +221,20 @@ public final class TokenResource {
             int minPinBytes,
             Pin soPin,
             Pin userPin,
+            boolean isUnattended,
             Optional<DeviceBinding> device) {
         int minimum = Math.max(minPinBytes, slot.token().minPinLength());
         String wrong = fits(soPin, minimum) ? "The user PIN" : fits(userPin, minimum) ? "The SO PIN" : "Both PINs";
         slots.expectNewToken(slot.id(), call, slot.serial(), label);
         HsmService hsm = ServingNode.hsm(node);
         try (NewToken token = new NewToken(
-                slot.serial(), label, minPinBytes, soPin.into(hsm.secrets()), userPin.into(hsm.secrets()), device)) {
+                slot.serial(),
+                label,
+                minPinBytes,
+                soPin.into(hsm.secrets()),
+                userPin.into(hsm.secrets()),
+                isUnattended,
+                device)) {
             require(
                     tokens().create(slot.id(), token, RecoveryResource.request(node, call), call.deadlineNanos()),
                     wrong,

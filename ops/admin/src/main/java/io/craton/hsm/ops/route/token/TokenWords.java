@@ -21,7 +21,7 @@ public record TokenWords(int slot, SlotView.Token token) {
     /** Keeps a description within the size limit of a request. */
     private static final int MAX_NAMES = 5;
 
-    /** The token, or the empty slot, of a route with the path variable {@code slot}. */
+    /** The token, or the empty slot, that the call names. */
     public static TokenWords of(NodeAccess node, ApiCall<?> call) {
         return of(node, Parameters.slot(call), call);
     }
@@ -39,7 +39,7 @@ public record TokenWords(int slot, SlotView.Token token) {
         return found;
     }
 
-    /** For a route with the path variable {@code slot}. */
+    /** For a route whose path names a token. */
     public static ChangeSummary describe(NodeAccess node, ApiCall<?> call, Function<TokenWords, String> words) {
         return of(node, call).summary(words);
     }

@@ -134,7 +134,7 @@ class RegistryResourceTest {
         first.change(creation("payer", "cn:payer"), "anne");
         first.change(new ApplicationCommand.AddGrant("payer", Grant.parse("slot=0,1 keys=all allow=use")), "anne");
         List<Route<?, ?>> recovery = new RecoveryResource(fixture).routes();
-        String path = "/api/v1/slots/{slot}/blank";
+        String path = "/api/v1/tokens/{token}/blank";
         String serial = fixture.node.token(new SlotId(1)).view().serial();
 
         Fixture.assertRefused(

@@ -9,7 +9,6 @@ import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.Deletion;
 import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.Generated;
@@ -26,15 +25,14 @@ import io.craton.hsm.ops.api.token.TokenApi.UnlockRequest;
 import io.craton.hsm.ops.api.token.TokenApi.UserPinRequest;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.Fixture;
+import io.craton.hsm.ops.route.RequestLogin;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
-import io.craton.hsm.ops.route.TokenSessions;
+import io.craton.hsm.ops.route.TokenCredential;
 import io.craton.hsm.ops.route.application.ApplicationResource.Applications;
 import io.craton.hsm.ops.route.application.ApplicationResource.PageRequest;
 import io.craton.hsm.ops.route.application.ApplicationResource.SessionPageRequest;
 import io.craton.hsm.ops.route.application.ApplicationResource.Sessions;
-import io.craton.hsm.ops.route.application.TokenSessionResource.OpenRequest;
-import io.craton.hsm.ops.route.application.TokenSessionResource.Opened;
 import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
@@ -48,7 +46,7 @@ import org.junit.jupiter.api.Test;
 class TokenResourcesTest {
     private static final String SO_PIN = "officer-1";
     private static final String USER_PIN = "user-1";
-    private static final String SESSIONS = "/api/v1/token-sessions/{token-session}";
+    private static final String TOKEN = "/api/v1/tokens/{token}";
 
     private int made;
     private final Fixture fixture = new Fixture();
@@ -56,8 +54,7 @@ class TokenResourcesTest {
                     new SlotResource(fixture).routes(),
                     new RecoveryResource(fixture).routes(),
                     new ApplicationResource(fixture).routes(),
-                    new TokenSessionResource(fixture, fixture.sessions).routes(),
-                    KeyRoutes.all(fixture, fixture.sessions))
+                    KeyRoutes.all(fixture))
             .flatMap(List::stream)
             .toList();
 
@@ -65,6 +62,7 @@ class TokenResourcesTest {
     void initialise() {
         value(init("0", SO_PIN), Done.class);
         value(userPin(SO_PIN), Done.class);
+        fixture.credential = Fixture.userPin(USER_PIN);
     }
 
     @AfterEach
@@ -78,7 +76,7 @@ class TokenResourcesTest {
         assertRefused(init("7", SO_PIN), 404, "SLOT_ID_INVALID");
         assertRefused(init("zero", SO_PIN), 404, null);
         assertRefused(
-                call("POST", "/api/v1/slots/{slot}/token", new InitRequest("x".repeat(33), pin(SO_PIN)), "slot", "0"),
+                call("POST", "/api/v1/tokens/{token}/init", new InitRequest("x".repeat(33), pin(SO_PIN)), "slot", "0"),
                 400,
                 null);
         assertThat(fixture.node.sessions()).isZero();
@@ -98,18 +96,18 @@ class TokenResourcesTest {
         value(soPin(SO_PIN, "another-pin"), Done.class);
 
         assertThat(fixture.node.sessions()).isZero();
-        assertThat(open(USER_PIN)).isNotEmpty();
+        value(open(USER_PIN), ObjectList.class);
         assertRefused(userPin(SO_PIN), 422, "PIN_INCORRECT");
         value(userPin("another-pin"), Done.class);
     }
 
     private RouteResult<?> soPin(String current, String next) {
-        return call("PUT", "/api/v1/slots/{slot}/so-pin", new SoPinRequest(pin(current), pin(next)), "slot", "0");
+        return call("PUT", "/api/v1/tokens/{token}/so-pin", new SoPinRequest(pin(current), pin(next)), "slot", "0");
     }
 
     @Test
     void unlocksEitherPin() {
-        assertRefused(open(pin("wrong")), 422, "PIN_INCORRECT");
+        assertRefused(open("wrong"), 422, "PIN_INCORRECT");
         assertRefused(userPin("wrong"), 422, "PIN_INCORRECT");
         assertThat(token().soPinFailures()).isOne();
 
@@ -125,9 +123,9 @@ class TokenResourcesTest {
     @Test
     void destroysOnlyTheTokenWhoseSerialNumberIsGivenAndNobodyUses() {
         assertRefused(blank("ff00"), 422, "ARGUMENTS_BAD");
-        String session = open(USER_PIN);
+        RequestLogin login = fixture.logIn(USER_PIN);
         assertRefused(blank(token().view().serial()), 409, "SESSION_EXISTS");
-        value(call("DELETE", SESSIONS, new Nothing(), "token-session", session), Done.class);
+        login.close();
         value(blank(token().view().serial()), Done.class);
         assertThat(token().view().initialized()).isFalse();
     }
@@ -137,73 +135,38 @@ class TokenResourcesTest {
     }
 
     private RouteResult<?> unlock(String pin) {
-        return call("POST", "/api/v1/slots/{slot}/unlock", new UnlockRequest(pin), "slot", "0");
+        return call("POST", "/api/v1/tokens/{token}/unlock", new UnlockRequest(pin), "slot", "0");
     }
 
     private RouteResult<?> blank(String serial) {
-        return call("POST", "/api/v1/slots/{slot}/blank", new BlankRequest(serial), "slot", "0");
+        return call("POST", "/api/v1/tokens/{token}/blank", new BlankRequest(serial), "slot", "0");
     }
 
     @Test
     void showsASlotWhoseLeaderIsGoneAsNotAnswering() {
-        Slots slots = value(call("GET", "/api/v1/slots", new Nothing()), Slots.class);
+        Slots slots = value(call("GET", "/api/v1/tokens", new Nothing()), Slots.class);
         assertThat(slots.slots()).hasSize(2);
         assertThat(slots.slots().getFirst().token()).isNotNull();
         assertThat(slots.slots().getLast()).isEqualTo(SlotView.silent(1));
-        assertRefused(call("GET", "/api/v1/slots/{slot}", new Nothing(), "slot", "1"), 503, "DEVICE_ERROR");
-    }
-
-    @Test
-    void opensATokenSessionForItsOwnerOnly() {
-        String session = open(USER_PIN);
-        assertRefused(open(pin("wrong")), 422, "PIN_INCORRECT");
-        value(search(session, null, null, null), ObjectList.class);
-        fixture.operator = "bob";
-        assertRefused(search(session, null, null, null), 404, null);
-        fixture.operator = "anne";
-        value(call("DELETE", SESSIONS, new Nothing(), "token-session", session), Done.class);
-        assertRefused(search(session, null, null, null), 404, null);
-        assertThat(fixture.node.sessions()).isZero();
-    }
-
-    @Test
-    void opensABoundedNumberForOneOperator() {
-        for (int i = 0; i < TokenSessions.MAX_OPEN_PER_OPERATOR; i++) {
-            open(USER_PIN);
-        }
-        assertRefused(open(pin(USER_PIN)), 507, null);
-        fixture.operator = "bob";
-        open(USER_PIN);
-    }
-
-    @Test
-    void endsSessionsThatAreNotUsed() {
-        String session = open(USER_PIN);
-        fixture.sessions.closeExpired(System.nanoTime() + TokenSessions.IDLE.toNanos() / 2);
-        value(search(session, null, null, null), ObjectList.class);
-        fixture.sessions.closeExpired(System.nanoTime() + TokenSessions.IDLE.toNanos() + 1);
-        assertRefused(search(session, null, null, null), 404, null);
-        assertThat(fixture.node.sessions()).isZero();
+        assertRefused(call("GET", "/api/v1/tokens/{token}", new Nothing(), "slot", "1"), 503, "DEVICE_ERROR");
     }
 
     @Test
     void createsKeysOfEveryTypeAndRefusesUnknownValues() {
-        String session = open(USER_PIN);
-        assertThat(value(make(session, "rsa", null, null, null), Generated.class)
-                        .publicKey())
+
+        assertThat(value(make("rsa", null, null, null), Generated.class).publicKey())
                 .isNotNull();
-        assertThat(value(make(session, "ec", null, null, "P-384"), Generated.class)
-                        .publicKey())
+        assertThat(value(make("ec", null, null, "P-384"), Generated.class).publicKey())
                 .isNotNull();
-        assertThat(value(make(session, "aes", "0a", 128, null), Generated.class).publicKey())
+        assertThat(value(make("aes", "0a", 128, null), Generated.class).publicKey())
                 .isNull();
-        value(make(session, "generic-secret", null, null, null), Generated.class);
-        assertRefused(make(session, "dsa", null, null, null), 400, null);
-        assertRefused(make(session, "ec", null, null, "P-522"), 400, null);
-        assertRefused(make(session, "aes", "xyz", null, null), 400, null);
-        assertRefused(make(session, "aes", null, 129, null), 400, null);
-        assertRefused(make(session, "aes", null, -8, null), 400, null);
-        assertThat(value(search(session, null, null, null), ObjectList.class).objects())
+        value(make("generic-secret", null, null, null), Generated.class);
+        assertRefused(make("dsa", null, null, null), 400, null);
+        assertRefused(make("ec", null, null, "P-522"), 400, null);
+        assertRefused(make("aes", "xyz", null, null), 400, null);
+        assertRefused(make("aes", null, 129, null), 400, null);
+        assertRefused(make("aes", null, -8, null), 400, null);
+        assertThat(value(search(null, null, null), ObjectList.class).objects())
                 .filteredOn(key -> !"public-key".equals(key.objectClass()))
                 .hasSize(4)
                 .allMatch(ObjectView::sensitive);
@@ -211,82 +174,68 @@ class TokenResourcesTest {
 
     @Test
     void createsStatefulKeysWithSupportedParameters() {
-        String session = open(USER_PIN);
 
-        value(stateful(session, "hss", "h5/w2+h5/w1"), Generated.class);
-        value(stateful(session, "xmss", "XMSSMT-SHA2_20/4_192"), Generated.class);
-        assertRefused(stateful(session, "hss", "H7/W2"), 400, null);
-        assertRefused(stateful(session, "hss", "H25/W8"), 400, null);
-        assertRefused(stateful(session, "xmss", "H5/W2"), 400, null);
+        value(stateful("hss", "h5/w2+h5/w1"), Generated.class);
+        value(stateful("xmss", "XMSSMT-SHA2_20/4_192"), Generated.class);
+        assertRefused(stateful("hss", "H7/W2"), 400, null);
+        assertRefused(stateful("hss", "H25/W8"), 400, null);
+        assertRefused(stateful("xmss", "H5/W2"), 400, null);
     }
 
-    private RouteResult<?> stateful(String session, String type, String parameters) {
+    private RouteResult<?> stateful(String type, String parameters) {
         return call(
                 "POST",
-                SESSIONS + "/keys",
+                TOKEN + "/keys",
                 new GenerateRequest(type, type, null, null, null, null, parameters, null, null, null, null, null),
-                "token-session",
-                session);
+                "slot",
+                "0");
     }
 
     @Test
     void createsNoKeyWithoutAPin() {
-        Opened opened = value(open((Pin) null), Opened.class);
-        assertRefused(make(opened.tokenSession(), "aes", null, null, null), 409, "USER_NOT_LOGGED_IN");
+        fixture.credential = TokenCredential.WithoutPin.PUBLIC_ONLY;
+        assertRefused(make("aes", null, null, null), 409, "USER_NOT_LOGGED_IN");
     }
 
     @Test
     void pagesSearchesShowsAndDestroys() {
-        String session = open(USER_PIN);
+
         for (int i = 0; i < 3; i++) {
-            value(make(session, "ec", null, null, null), Generated.class);
+            value(make("ec", null, null, null), Generated.class);
         }
-        ObjectList first = value(search(session, null, 4, null), ObjectList.class);
-        ObjectList second = value(search(session, first.next(), 4, null), ObjectList.class);
+        ObjectList first = value(search(null, 4, null), ObjectList.class);
+        ObjectList second = value(search(first.next(), 4, null), ObjectList.class);
         assertThat(first.objects()).hasSize(4);
         assertThat(second.objects()).hasSize(2);
         assertThat(second.next()).isNull();
-        assertThat(value(search(session, null, null, "no such label"), ObjectList.class)
-                        .objects())
+        assertThat(value(search(null, null, "no such label"), ObjectList.class).objects())
                 .isEmpty();
-        assertRefused(search(session, "!", null, null), 400, null);
-        assertRefused(search(session, Cursor.of("0"), null, null), 400, null);
-        assertRefused(search(session, null, 0, null), 400, null);
-        assertRefused(search(session, null, Cursor.MAX_LIMIT + 1, null), 400, null);
+        assertRefused(search("!", null, null), 400, null);
+        assertRefused(search(Cursor.of("0"), null, null), 400, null);
+        assertRefused(search(null, 0, null), 400, null);
+        assertRefused(search(null, Cursor.MAX_LIMIT + 1, null), 400, null);
 
         String object = first.objects().getFirst().object();
-        String path = SESSIONS + "/objects/{object}";
+        String path = TOKEN + "/objects/{object}";
         assertThat(value(
-                                call(
-                                        "GET",
-                                        path,
-                                        new io.craton.hsm.ops.api.Nothing(),
-                                        "token-session",
-                                        session,
-                                        "object",
-                                        object),
+                                call("GET", path, new io.craton.hsm.ops.api.Nothing(), "slot", "0", "object", object),
                                 ObjectView.class)
                         .attributes())
                 .isNotEmpty();
-        value(
-                call("DELETE", path, new Deletion.DestroyObjects(null), "token-session", session, "object", object),
-                KeyChanged.class);
+        value(call("DELETE", path, new Deletion.DestroyObjects(null), "slot", "0", "object", object), KeyChanged.class);
         assertRefused(
-                call("DELETE", path, new Deletion.DestroyObjects(null), "token-session", session, "object", object),
+                call("DELETE", path, new Deletion.DestroyObjects(null), "slot", "0", "object", object),
                 404,
                 "OBJECT_HANDLE_INVALID");
-        assertRefused(
-                call("GET", path, new io.craton.hsm.ops.api.Nothing(), "token-session", session, "object", "0"),
-                404,
-                null);
+        assertRefused(call("GET", path, new io.craton.hsm.ops.api.Nothing(), "slot", "0", "object", "0"), 404, null);
     }
 
     @Test
     void listsApplicationsAndSessionsInPagesAndEvicts() {
         for (int i = 0; i < 3; i++) {
-            open(USER_PIN);
+            var _ = fixture.logIn(USER_PIN);
         }
-        String path = "/api/v1/slots/{slot}/applications";
+        String path = "/api/v1/tokens/{token}/applications";
         Applications first = value(call("GET", path, new PageRequest(null, 2), "slot", "0"), Applications.class);
         Applications second =
                 value(call("GET", path, new PageRequest(first.next(), 2), "slot", "0"), Applications.class);
@@ -295,7 +244,7 @@ class TokenResourcesTest {
         assertThat(second.next()).isNull();
 
         String application = first.applications().getFirst().application();
-        String sessions = "/api/v1/slots/{slot}/sessions";
+        String sessions = "/api/v1/tokens/{token}/sessions";
         Sessions held = value(
                 call("GET", sessions, new SessionPageRequest(application, null, null), "slot", "0"), Sessions.class);
         assertThat(held.sessions()).hasSize(1);
@@ -325,39 +274,31 @@ class TokenResourcesTest {
     }
 
     private RouteResult<?> init(String slot, String pin) {
-        return call("POST", "/api/v1/slots/{slot}/token", new InitRequest("token", pin(pin)), "slot", slot);
+        return call("POST", "/api/v1/tokens/{token}/init", new InitRequest("token", pin(pin)), "slot", slot);
     }
 
     private RouteResult<?> userPin(String soPin) {
-        return call("PUT", "/api/v1/slots/{slot}/user-pin", new UserPinRequest(pin(soPin), pin(USER_PIN)), "slot", "0");
+        return call(
+                "PUT", "/api/v1/tokens/{token}/user-pin", new UserPinRequest(pin(soPin), pin(USER_PIN)), "slot", "0");
     }
 
-    private String open(String pin) {
-        return value(open(pin(pin)), Opened.class).tokenSession();
+    private RouteResult<?> open(String pin) {
+        fixture.credential = Fixture.userPin(pin);
+        return search(null, null, null);
     }
 
-    private RouteResult<?> open(@Nullable Pin pin) {
-        return call("POST", "/api/v1/slots/{slot}/sessions", new OpenRequest(pin), "slot", "0");
-    }
-
-    private RouteResult<?> make(
-            String session, String type, @Nullable String id, @Nullable Integer bits, @Nullable String curve) {
+    private RouteResult<?> make(String type, @Nullable String id, @Nullable Integer bits, @Nullable String curve) {
         return call(
                 "POST",
-                SESSIONS + "/keys",
+                TOKEN + "/keys",
                 new GenerateRequest(type, "key " + ++made, id, bits, curve, null, null, null, null, null, null, null),
-                "token-session",
-                session);
+                "slot",
+                "0");
     }
 
-    private RouteResult<?> search(
-            String session, @Nullable String cursor, @Nullable Integer limit, @Nullable String label) {
+    private RouteResult<?> search(@Nullable String cursor, @Nullable Integer limit, @Nullable String label) {
         return call(
-                "GET",
-                SESSIONS + "/objects",
-                new ObjectSearch(label, null, null, null, null, cursor, limit),
-                "token-session",
-                session);
+                "GET", TOKEN + "/objects", new ObjectSearch(label, null, null, null, null, cursor, limit), "slot", "0");
     }
 
     private RouteResult<?> call(String method, String path, Record request, String... variables) {

@@ -149,7 +149,11 @@ class TokenBackupTest {
         return api.ask(
                 officer,
                 operation,
-                Map.of(operation.variables().getFirst(), variable.toString()),
+                Map.of(
+                        variable instanceof Integer
+                                ? "slot"
+                                : operation.variables().getFirst(),
+                        variable.toString()),
                 Map.of(),
                 JSON.valueToTree(all).toString().getBytes(StandardCharsets.UTF_8));
     }

@@ -635,17 +635,8 @@ class RotationTest {
     void needsTheUserPinEvenForAKeyThatIsNotPrivate() {
         String key = generate("open", Attributes.builder().put(AttributeType.PRIVATE, false));
         keys.logOut();
-        String session = KeyFixture.done(keys.api.ask(
-                        keys.caller, AdminOperation.TOKEN_SESSION_OPEN, Map.of("slot", "0"), Map.of(), json("{}")))
-                .path("tokenSession")
-                .asText();
 
-        KeyFixture.refusal(keys.api.ask(
-                keys.caller,
-                AdminOperation.KEY_ROTATE,
-                Map.of(AdminOperation.TOKEN_SESSION, session, "key", key),
-                Map.of(),
-                json("{}")));
+        KeyFixture.refusal(keys.call(AdminOperation.KEY_ROTATE, key, Map.of()));
 
         assertThat(column(key, "stage")).containsExactly("current");
     }

@@ -17,8 +17,6 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.id.SessionHandle;
-import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
@@ -27,11 +25,9 @@ import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ApprovalEntry;
 import io.craton.hsm.ops.route.Fixture;
-import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
-import io.craton.hsm.ops.route.TokenSession;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +52,7 @@ class ApprovalGateTest {
     private final ApprovalService service =
             new ApprovalService(new InMemoryApprovalState(), new MemoryTrail().operators(), Clock.systemUTC());
 
-    private final ApprovalGate gate = new ApprovalGate(fixture, fixture.sessions);
+    private final ApprovalGate gate = new ApprovalGate(fixture);
     private final List<String> done = new ArrayList<>();
     private Optional<Refusal> refusal = Optional.empty();
     private int keys = 41;
@@ -71,7 +67,7 @@ class ApprovalGateTest {
 
     private final Route<Nothing, Done> destroy =
             gate.before(new Route<>(AdminOperation.OBJECT_DESTROY, Nothing.class, Done.class, call -> {
-                done.add(call.parameter("token-session"));
+                done.add(call.parameter("object"));
                 return answer();
             }));
 
@@ -181,7 +177,7 @@ class ApprovalGateTest {
         ApprovalEntry entry = value(about(BOB, "GET", "", id), ApprovalEntry.class);
 
         assertThat(entry.request())
-                .isEqualTo("POST /api/v1/slots/1/token {\"label\":\"a\\u202eb\\\" 1\",\"soPin\":\"(secret)\"}");
+                .isEqualTo("POST /api/v1/tokens/slot:1/init {\"label\":\"a\\u202eb\\\" 1\",\"soPin\":\"(secret)\"}");
         assertThat(entry.description()).isEqualTo("Initialise a\\u202eb\" 1: destroys 41 keys");
         assertThat(entry.toString()).doesNotContain("geheim");
     }
@@ -244,30 +240,16 @@ class ApprovalGateTest {
 
     @Test
     @Tag("full")
-    void recognisesARequestRepeatedThroughAnotherTokenSession() {
-        Map<String, String> first = Map.of("token-session", session(1), "object", "42");
-        Map<String, String> second = Map.of("token-session", session(1), "object", "42");
-        Map<String, String> otherSlot = Map.of("token-session", session(0), "object", "42");
+    void recognisesARequestRepeatedInTheSameTokenOnly() {
+        Map<String, String> first = Map.of("slot", "1", "object", "42");
+
+        Map<String, String> otherSlot = Map.of("slot", "0", "object", "42");
         String id = pending(call(destroy, ANNE, new Nothing(), first));
         approve(BOB, id);
         approve(CAROL, id);
 
         assertThat(pending(call(destroy, ANNE, new Nothing(), otherSlot))).isNotEqualTo(id);
-        assertThat(value(call(destroy, ANNE, new Nothing(), second), Done.class))
-                .isEqualTo(Done.DONE);
-        assertRefused(call(destroy, BOB, new Nothing(), second), 404, null);
-    }
-
-    private String session(int slot) {
-        TokenSession session = new TokenSession(
-                fixture.sessions.newId(),
-                ANNE.id(),
-                new OperatorApplication(fixture.hsm, ANNE.id()),
-                SessionHandle.of(new SlotId(slot), 1),
-                Optional.empty(),
-                System.nanoTime());
-        assertThat(fixture.sessions.add(session)).isTrue();
-        return session.id();
+        assertThat(value(call(destroy, ANNE, new Nothing(), first), Done.class)).isEqualTo(Done.DONE);
     }
 
     @Test

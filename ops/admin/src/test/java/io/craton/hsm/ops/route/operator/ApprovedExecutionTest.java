@@ -49,7 +49,6 @@ import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.LocalOperators;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
-import io.craton.hsm.ops.route.TokenSessions;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -454,7 +453,6 @@ class ApprovedExecutionTest {
         final ApprovalService service = new ApprovalService(new TamperedState(), trail.operators(), Clock.systemUTC());
 
         private final FakeNode access;
-        private final TokenSessions sessions = new TokenSessions(FakeNode.AWAY);
         private final OperatorSignInService signIn;
         private final Route<Drain, Drained> drain;
 
@@ -463,7 +461,7 @@ class ApprovedExecutionTest {
                     RoleMapping.of(Map.of("operators", Set.of(Role.OPERATOR), "viewers", Set.of(Role.VIEWER)));
             signIn = TestSignInService.of(operators, new CertificateProvider(new Certificates(), roles, policy));
             access = FakeNode.with(signIn, service);
-            drain = new ApprovalGate(access.with(ApprovalRules.NONE.with(Effect.STOP, 2)), sessions)
+            drain = new ApprovalGate(access.with(ApprovalRules.NONE.with(Effect.STOP, 2)))
                     .before(new Route<>(AdminOperation.NODE_DRAIN, Drain.class, Drained.class, call -> {
                                 executed.add(
                                         name + ": " + call.caller().id().name() + " drains " + call.parameter("node"));
@@ -526,7 +524,6 @@ class ApprovedExecutionTest {
         public void close() {
             service.close();
             signIn.close();
-            sessions.close();
         }
     }
 }

@@ -22,6 +22,8 @@ import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.Generated;
+import io.craton.hsm.ops.api.key.ObjectList;
+import io.craton.hsm.ops.api.key.ObjectSearch;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.api.token.TokenApi.BlankRequest;
@@ -35,11 +37,9 @@ import io.craton.hsm.ops.api.token.TokenApi.UserPinRequest;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.OperatorApplication;
+import io.craton.hsm.ops.route.RequestLogin;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
-import io.craton.hsm.ops.route.application.TokenSessionResource;
-import io.craton.hsm.ops.route.application.TokenSessionResource.OpenRequest;
-import io.craton.hsm.ops.route.application.TokenSessionResource.Opened;
 import io.craton.hsm.ops.route.key.KeyRoutes;
 import java.time.Duration;
 import java.util.List;
@@ -62,8 +62,7 @@ class TokenManagementTest {
                     new SlotResource(fixture).routes(),
                     new TokenResource(fixture).routes(),
                     new RecoveryResource(fixture).routes(),
-                    new TokenSessionResource(fixture, fixture.sessions).routes(),
-                    KeyRoutes.all(fixture, fixture.sessions))
+                    KeyRoutes.all(fixture))
             .flatMap(List::stream)
             .toList();
 
@@ -81,7 +80,7 @@ class TokenManagementTest {
     @Test
     void createsAUsableTokenInTheNextEmptySlot() {
         assertThat(token().applications()).isZero();
-        value(logIn(USER_PIN), Opened.class);
+        value(logIn(USER_PIN), ObjectList.class);
 
         assertThat(value(create("web", null), TokenChanged.class).slot()).isOne();
         assertThat(reason(create("third", null)))
@@ -114,14 +113,15 @@ class TokenManagementTest {
     @Test
     void renamesATokenWhileItIsInUse() {
         String serial = token().serial();
-        String session = value(logIn(USER_PIN), Opened.class).tokenSession();
+        RequestLogin login = fixture.logIn(USER_PIN);
 
         value(rename("billing"), TokenChanged.class);
 
         assertThat(tokenInfo().label()).isEqualTo("billing");
         assertThat(tokenInfo().minPinBytes()).isEqualTo(10);
         assertThat(token().serial()).isEqualTo(serial);
-        generate(session, "aes");
+        assertThat(token().logins()).isOne();
+        login.close();
     }
 
     @Test
@@ -191,13 +191,13 @@ class TokenManagementTest {
     @Test
     void replacesATokenWithoutItsSoPinAndSaysWhatIsLost() {
         String serial = token().serial();
-        String session = value(logIn(USER_PIN), Opened.class).tokenSession();
-        generate(session, "aes");
-        generate(session, "ec");
+        RequestLogin login = fixture.logIn(USER_PIN);
+        generate("aes");
+        generate("ec");
         assertThat(describe(AdminOperation.TOKEN_INIT, new InitRequest("payments", pin(SO_PIN))))
                 .isEqualTo("Initialise token \"payments\" (slot 0): destroys 2 keys and 1 other object");
         assertRefused(forceInit(serial, "another-pin"), 409, "SESSION_EXISTS");
-        value(call(AdminOperation.TOKEN_SESSION_CLOSE, new Nothing(), "token-session", session), Done.class);
+        login.close();
         assertRefused(forceInit("ff00", "another-pin"), 422, "ARGUMENTS_BAD");
 
         value(forceInit(serial, "another-pin"), TokenChanged.class);
@@ -206,7 +206,7 @@ class TokenManagementTest {
         assertThat(token().label()).isEqualTo("payments");
         assertThat(token().serial()).isNotEqualTo(serial);
         assertRefused(logIn(USER_PIN), 422, "PIN_INCORRECT");
-        value(logIn("another-pin"), Opened.class);
+        value(logIn("another-pin"), ObjectList.class);
     }
 
     @Test
@@ -228,7 +228,7 @@ class TokenManagementTest {
     private RouteResult<?> create(String label, @Nullable Integer minPinLength) {
         return call(
                 AdminOperation.TOKEN_CREATE,
-                new CreateRequest(label, pin(SO_PIN), pin(USER_PIN), null, minPinLength, null));
+                new CreateRequest(label, pin(SO_PIN), pin(USER_PIN), null, minPinLength, null, false));
     }
 
     private RouteResult<?> init() {
@@ -257,16 +257,19 @@ class TokenManagementTest {
     }
 
     private RouteResult<?> logIn(String userPin) {
-        return call(AdminOperation.TOKEN_SESSION_OPEN, new OpenRequest(pin(userPin)), "slot", "0");
+        fixture.credential = Fixture.userPin(userPin);
+        return call(
+                AdminOperation.OBJECT_LIST, new ObjectSearch(null, null, null, null, null, null, null), "slot", "0");
     }
 
-    private void generate(String session, String type) {
+    private void generate(String type) {
+        fixture.credential = Fixture.userPin(USER_PIN);
         value(
                 call(
                         AdminOperation.KEY_GENERATE,
                         new GenerateRequest(type, type, null, null, null, null, null, null, null, null, null, null),
-                        "token-session",
-                        session),
+                        "slot",
+                        "0"),
                 Generated.class);
     }
 

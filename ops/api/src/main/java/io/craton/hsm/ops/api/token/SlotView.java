@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api.token;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import java.util.List;
@@ -92,6 +93,11 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
     public record PinOwner(String name, int failures, int attemptsLeft, long delayMillis) {}
 
     /** Whether the slot is known to have a token. */
+    @JsonIgnore
+    public boolean isUnattended() {
+        return token != null && token.unattended();
+    }
+
     public boolean hasToken() {
         return token != null && token.initialized();
     }

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The operations on tokens and their PINs. All but {@link #LIST} and {@link #CREATE} have the path variable {@code slot}. */
+/** The operations on tokens and their PINs. All but {@link #LIST} and {@link #CREATE} have the path variable {@code token}. */
 public final class TokenApi {
 
     public static final Endpoint<Nothing, Slots> LIST =
@@ -56,6 +56,7 @@ public final class TokenApi {
      * @param slot by default the first empty one
      * @param minPinLength in bytes; applies to these PINs too
      * @param device the device that keeps its keys; by default they are kept in software
+     * @param unattended true by default; false for a token whose keys only a PIN opens
      */
     public record CreateRequest(
             String label,
@@ -63,8 +64,13 @@ public final class TokenApi {
             Pin userPin,
             @Nullable Integer slot,
             @Nullable Integer minPinLength,
-            @Nullable String device)
-            implements OnRecord {}
+            @Nullable String device,
+            @Nullable Boolean unattended)
+            implements OnRecord {
+        public boolean wantsUnattended() {
+            return !Boolean.FALSE.equals(unattended);
+        }
+    }
 
     /** @param serial the token's serial number, as a confirmation */
     public record ForceInitRequest(String serial, Pin soPin, Pin userPin) implements OnRecord {}

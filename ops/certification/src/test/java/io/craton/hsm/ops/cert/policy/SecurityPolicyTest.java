@@ -24,7 +24,6 @@ import io.craton.hsm.ops.rest.Api;
 import io.craton.hsm.ops.route.Access;
 import io.craton.hsm.ops.route.FakeNode;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.TokenSessions;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -88,23 +87,19 @@ class SecurityPolicyTest {
 
     @Test
     void listsExactlyTheOperatorServices(@TempDir Path directory) throws Exception {
-        try (TokenSessions sessions = new TokenSessions(FakeNode.AWAY)) {
-            assertThat(Api.routes(
-                                    new NodeFiles(directory).load(),
-                                    FakeNode.AWAY,
-                                    sessions,
-                                    () -> new Route.Text("text/plain", "numbers"),
-                                    "test")
-                            .stream()
-                            .map(Route::access)
-                            .flatMap(access -> access instanceof Access.Needs(var permission)
-                                    ? Stream.of(permission)
-                                    : Stream.of())
-                            .collect(Collectors.toSet()))
-                    .containsExactlyInAnyOrderElementsOf(OperatorService.ALL.stream()
-                            .map(OperatorService::permission)
-                            .toList());
-        }
+        assertThat(Api.routes(
+                                new NodeFiles(directory).load(),
+                                FakeNode.AWAY,
+                                () -> new Route.Text("text/plain", "numbers"),
+                                "test")
+                        .stream()
+                        .map(Route::access)
+                        .flatMap(access ->
+                                access instanceof Access.Needs(var permission) ? Stream.of(permission) : Stream.of())
+                        .collect(Collectors.toSet()))
+                .containsExactlyInAnyOrderElementsOf(OperatorService.ALL.stream()
+                        .map(OperatorService::permission)
+                        .toList());
     }
 
     @Test

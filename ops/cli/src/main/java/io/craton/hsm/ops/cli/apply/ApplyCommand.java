@@ -149,18 +149,9 @@ public final class ApplyCommand extends AdminCommand {
         if (!tokens.isAvailable(token, all)) {
             return;
         }
-        try {
-            for (var key : keys.entrySet()) {
-                step("Comparing key " + Wording.quote(key.getKey()) + "...");
-                new KeyPlanner(client, tokens, plan, token, key.getKey()).plan(key.getValue(), this::note);
-            }
-        } catch (CliException e) {
-            if (e.exitCode() != ExitCode.APPROVAL_PENDING) {
-                throw e;
-            }
-            all.add(Plan.Action.unknown, "not compared, because opening the token needs approval", () -> {
-                throw e;
-            });
+        for (var key : keys.entrySet()) {
+            step("Comparing key " + Wording.quote(key.getKey()) + "...");
+            new KeyPlanner(client, tokens, plan, token, key.getKey()).plan(key.getValue(), this::note);
         }
     }
 

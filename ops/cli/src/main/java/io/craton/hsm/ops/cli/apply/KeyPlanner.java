@@ -133,7 +133,7 @@ final class KeyPlanner {
         subject.add(
                         Plan.Action.add,
                         settings.after(generation(wanted.type(), wanted.bound(), wanted.extractable())),
-                        () -> client.call(KeyApi.GENERATE, request, tokens.session(token)))
+                        () -> client.call(KeyApi.GENERATE, request, tokens.target(token)))
                 .after(tokens.creation(token));
         subject.barrier();
     }
@@ -262,7 +262,7 @@ final class KeyPlanner {
         return client.call(
                         endpoint,
                         request,
-                        tokens.session(token),
+                        tokens.target(token),
                         KeySelector.name(name).text())
                 .value();
     }

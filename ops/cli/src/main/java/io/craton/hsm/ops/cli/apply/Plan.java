@@ -14,9 +14,7 @@ final class Plan {
         change('~'),
         remove('-'),
         /** A difference that {@code apply} must not resolve. It prevents all changes. */
-        conflict('!'),
-        /** The comparison itself waits for approval. */
-        unknown('?');
+        conflict('!');
 
         private final char sign;
 

@@ -1,7 +1,6 @@
 package io.craton.hsm.ops.cli.apply;
 
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
@@ -11,29 +10,27 @@ import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.cli.client.TokenTarget;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.SecretSource;
-import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.program.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster's tokens by label, with their PINs and sessions. Closing ends the sessions and wipes the PINs. */
+/** The cluster's tokens by label, with their PINs. Closing wipes the PINs. */
 final class Tokens implements AutoCloseable {
-    /** Half of what an operator may have on a node. Sessions are kept, because opening one can need approval. */
-    private static final int MAX_SESSIONS = 4;
-
     private final AdminClient client;
     private final @Nullable Path pinDirectory;
     private final List<SlotView> slots;
@@ -41,12 +38,15 @@ final class Tokens implements AutoCloseable {
     private final Map<String, Integer> createdSlots = new HashMap<>();
     private final Map<String, Pin> pins = new HashMap<>();
     private final List<AdminClient.Attempt<Pin>> neededPins = new ArrayList<>();
-    private final LinkedHashMap<String, String> sessions = new LinkedHashMap<>();
+
+    /** The tokens that are attended before or after the plan. */
+    private final Set<String> attended = new HashSet<>();
 
     Tokens(AdminClient client, @Nullable Path pinDirectory) throws CliException {
         this.client = client;
         this.pinDirectory = pinDirectory;
         this.slots = read(client);
+        slots.stream().filter(it -> !it.isUnattended()).forEach(it -> attended.add(it.label()));
     }
 
     private static List<SlotView> read(AdminClient client) throws CliException {
@@ -128,7 +128,10 @@ final class Tokens implements AutoCloseable {
         planPolicy(
                 subject, label, present == null ? SlotView.Policy.of(TokenPolicy.DEFAULT) : present.policy(), wanted);
         Boolean unattended = wanted.unattended();
-        if (unattended != null && unattended != (present != null && present.unattended())) {
+        if (Boolean.FALSE.equals(unattended)) {
+            attended.add(label);
+        }
+        if (unattended != null && present != null && unattended != present.unattended()) {
             neededPins.add(() -> userPin(label));
             subject.add(
                     Plan.Action.change,
@@ -168,9 +171,11 @@ final class Tokens implements AutoCloseable {
         Differences settings = new Differences();
         Integer length = settings.of("min-pin-length", null, wanted.minPinLength());
         String device = settings.of("device", null, wanted.device());
+        Boolean unattended = settings.of("unattended", null, Boolean.FALSE.equals(wanted.unattended()) ? false : null);
         neededPins.addAll(List.of(() -> soPin(label), () -> userPin(label)));
         Plan.Change creation = subject.add(Plan.Action.add, settings.after("create"), () -> {
-            var request = new TokenApi.CreateRequest(label, soPin(label), userPin(label), null, length, device);
+            var request =
+                    new TokenApi.CreateRequest(label, soPin(label), userPin(label), null, length, device, unattended);
             TokenApi.TokenChanged created =
                     client.call(TokenApi.CREATE, request).value();
             createdSlots.put(label, created.slot());
@@ -200,34 +205,9 @@ final class Tokens implements AutoCloseable {
                 .toList();
     }
 
-    /** The ID of a session that is logged in. It is valid until the next call. */
-    String session(String label) throws CliException {
-        String session = sessions.get(label);
-        if (session == null) {
-            if (sessions.size() == MAX_SESSIONS) {
-                closeSession();
-            }
-            Pin pin = userPin(label);
-            try {
-                session = AdminClient.whileLimited(() -> TokenLogin.open(client, slot(label), pin.copy()));
-            } catch (CliException e) {
-                throw e.withMessage(name(label) + ": " + e.getMessage());
-            }
-            sessions.put(label, session);
-        }
-        return session;
-    }
-
-    private void closeSession() throws CliException {
-        String session = sessions.pollLastEntry().getValue();
-        try {
-            AdminClient.whileLimited(() -> client.call(AdminOperation.TOKEN_SESSION_CLOSE, session));
-        } catch (CliException e) {
-            // A session that has expired, or was lost with its node, is closed already.
-            if (!e.hasKind("not-found")) {
-                throw e;
-            }
-        }
+    /** For the key operations of a token that exists by now. */
+    TokenTarget target(String label) throws CliException {
+        return new TokenTarget(slot(label), attended.contains(label) ? userPin(label) : null, false);
     }
 
     private Pin userPin(String label) throws CliException {
@@ -258,10 +238,7 @@ final class Tokens implements AutoCloseable {
     }
 
     @Override
-    public void close() throws CliException {
+    public void close() {
         pins.values().forEach(Pin::close);
-        while (!sessions.isEmpty()) {
-            closeSession();
-        }
     }
 }

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client of the administration API. It sticks to the first reachable node, because token sessions are local to a node.
+ * Client of the administration API. It sticks to the first reachable node.
  * It connects again if a connection breaks. Reads fail over to the next node; a change is executed at most once. Not
  * thread-safe.
  */
@@ -114,16 +114,27 @@ public final class AdminClient {
     public <Q extends Record, R extends Record> Response<R> call(
             Endpoint<Q, R> endpoint, Q request, Object... pathValues) throws CliException {
         AdminOperation operation = endpoint.operation();
+        Map<String, String> headers =
+                pathValues.length > 0 && pathValues[0] instanceof TokenTarget token ? token.headers() : Map.of();
+        String method = operation.method().name();
+        String path = operation.pathWith(pathValues);
         if (!operation.method().hasBody()) {
             String query = RequestFields.query(request);
-            String path = operation.pathWith(pathValues) + (query.isEmpty() ? "" : "?" + query);
             return Response.read(
-                    exchange(operation.method().name(), path, null, ApiReply::document), endpoint.response());
+                    exchange(method, path + (query.isEmpty() ? "" : "?" + query), null, headers, ApiReply::document),
+                    endpoint.response());
         }
         try (RequestBody body = new RequestBody()) {
             RequestFields.write(request, body);
-            return Response.read(send(operation, body, pathValues), endpoint.response());
+            return Response.read(exchange(method, path, body, headers, ApiReply::document), endpoint.response());
         }
+    }
+
+    /** Calls a read operation that has no token in its path, with the PIN of {@code token}. */
+    public <Q extends Record, R extends Record> Response<R> read(Endpoint<Q, R> endpoint, Q request, TokenTarget token)
+            throws CliException {
+        String path = endpoint.operation().pathWith() + "?" + RequestFields.query(request);
+        return Response.read(exchange("GET", path, null, token.headers(), ApiReply::document), endpoint.response());
     }
 
     /** Calls an operation that changes something. The caller closes {@code body}. */
@@ -187,7 +198,13 @@ public final class AdminClient {
 
     private <T> T exchange(String method, String path, @Nullable RequestBody body, ReplyReader<T> reader)
             throws CliException {
-        Request request = new Request(method, path, body == null ? new byte[0] : body.bytes(), readTimeout);
+        return exchange(method, path, body, Map.of(), reader);
+    }
+
+    private <T> T exchange(
+            String method, String path, @Nullable RequestBody body, Map<String, String> headers, ReplyReader<T> reader)
+            throws CliException {
+        Request request = new Request(method, path, headers, body == null ? new byte[0] : body.bytes(), readTimeout);
         try {
             return atAnyNode(request, reader);
         } finally {

@@ -48,7 +48,7 @@ final class ApiTransport {
 
     /** A request. Its creator wipes the body, which is empty if there is none. */
     @SuppressWarnings("ArrayRecordComponent") // Never compared or printed.
-    record Request(String method, String path, byte[] body, Duration timeout) {
+    record Request(String method, String path, Map<String, String> headers, byte[] body, Duration timeout) {
         boolean changes() {
             return !method.equals("GET");
         }
@@ -219,6 +219,7 @@ final class ApiTransport {
         connection.setUseCaches(false);
         connection.setRequestProperty("Accept", "application/json, application/problem+json");
         token.ifPresent(text -> connection.setRequestProperty("Authorization", "Bearer " + text));
+        request.headers().forEach(connection::setRequestProperty);
         connection.setRequestMethod(request.method());
         if (request.changes()) {
             connection.setRequestProperty("Content-Type", "application/json");

@@ -39,7 +39,7 @@ public final class CliException extends Exception {
         return kind.equals(expected);
     }
 
-    /** Whether the token has no such key. A session or a slot that is missing has the same problem type. */
+    /** Whether the token has no such key. A token that is missing has the same problem type. */
     public boolean isMissingKey() {
         return fault.equals(Fault.OBJECT_HANDLE_INVALID.name());
     }

@@ -1,18 +1,19 @@
 package io.craton.hsm.ops.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.RequestBody;
-import java.util.Arrays;
+import io.craton.hsm.ops.cli.client.TokenTarget;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that select a token and its PIN. Opens a token session for the duration of one command. */
+/** The options that select a token, and its PIN if it is attended. */
 public class TokenLogin extends TokenOption {
 
-    @Option(names = "--pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)
+    @Option(
+            names = "--pin-file",
+            paramLabel = "FILE",
+            description = "For an attended token: read the user PIN" + SecretSource.HELP)
     private @Nullable String pinFile;
 
     /** For commands that can also work on public objects, without the PIN. */
@@ -21,61 +22,49 @@ public class TokenLogin extends TokenOption {
         private boolean withoutPin;
 
         @Override
-        boolean needsPin() {
-            return !withoutPin;
+        boolean isPublicOnly() {
+            return withoutPin;
         }
     }
 
-    /** An action that runs in a token session. */
+    /** An action in a token. */
     @FunctionalInterface
     public interface Work {
-        /** @param session the ID of the token session */
-        int within(AdminClient client, String session) throws CliException;
+
+        int within(AdminClient client, TokenTarget token) throws CliException;
     }
 
-    boolean needsPin() {
-        return true;
+    boolean isPublicOnly() {
+        return false;
     }
 
     public final boolean hasPinFile() {
         return pinFile != null;
     }
 
-    /** Opens a session, runs the action and closes the session. */
+    /** Runs the action in the selected token. */
     public int within(AdminClient client, Work work) throws CliException {
         int slot = slot(client);
+        if (isPublicOnly()) {
+            return work.within(client, new TokenTarget(slot, null, true));
+        }
         return within(
                 client,
-                open(client, slot, needsPin() ? SecretSource.read(pinFile, "User PIN", "--pin-file") : new char[0]),
+                slot,
+                hasPinFile() || !view(client).isUnattended(),
+                () -> SecretSource.read(pinFile, "User PIN", "--pin-file"),
                 work);
     }
 
-    /** Runs the action and closes the session. */
-    public static int within(AdminClient client, String session, Work work) throws CliException {
-        int exitCode;
-        try {
-            exitCode = work.within(client, session);
-        } catch (CliException e) {
-            try {
-                client.call(AdminOperation.TOKEN_SESSION_CLOSE, session);
-            } catch (CliException second) {
-                e.addSuppressed(second);
-            }
-            throw e;
+    /** Runs the action in a token, and wipes the PIN if it has read one. */
+    public static int within(
+            AdminClient client, int slot, boolean needsPin, AdminClient.Attempt<char[]> source, Work work)
+            throws CliException {
+        if (!needsPin) {
+            return work.within(client, new TokenTarget(slot, null, false));
         }
-        client.call(AdminOperation.TOKEN_SESSION_CLOSE, session);
-        return exitCode;
-    }
-
-    /** @param pin empty for no login; wiped */
-    public static String open(AdminClient client, int slot, char[] pin) throws CliException {
-        try (RequestBody body = new RequestBody()) {
-            if (pin.length > 0) {
-                body.secret("pin", pin);
-                Arrays.fill(pin, '\0');
-            }
-            JsonNode opened = client.send(AdminOperation.TOKEN_SESSION_OPEN, body, slot);
-            return opened.path("tokenSession").asText();
+        try (Pin pin = new Pin(source.make())) {
+            return work.within(client, new TokenTarget(slot, pin, false));
         }
     }
 }

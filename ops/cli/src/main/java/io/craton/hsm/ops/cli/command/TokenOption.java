@@ -21,7 +21,7 @@ public class TokenOption {
     @Option(names = "--slot", paramLabel = "N", description = "Slot number, instead of --token.")
     private @Nullable Integer slot;
 
-    private @Nullable String knownLabel;
+    private @Nullable SlotView known;
 
     /** Whether the command line names a token. */
     public final boolean isGiven() {
@@ -31,8 +31,8 @@ public class TokenOption {
     /** The selected slot. A label is looked up once. */
     public final int slot(AdminClient client) throws CliException {
         if (label != null && slot == null) {
-            slot = slotOf(client, label);
-            knownLabel = label;
+            known = find(client, label);
+            slot = known.slot();
             label = null;
         }
         if (slot == null || label != null) {
@@ -43,27 +43,35 @@ public class TokenOption {
 
     /** The token for messages, such as {@code token "payments"}. Call it before a change that removes the label. */
     public final String describe(AdminClient client) throws CliException {
-        int selected = slot(client);
-        if (knownLabel == null) {
-            knownLabel =
-                    client.call(TokenApi.SHOW, new Nothing(), selected).value().label();
-        }
-        return knownLabel.isEmpty() ? Wording.token("", selected) : "token " + Wording.quote(knownLabel);
+        SlotView token = view(client);
+        return token.label().isEmpty() ? Wording.token("", token.slot()) : "token " + Wording.quote(token.label());
     }
 
-    /** The slot of the only token with this label. */
-    public static int slotOf(AdminClient client, String label) throws CliException {
-        List<Integer> found = new ArrayList<>();
+    /** The selected token, as it was when it was first looked up. */
+    public final SlotView view(AdminClient client) throws CliException {
+        int selected = slot(client);
+        if (known == null) {
+            known = client.call(TokenApi.SHOW, new Nothing(), selected).value();
+        }
+        return known;
+    }
+
+    /** The only token with this label. */
+    public static SlotView find(AdminClient client, String label) throws CliException {
+        List<SlotView> found = new ArrayList<>();
         boolean complete = true;
         for (SlotView slot : client.call(TokenApi.LIST, new Nothing()).value().slots()) {
             complete &= slot.answers();
             if (slot.hasToken() && slot.label().equals(label)) {
-                found.add(slot.slot());
+                found.add(slot);
             }
         }
         String name = "the label \"" + PlainText.of(label) + "\"";
         if (found.size() > 1) {
-            throw new CliException(ExitCode.USAGE, "the tokens in slots " + found + " have " + name + "; use --slot");
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "the tokens in slots " + found.stream().map(SlotView::slot).toList() + " have " + name
+                            + "; use --slot");
         }
         if (found.isEmpty()) {
             throw complete

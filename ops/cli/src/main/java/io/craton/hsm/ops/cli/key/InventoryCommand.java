@@ -10,6 +10,7 @@ import io.craton.hsm.ops.api.inventory.InventorySummary;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.Response;
+import io.craton.hsm.ops.cli.client.TokenTarget;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.OutputFormat;
 import io.craton.hsm.ops.cli.command.PagedOutput;
@@ -29,7 +30,8 @@ import picocli.CommandLine.Option;
         name = "inventory",
         description = {
             "List the keys of all tokens, and check them against policies.",
-            "Private keys are described while any application is logged in to their token. For another token, give --token and --pin-file.",
+            "The private keys of an attended token are described only while an application is logged in. Otherwise,"
+                    + " give --token and --pin-file.",
             "",
             "Example: craton-admin key inventory --policy nist,post-quantum --fail-on violation",
             "Example: craton-admin key inventory --cbom > cbom.json"
@@ -66,7 +68,8 @@ final class InventoryCommand extends AdminCommand {
             names = "--fail-on",
             paramLabel = "SEVERITY",
             description =
-                    "warning or violation. Exit with 10 if a key has such a finding or a worse one, and with 4 if some keys could not be checked.")
+                    "warning or violation. Exit with 10 if a key has such a finding or a worse one, and with 4 if some"
+                            + " keys could not be checked.")
     private @Nullable Severity failOn;
 
     private final InventorySummary summary = new InventorySummary();
@@ -74,21 +77,21 @@ final class InventoryCommand extends AdminCommand {
 
     @Override
     public Integer call() throws CliException {
-        return login.hasPinFile() ? login.within(client(), (client, _) -> inventory(client)) : inventory(client());
+        return login.hasPinFile() ? login.within(client(), this::inventory) : inventory(client(), null);
     }
 
-    private int inventory(AdminClient client) throws CliException {
+    private int inventory(AdminClient client, @Nullable TokenTarget token) throws CliException {
         Integer slot = login.isGiven() ? login.slot(client) : null;
         OutputFormat format = options().output();
         PagedOutput out = pagedOutput(asCbom && format == OutputFormat.table ? OutputFormat.json : format);
-        Response<InventoryPage> page = page(client, slot, null);
+        Response<InventoryPage> page = page(client, slot, token, null);
         out.fields(
                 asCbom ? Cbom.head() : page.document().<ObjectNode>deepCopy().retain("cluster", "checkedAt", "rules"));
         out.beginList(asCbom ? "components" : "keys");
         add(page, out);
         while (page.value().next() != null) {
             step("Checked " + Wording.count(summary.keys(), "key") + " so far...");
-            page = page(client, slot, page.value().next());
+            page = page(client, slot, token, page.value().next());
             add(page, out);
         }
         out.endList();
@@ -120,12 +123,14 @@ final class InventoryCommand extends AdminCommand {
         out.flush();
     }
 
-    private Response<InventoryPage> page(AdminClient client, @Nullable Integer slot, @Nullable String cursor)
+    private Response<InventoryPage> page(
+            AdminClient client, @Nullable Integer slot, @Nullable TokenTarget token, @Nullable String cursor)
             throws CliException {
         String wanted = policies.isEmpty() ? null : String.join(",", policies);
-        return AdminClient.whileLimited(() -> client.call(
-                InventoryApi.LIST,
-                new InventoryApi.InventoryRequest(slot, wanted, maxAgeDays, unusedDays, cursor, 1_000)));
+        var request = new InventoryApi.InventoryRequest(slot, wanted, maxAgeDays, unusedDays, cursor, 1_000);
+        return AdminClient.whileLimited(() -> token == null
+                ? client.call(InventoryApi.LIST, request)
+                : client.read(InventoryApi.LIST, request, token));
     }
 
     private int exitCode(InventorySummary report) {

@@ -12,6 +12,7 @@ import io.craton.hsm.ops.api.key.ObjectSearch;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.Response;
+import io.craton.hsm.ops.cli.client.TokenTarget;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Paging;
 import io.craton.hsm.ops.cli.command.TokenLogin;
@@ -64,7 +65,8 @@ import picocli.CommandLine.Option;
         })
 public final class KeyCommands {
     static final String USAGE_HELP =
-            "What the key is for: sign, encrypt, wrap, derive or encapsulate, or several with commas (default: depends on the key type).";
+            "What the key is for: sign, encrypt, wrap, derive or encapsulate, or several with commas (default: depends"
+                    + " on the key type).";
 
     private KeyCommands() {}
 
@@ -102,8 +104,8 @@ public final class KeyCommands {
         @Option(
                 names = "--state",
                 paramLabel = "STATE",
-                description =
-                        "enabled, decrypt-only or disabled, or a reason such as suspended, expired, exhausted or lost-in-device.")
+                description = "enabled, decrypt-only or disabled, or a reason such as suspended, expired, exhausted or"
+                        + " lost-in-device.")
         private @Nullable String state;
 
         @Option(
@@ -122,7 +124,8 @@ public final class KeyCommands {
                 names = "--sort",
                 paramLabel = "COLUMN",
                 description =
-                        "label (default), algorithm, id, state, created, last-used or uses. A leading minus reverses the order: --sort=-uses. Large tokens have only the order handle (oldest first).")
+                        "label (default), algorithm, id, state, created, last-used or uses. A leading minus reverses"
+                                + " the order: --sort=-uses. Large tokens have only the order handle (oldest first).")
         private @Nullable String sort;
 
         @Option(
@@ -145,14 +148,14 @@ public final class KeyCommands {
             return login.within(client(), asObjects ? this::objects : this::keys);
         }
 
-        private int keys(AdminClient client, String session) throws CliException {
+        private int keys(AdminClient client, TokenTarget token) throws CliException {
             paging.print(
                     this,
                     "keys",
                     (cursor, limit) -> {
                         KeySearch filter = new KeySearch(
                                 search, label, kind, keyType, usage, state, unusedDays, tags, sort, cursor, limit);
-                        Response<KeyList> page = client.call(KeyApi.LIST, filter, session);
+                        Response<KeyList> page = client.call(KeyApi.LIST, filter, token);
                         hasEdwardsKey |= page.value().keys().stream().anyMatch(it -> EDWARDS.equals(it.keyType()));
                         isUnsorted = page.value().total() == null;
                         return page;
@@ -161,13 +164,13 @@ public final class KeyCommands {
             return notes();
         }
 
-        private int objects(AdminClient client, String session) throws CliException {
+        private int objects(AdminClient client, TokenTarget token) throws CliException {
             paging.print(
                     this,
                     "objects",
                     (cursor, limit) -> {
                         ObjectSearch filter = new ObjectSearch(label, search, null, kind, keyType, cursor, limit);
-                        Response<ObjectList> page = client.call(KeyApi.LIST_OBJECTS, filter, session);
+                        Response<ObjectList> page = client.call(KeyApi.LIST_OBJECTS, filter, token);
                         hasEdwardsKey |= page.value().objects().stream().anyMatch(it -> EDWARDS.equals(it.keyType()));
                         return page;
                     },
@@ -181,9 +184,8 @@ public final class KeyCommands {
             }
             // A libp11 bug that affects every PKCS#11 module: it stops at the first public key that it cannot parse.
             if (hasEdwardsKey) {
-                note(
-                        "The token has an Ed25519 key. OpenSSL's PKCS#11 engine (libp11) cannot find any key on such a token."
-                                + " Keep Ed25519 keys on a separate token (docs/operate/clients.md).");
+                note("The token has an Ed25519 key. OpenSSL's PKCS#11 engine (libp11) cannot find any key on such a"
+                        + " token. Keep Ed25519 keys on a separate token (docs/operate/clients.md).");
             }
             return ExitCode.OK;
         }

@@ -83,7 +83,7 @@ final class KeyDeletionCommands {
                             .call(
                                     KeyApi.DESTROY_OBJECTS,
                                     new Deletion.DestroyObjects(null),
-                                    key.session(),
+                                    key.token(),
                                     part.object()),
                     _ -> "Destroyed " + words);
         }

@@ -25,7 +25,8 @@ import picocli.CommandLine.Spec;
             "Generate a key or key pair (private, sensitive, by default not extractable).",
             "",
             "Example: craton-admin key generate --token payments --type ec --label signing",
-            "Example: craton-admin key generate --token payments --type ml-dsa-87 --label firmware --valid-until 2035-12-31"
+            "Example: craton-admin key generate --token payments --type ml-dsa-87 --label firmware --valid-until"
+                    + " 2035-12-31"
         })
 final class KeyGenerateCommand extends AdminCommand {
     @Mixin
@@ -100,9 +101,9 @@ final class KeyGenerateCommand extends AdminCommand {
         }
         GenerateRequest request = new GenerateRequest(
                 type, label, id, bits, curve, usage, parameters, extractable, validFrom, validUntil, tags, bound);
-        return login.within(client(), (client, session) -> {
+        return login.within(client(), (client, token) -> {
             progress("Generating...");
-            return report(client.call(KeyApi.GENERATE, request, session), Generated::words);
+            return report(client.call(KeyApi.GENERATE, request, token), Generated::words);
         });
     }
 }

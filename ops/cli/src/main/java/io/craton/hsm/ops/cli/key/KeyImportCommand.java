@@ -11,6 +11,7 @@ import io.craton.hsm.ops.cli.client.FileErrors;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.client.RequestFields;
 import io.craton.hsm.ops.cli.client.Response;
+import io.craton.hsm.ops.cli.client.TokenTarget;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.cli.command.TextTable;
@@ -34,13 +35,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Import keys and certificates from PEM, DER, PKCS#7, PKCS#8, PKCS#12, OpenSSH or a Java keystore, or migrate a whole token with --from.",
-            "A key becomes private, sensitive and not extractable, and a private key gets a public key object. A certificate gets the label and ID of its key. Aliases become labels.",
+            "Import keys and certificates from PEM, DER, PKCS#7, PKCS#8, PKCS#12, OpenSSH or a Java keystore, or"
+                    + " migrate a whole token with --from.",
+            "A key becomes private, sensitive and not extractable, and a private key gets a public key object. A"
+                    + " certificate gets the label and ID of its key. Aliases become labels.",
             "",
             "Example: craton-admin key import --token payments --label signing key.pem",
             "Example: craton-admin key import --token payments --label signing --as-new-version next.pem",
             "Example: craton-admin key import --token payments --from softhsm /var/lib/softhsm/tokens --dry-run",
-            "Example: craton-admin key import --token payments --from pkcs11 /opt/vendor/lib/pkcs11.so --source-token old"
+            "Example: craton-admin key import --token payments --from pkcs11 /opt/vendor/lib/pkcs11.so --source-token"
+                    + " old"
         })
 final class KeyImportCommand extends AdminCommand {
     /** In Base64, it leaves room for the other fields in a request of 64 KiB. */
@@ -87,7 +91,8 @@ final class KeyImportCommand extends AdminCommand {
     @Option(
             names = "--as-new-version",
             description =
-                    "Rotate the key that --label or --id selects, with the key in the file as its next version. It keeps the usage and the protection.")
+                    "Rotate the key that --label or --id selects, with the key in the file as its next version. It"
+                            + " keeps the usage and the protection.")
     private boolean asNewVersion;
 
     @Mixin
@@ -111,12 +116,13 @@ final class KeyImportCommand extends AdminCommand {
                             .anyMatch(Objects::nonNull)) {
                 throw new CliException(
                         ExitCode.USAGE,
-                        "a migration keeps the names and attributes of all objects, so --from takes no options for files");
+                        "a migration keeps the names and attributes of all objects, so --from takes no options for"
+                                + " files");
             }
             return migration.run(this, login, Path.of(file), dryRun);
         }
-        return login.within(client(), (client, session) -> {
-            SelectedKey key = asNewVersion ? SelectedKey.find(client, session, selector()) : null;
+        return login.within(client(), (client, token) -> {
+            SelectedKey key = asNewVersion ? SelectedKey.find(client, token, selector()) : null;
             Rotations.Rotate rotation =
                     key == null || dryRun ? new Rotations.Rotate(null, null) : terms.confirmed(this, key);
             try (Pin password = password(passwordFile, "Password of the file", "--password-file");
@@ -137,7 +143,7 @@ final class KeyImportCommand extends AdminCommand {
                         rotation.overlap(),
                         rotation.stage(),
                         null);
-                return show(send(client, session, request, password), this::text);
+                return show(send(client, token, request, password), this::text);
             }
         });
     }
@@ -149,18 +155,18 @@ final class KeyImportCommand extends AdminCommand {
     /** Only the node can tell whether the file has a password. */
     private Response<KeyFiles.Imported> send(
             AdminClient client,
-            String session,
+            TokenTarget token,
             Function<@Nullable Pin, KeyFiles.Import> request,
             @Nullable Pin password)
             throws CliException {
         try {
-            return client.call(dryRun ? KeyApi.CHECK_IMPORT : KeyApi.IMPORT, request.apply(password), session);
+            return client.call(dryRun ? KeyApi.CHECK_IMPORT : KeyApi.IMPORT, request.apply(password), token);
         } catch (CliException e) {
             if (password != null || !e.hasKind("password-needed")) {
                 throw e;
             }
             try (Pin typed = new Pin(SecretSource.read(null, "Password of the file", "--password-file"))) {
-                return send(client, session, request, typed);
+                return send(client, token, request, typed);
             }
         }
     }

@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.TokenTarget;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,14 +49,14 @@ final class KeySelection {
     }
 
     /** Looks the key up. If several keys match, the failure lists them. */
-    SelectedKey find(AdminClient client, String session) throws CliException {
+    SelectedKey find(AdminClient client, TokenTarget token) throws CliException {
         String selector = handle != null
                 ? handle
                 : (id != null
                                 ? new KeySelector.WithId(Octets.ofHex(id))
                                 : KeySelector.name(Objects.requireNonNull(label)))
                         .text();
-        SelectedKey key = SelectedKey.find(client, session, selector);
-        return handle == null ? key : new SelectedKey(client, session, handle, key.found());
+        SelectedKey key = SelectedKey.find(client, token, selector);
+        return handle == null ? key : new SelectedKey(client, token, handle, key.found());
     }
 }

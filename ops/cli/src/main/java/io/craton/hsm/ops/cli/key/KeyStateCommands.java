@@ -39,7 +39,7 @@ final class KeyStateCommands {
         return text.toString();
     }
 
-    /** @param entry present if the token was opened with its PIN */
+    /** @param entry present if the key was looked up */
     record Target(AdminClient client, int slot, String handle, Optional<KeyEntry> entry) {
         KeyStateView state() throws CliException {
             return client.call(KeyApi.SHOW_STATE, new Nothing(), slot, handle).value();
@@ -65,8 +65,8 @@ final class KeyStateCommands {
             Optional<String> handle = key.givenHandle();
             return handle.isPresent() && !login.hasPinFile()
                     ? run(new Target(client, slot, handle.get(), Optional.empty()))
-                    : login.within(client, (_, session) -> {
-                        KeyEntry entry = key.find(client, session).details().key();
+                    : login.within(client, (_, token) -> {
+                        KeyEntry entry = key.find(client, token).details().key();
                         return run(new Target(client, slot, entry.key(), Optional.of(entry)));
                     });
         }
@@ -77,7 +77,8 @@ final class KeyStateCommands {
     @Command(
             name = "state",
             description = {
-                "Show whether a key can work now, and why not. With --handle, no PIN is needed, and the key may be destroyed.",
+                "Show whether a key can work now, and why not. With --handle, no PIN is needed, and the key may be"
+                        + " destroyed.",
                 "",
                 "Example: craton-admin key state --token payments --handle 14"
             })
@@ -87,8 +88,8 @@ final class KeyStateCommands {
             KeyStateView it = target.state();
             AvailabilityView now = it.availability();
             if (now != null && now.level().equals(AvailabilityView.UNKNOWN)) {
-                note(
-                        "The token has recorded no restriction. Give --pin-file to include the dates and usages of the key.");
+                note("The token has recorded no restriction. Give --pin-file to include the dates and usages of the"
+                        + " key.");
             }
             KeyStateView shown = new KeyStateView(
                     it.key(),
@@ -140,7 +141,8 @@ final class KeyStateCommands {
     @Command(
             name = "suspend",
             description = {
-                "Suspend a key. It can only verify, decrypt and unwrap until it is activated. With --handle, no PIN is needed.",
+                "Suspend a key. It can only verify, decrypt and unwrap until it is activated. With --handle, no PIN is"
+                        + " needed.",
                 "",
                 "Example: craton-admin key suspend --token payments signing --reason 'Unexpected signatures'"
             })
@@ -217,7 +219,8 @@ final class KeyStateCommands {
     @Command(
             name = "disable",
             description = {
-                "Stop every use of all versions of a key or secret, including decryption. With --handle, no PIN is needed.",
+                "Stop every use of all versions of a key or secret, including decryption. With --handle, no PIN is"
+                        + " needed.",
                 "",
                 "Example: craton-admin key disable --token payments archive --reason 'Contract ended'"
             })

@@ -7,6 +7,7 @@ import io.craton.hsm.ops.api.key.KeyFiles;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.Response;
+import io.craton.hsm.ops.cli.client.TokenTarget;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.OutputFormat;
 import io.craton.hsm.ops.cli.command.TokenLogin;
@@ -25,7 +26,8 @@ import picocli.CommandLine.Parameters;
         name = "secret",
         description = {
             "Store and read versioned secrets, such as passwords.",
-            "To list them, use 'key list --kind data'. 'key versions', 'key destroy' and 'key deletion' work as for keys."
+            "To list them, use 'key list --kind data'. 'key versions', 'key destroy' and 'key deletion' work as for"
+                    + " keys."
         },
         subcommands = {SecretCommands.Put.class, SecretCommands.Get.class})
 public final class SecretCommands {
@@ -52,18 +54,18 @@ public final class SecretCommands {
 
         @Override
         public Integer call() throws CliException {
-            return login.within(client(), (client, session) -> {
+            return login.within(client(), (client, token) -> {
                 try (Pin value = KeyImportCommand.content(file)) {
-                    KeyFiles.Import request = KeyFiles.Import.ofSecret(value, name, current(client, session));
-                    return report(client.call(KeyApi.IMPORT, request, session), KeyFiles.Imported::words);
+                    KeyFiles.Import request = KeyFiles.Import.ofSecret(value, name, current(client, token));
+                    return report(client.call(KeyApi.IMPORT, request, token), KeyFiles.Imported::words);
                 }
             });
         }
 
         /** The handle of the current version, so that of two concurrent commands only one succeeds. */
-        private @Nullable String current(AdminClient client, String session) throws CliException {
+        private @Nullable String current(AdminClient client, TokenTarget token) throws CliException {
             try {
-                return SelectedKey.find(client, session, KeySelector.name(name).text())
+                return SelectedKey.find(client, token, KeySelector.name(name).text())
                         .handle();
             } catch (CliException e) {
                 if (e.isMissingKey()) {

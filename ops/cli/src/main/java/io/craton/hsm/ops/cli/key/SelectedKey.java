@@ -9,16 +9,17 @@ import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.Response;
+import io.craton.hsm.ops.cli.client.TokenTarget;
 
 /**
- * A key that was found in a token session. Requests address it by its handle, so that a confirmation or an approval
+ * A key that was found in a token. Requests address it by its handle, so that a confirmation or an approval
  * applies to this key even if another one takes over the name.
  */
-record SelectedKey(AdminClient client, String session, String handle, Response<KeyDetails> found) {
+record SelectedKey(AdminClient client, TokenTarget token, String handle, Response<KeyDetails> found) {
     /** @param selector the text of a {@code KeySelector} */
-    static SelectedKey find(AdminClient client, String session, String selector) throws CliException {
-        Response<KeyDetails> found = client.call(KeyApi.SHOW, new Nothing(), session, selector);
-        return new SelectedKey(client, session, found.value().key().key(), found);
+    static SelectedKey find(AdminClient client, TokenTarget token, String selector) throws CliException {
+        Response<KeyDetails> found = client.call(KeyApi.SHOW, new Nothing(), token, selector);
+        return new SelectedKey(client, token, found.value().key().key(), found);
     }
 
     KeyDetails details() {
@@ -26,7 +27,7 @@ record SelectedKey(AdminClient client, String session, String handle, Response<K
     }
 
     <Q extends Record, R extends Record> Response<R> call(Endpoint<Q, R> endpoint, Q request) throws CliException {
-        return client.call(endpoint, request, session, handle);
+        return client.call(endpoint, request, token, handle);
     }
 
     /** For example {@code key "web" in token "payments"}. */

@@ -43,6 +43,6 @@ abstract class SelectedKeyCommand extends AdminCommand {
     public final Integer call() throws CliException {
         key.check();
         check();
-        return login().within(client(), (client, session) -> run(key.find(client, session)));
+        return login().within(client(), (client, token) -> run(key.find(client, token)));
     }
 }

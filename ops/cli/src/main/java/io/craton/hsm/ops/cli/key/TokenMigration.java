@@ -8,6 +8,7 @@ import io.craton.hsm.ops.api.key.Migrations;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.RequestFields;
+import io.craton.hsm.ops.cli.client.TokenTarget;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.cli.command.TokenLogin;
@@ -46,9 +47,11 @@ final class TokenMigration {
             names = "--from",
             paramLabel = "SOURCE",
             description = {
-                "softhsm: migrate a SoftHSM2 token from its directory (directories.tokendir), including keys that are not extractable.",
+                "softhsm: migrate a SoftHSM2 token from its directory (directories.tokendir), including keys that are"
+                        + " not extractable.",
                 "pkcs11: migrate everything that a PKCS#11 module lets a user read or wrap.",
-                "The source is not changed, and you can repeat the command. Exits with 11 if some objects cannot be migrated."
+                "The source is not changed, and you can repeat the command. Exits with 11 if some objects cannot be"
+                        + " migrated."
             })
     private @Nullable Kind kind;
 
@@ -79,7 +82,7 @@ final class TokenMigration {
         List<Candidate> objects = new ArrayList<>();
         try {
             String source = read(command, path, objects);
-            return login.within(client, (_, session) -> migrate(command, client, session, source, objects, dryRun));
+            return login.within(client, (_, token) -> migrate(command, client, token, source, objects, dryRun));
         } finally {
             objects.forEach(Candidate::close);
         }
@@ -127,7 +130,7 @@ final class TokenMigration {
     private int migrate(
             AdminCommand command,
             AdminClient client,
-            String session,
+            TokenTarget token,
             String source,
             List<Candidate> objects,
             boolean dryRun)
@@ -135,13 +138,13 @@ final class TokenMigration {
         List<List<Candidate>> batches = Batches.of(objects);
         int total = batches.stream().mapToInt(List::size).sum();
         if (!dryRun && total > 0) {
-            announce(client, session, source, batches, total);
+            announce(client, token, source, batches, total);
         }
         MigrationReport report = new MigrationReport(source, dryRun, objects);
         int done = 0;
         for (List<Candidate> batch : batches) {
             try {
-                report.add(batch, send(client, session, batch, dryRun));
+                report.add(batch, send(client, token, batch, dryRun));
             } catch (CliException e) {
                 command.note("Stopped after " + done + " of " + total + " objects. Repeat the command to continue.");
                 throw e;
@@ -156,7 +159,7 @@ final class TokenMigration {
 
     /** If imports need approval, this is the request that is approved. */
     private static void announce(
-            AdminClient client, String session, String source, List<List<Candidate>> batches, int total)
+            AdminClient client, TokenTarget token, String source, List<List<Candidate>> batches, int total)
             throws CliException {
         ByteArrayOutputStream digests = new ByteArrayOutputStream();
         for (List<Candidate> batch : batches) {
@@ -165,15 +168,15 @@ final class TokenMigration {
             Arrays.fill(text, (byte) 0);
         }
         try (Pin announced = RequestFields.base64(digests.toByteArray())) {
-            client.call(KeyApi.START_MIGRATION, new Migrations.Start(source, total, announced), session);
+            client.call(KeyApi.START_MIGRATION, new Migrations.Start(source, total, announced), token);
         }
     }
 
     private static List<Migrations.MigratedObject> send(
-            AdminClient client, String session, List<Candidate> batch, boolean dryRun) throws CliException {
+            AdminClient client, TokenTarget token, List<Candidate> batch, boolean dryRun) throws CliException {
         byte[] text = Batches.text(batch);
         try (Pin objects = RequestFields.ascii(text)) {
-            return client.call(KeyApi.MIGRATE_BATCH, new Migrations.Batch(objects, dryRun), session)
+            return client.call(KeyApi.MIGRATE_BATCH, new Migrations.Batch(objects, dryRun), token)
                     .value()
                     .objects();
         } finally {

@@ -63,7 +63,8 @@ public final class TransferCommands {
     @Command(
             name = "prepare",
             description = {
-                "In the target: generate a transport key, and print its public key as PEM. An existing transport key with this label is printed instead.",
+                "In the target: generate a transport key, and print its public key as PEM. An existing transport key"
+                        + " with this label is printed instead.",
                 "",
                 "Example: craton-admin transfer prepare --token standby > transport.pem"
             })
@@ -76,9 +77,9 @@ public final class TransferCommands {
 
         @Override
         public Integer call() throws CliException {
-            return login.within(client(), (client, session) -> {
+            return login.within(client(), (client, token) -> {
                 Response<Transfers.TransportKey> key =
-                        client.call(KeyApi.PREPARE_TRANSFER, new Transfers.Prepare(label), session);
+                        client.call(KeyApi.PREPARE_TRANSFER, new Transfers.Prepare(label), token);
                 show(key, Transfers.TransportKey::publicKey);
                 note("Fingerprint: " + key.value().fingerprint());
                 return ExitCode.OK;
@@ -89,10 +90,12 @@ public final class TransferCommands {
     @Command(
             name = "trust",
             description = {
-                "In the source: trust a transport key. Every extractable key of the token can then be sent to its owner.",
+                "In the source: trust a transport key. Every extractable key of the token can then be sent to its"
+                        + " owner.",
                 "Check the public key with its fingerprint, or its attestation with the CA of the target.",
                 "",
-                "Example: craton-admin transfer trust --token payments --label standby --trusted-ca standby-ca.pem --nonce 5f0c27d1 statement.pem"
+                "Example: craton-admin transfer trust --token payments --label standby --trusted-ca standby-ca.pem"
+                        + " --nonce 5f0c27d1 statement.pem"
             })
     static final class Trust extends AdminCommand {
         @Mixin
@@ -160,7 +163,8 @@ public final class TransferCommands {
     @Command(
             name = "export",
             description = {
-                "In the source: wrap an extractable key with its attributes, public key and certificates, and print the transfer file.",
+                "In the source: wrap an extractable key with its attributes, public key and certificates, and print"
+                        + " the transfer file.",
                 "",
                 "Example: craton-admin transfer export --token payments signing --to standby > signing.transfer"
             })
@@ -213,8 +217,8 @@ public final class TransferCommands {
                 Transfers.Import request = new Transfers.Import(transfer, authorities, !nonExtractable);
                 return login.within(
                         client(),
-                        (client, session) -> report(
-                                client.call(KeyApi.IMPORT_TRANSFER, request, session), Transfers.Imported::words));
+                        (client, token) ->
+                                report(client.call(KeyApi.IMPORT_TRANSFER, request, token), Transfers.Imported::words));
             } catch (CliException e) {
                 throw e.hasKind("too-large")
                         ? new CliException(
@@ -238,9 +242,9 @@ public final class TransferCommands {
 
         @Override
         public Integer call() throws CliException {
-            return login.within(client(), (client, session) -> {
+            return login.within(client(), (client, token) -> {
                 Response<Transfers.TransportKeyList> keys =
-                        client.call(KeyApi.LIST_TRANSPORT_KEYS, new Nothing(), session);
+                        client.call(KeyApi.LIST_TRANSPORT_KEYS, new Nothing(), token);
                 TextTable table = new TextTable("LABEL", "KIND", "HANDLE", "FINGERPRINT");
                 keys.value().own().forEach(it -> table.row(it.label(), "own", it.key(), it.fingerprint()));
                 keys.value().trusted().forEach(it -> table.row(it.label(), "trusted", it.key(), it.fingerprint()));

@@ -4,8 +4,10 @@ import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Transfers;
+import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.TokenTarget;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.cli.command.TokenLogin;
@@ -21,7 +23,8 @@ import picocli.CommandLine.Option;
         name = "copy",
         description = {
             "Copy an extractable key to another token of this cluster.",
-            "The first copy generates a transport key in the target, and needs a security officer and the SO PIN of the source to trust it.",
+            "The first copy generates a transport key in the target, and needs a security officer and the SO PIN of"
+                    + " the source to trust it.",
             "",
             "Example: craton-admin transfer copy --token payments signing --to-token archive"
         })
@@ -38,7 +41,7 @@ final class TransferCopyCommand extends AdminCommand {
     @Option(
             names = "--to-pin-file",
             paramLabel = "FILE",
-            description = "Read the user PIN of the target" + SecretSource.HELP)
+            description = "For an attended target: read its user PIN" + SecretSource.HELP)
     private @Nullable String targetPinFile;
 
     @Option(
@@ -54,8 +57,8 @@ final class TransferCopyCommand extends AdminCommand {
     public Integer call() throws CliException {
         key.check();
         AdminClient client = client();
-        int targetSlot = TokenOption.slotOf(client, target);
-        if (targetSlot == source.slot(client)) {
+        SlotView other = TokenOption.find(client, target);
+        if (other.slot() == source.slot(client)) {
             throw new CliException(ExitCode.USAGE, "the source and the target are the same token");
         }
         return source.within(client, (_, from) -> {
@@ -65,19 +68,20 @@ final class TransferCopyCommand extends AdminCommand {
                 throw new CliException(
                         ExitCode.FAILED, "the " + found.words() + " is not extractable, so it cannot be transferred");
             }
-            String to = TokenLogin.open(
+            return TokenLogin.within(
                     client,
-                    targetSlot,
-                    SecretSource.read(targetPinFile, "User PIN of the target token", "--to-pin-file"));
-            return TokenLogin.within(client, to, (_, _) -> copy(found, to));
+                    other.slot(),
+                    targetPinFile != null || !other.isUnattended(),
+                    () -> SecretSource.read(targetPinFile, "User PIN of the target token", "--to-pin-file"),
+                    (_, to) -> copy(found, to));
         });
     }
 
-    private int copy(SelectedKey found, String to) throws CliException {
+    private int copy(SelectedKey found, TokenTarget to) throws CliException {
         AdminClient client = found.client();
         Transfers.TransportKey transportKey = transportKey(client, to);
         String fingerprint = transportKey.fingerprint();
-        if (list(client, found.session()).trusted().stream()
+        if (list(client, found.token()).trusted().stream()
                 .noneMatch(it -> it.fingerprint().equals(fingerprint))) {
             String label = target + "-" + fingerprint.substring(0, 8);
             TransferCommands.trust(
@@ -95,22 +99,23 @@ final class TransferCopyCommand extends AdminCommand {
             throw e.exitCode() == ExitCode.APPROVAL_PENDING
                     ? new CliException(
                             ExitCode.FAILED,
-                            "the import needs approval, which applies to one transfer file; use 'transfer export' and 'transfer import'")
+                            "the import needs approval, which applies to one transfer file; use 'transfer export' and"
+                                    + " 'transfer import'")
                     : e;
         }
     }
 
-    private static Transfers.TransportKey transportKey(AdminClient client, String session) throws CliException {
-        for (Transfers.TransportKey own : list(client, session).own()) {
+    private static Transfers.TransportKey transportKey(AdminClient client, TokenTarget token) throws CliException {
+        for (Transfers.TransportKey own : list(client, token).own()) {
             if (own.label().equals(TransferCommands.DEFAULT_LABEL)) {
                 return own;
             }
         }
-        return client.call(KeyApi.PREPARE_TRANSFER, new Transfers.Prepare(TransferCommands.DEFAULT_LABEL), session)
+        return client.call(KeyApi.PREPARE_TRANSFER, new Transfers.Prepare(TransferCommands.DEFAULT_LABEL), token)
                 .value();
     }
 
-    private static Transfers.TransportKeyList list(AdminClient client, String session) throws CliException {
-        return client.call(KeyApi.LIST_TRANSPORT_KEYS, new Nothing(), session).value();
+    private static Transfers.TransportKeyList list(AdminClient client, TokenTarget token) throws CliException {
+        return client.call(KeyApi.LIST_TRANSPORT_KEYS, new Nothing(), token).value();
     }
 }

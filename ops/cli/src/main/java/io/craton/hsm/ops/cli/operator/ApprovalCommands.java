@@ -13,8 +13,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "approval",
         description = "List, approve and deny changes that require approval.",
-        footer =
-                "The last approval executes the change. If the request contains a secret or uses a token session, the requester must run the command again.",
+        footer = "The last approval executes the change. If the request contains a secret or logs in to a token, the"
+                + " requester must run the command again.",
         subcommands = {
             ApprovalCommands.List.class,
             ApprovalCommands.Show.class,

@@ -65,7 +65,8 @@ public final class DeviceCommands {
     @Command(
             name = "check",
             description = {
-                "Test what a device can do. This creates and destroys temporary keys, and can take minutes. Exits with code 1 if a test fails.",
+                "Test what a device can do. This creates and destroys temporary keys, and can take minutes. Exits with"
+                        + " code 1 if a test fails.",
                 "",
                 "Example: craton-admin device check luna --node n2"
             })
@@ -110,8 +111,7 @@ public final class DeviceCommands {
         @Override
         public Integer call() throws CliException {
             return login.within(
-                    client(),
-                    (client, session) -> show(client.call(DeviceApi.KEYS, new Nothing(), session), Keys::text));
+                    client(), (client, token) -> show(client.call(DeviceApi.KEYS, new Nothing(), token), Keys::text));
         }
 
         private static String text(DeviceApi.ExistingKeys found) {
@@ -130,7 +130,8 @@ public final class DeviceCommands {
     @Command(
             name = "adopt",
             description = {
-                "Make an existing key of a device usable through a token. The key in the device is not changed, and stays there when you destroy it in the token.",
+                "Make an existing key of a device usable through a token. The key in the device is not changed, and"
+                        + " stays there when you destroy it in the token.",
                 "",
                 "Examples:",
                 "  craton-admin device adopt --token signing --label root-ca",
@@ -166,8 +167,7 @@ public final class DeviceCommands {
             var request = new DeviceApi.AdoptRequest(label, id, name, usage);
             return login.within(
                     client(),
-                    (client, session) ->
-                            report(client.call(DeviceApi.ADOPT, request, session), DeviceApi.Adopted::words));
+                    (client, token) -> report(client.call(DeviceApi.ADOPT, request, token), DeviceApi.Adopted::words));
         }
     }
 }

@@ -31,9 +31,11 @@ import picocli.CommandLine.Option;
         name = "create",
         description = {
             "Create a token with both PINs, in an empty slot or in place of another token.",
+            "It is unattended: operators manage its keys without a PIN, and every interface can use them.",
             "",
             "Examples:",
-            "  craton-admin token create --label payments --unattended",
+            "  craton-admin token create --label payments",
+            "  craton-admin token create --label root-ca --attended",
             "  craton-admin token create --label signing --device luna",
             "  craton-admin token create --label payments --replace"
         })
@@ -49,8 +51,8 @@ final class TokenCreateCommand extends AdminCommand {
 
     @Option(
             names = "--replace",
-            description =
-                    "Destroy the token in the slot with all its objects. Requires its SO PIN, which the new token keeps.")
+            description = "Destroy the token in the slot with all its objects. Requires its SO PIN, which the new token"
+                    + " keeps.")
     private boolean replace;
 
     @Option(
@@ -59,8 +61,10 @@ final class TokenCreateCommand extends AdminCommand {
             description = "With --replace: the token to replace, if it has another label.")
     private @Nullable String former;
 
-    @Option(names = "--unattended", description = "Also make the token unattended; see 'token unattended'.")
-    private boolean unattended;
+    @Option(
+            names = "--attended",
+            description = "Let only a PIN open its keys, for example for a root CA. Only PKCS#11 can then use them.")
+    private boolean attended;
 
     @Option(
             names = "--device",
@@ -96,9 +100,10 @@ final class TokenCreateCommand extends AdminCommand {
             Response<TokenChanged> created = replaced.isPresent()
                     ? replace(client, replaced.getAsInt(), soPin, userPin)
                     : client.call(
-                            TokenApi.CREATE, new CreateRequest(label, soPin, userPin, slot, minPinLength, device));
+                            TokenApi.CREATE,
+                            new CreateRequest(label, soPin, userPin, slot, minPinLength, device, !attended));
             String words = created.value().words();
-            if (unattended) {
+            if (replaced.isPresent() && !attended) {
                 var request = new UnattendedApi.ModeRequest(true, userPin);
                 int at = created.value().slot();
                 words += " "
@@ -119,7 +124,9 @@ final class TokenCreateCommand extends AdminCommand {
             throw new CliException(
                     ExitCode.USAGE, "--replace keeps the place of the keys; to change it, delete the token first");
         }
-        int chosen = slot != null ? slot : TokenOption.slotOf(client, former != null ? former : label);
+        int chosen = slot != null
+                ? slot
+                : TokenOption.find(client, former != null ? former : label).slot();
         SlotView found = client.call(TokenApi.SHOW, new Nothing(), chosen).value();
         if (!found.hasToken()) {
             return OptionalInt.empty();
@@ -147,7 +154,7 @@ final class TokenCreateCommand extends AdminCommand {
             return client.call(endpoint, request, created).value();
         } catch (CliException e) {
             note("Token " + Wording.quote(label) + " exists. Do not repeat this command; finish with 'craton-admin "
-                    + command + " --slot " + created + "'.");
+                    + command + " --token " + Wording.shellWord(label) + "'.");
             throw e;
         }
     }

@@ -30,8 +30,9 @@ class AdminClientTest {
     private static final String REPLAY = TrainingServer.response("Idempotency-Replayed: true\r\n");
     private static final String IN_PROGRESS = "HTTP/1.1 409 Conflict\r\nRetry-After: 1\r\nConnection: close\r\n\r\n";
     private static final String SEALED = """
-            HTTP/1.1 503 Sealed\r\nConnection: close\r\n\r
-            {"type": "urn:craton-hsm:problem:sealed", "detail": "The node is sealed."}""";
+        HTTP/1.1 503 Sealed\r\nConnection: close\r\n\r
+        {"type": "urn:craton-hsm:problem:sealed", "detail": "The node is sealed."}\
+        """;
 
     private static ClientKey key;
     private static Path authority;
@@ -160,7 +161,7 @@ class AdminClientTest {
             ConnectionSettings settings =
                     new ConnectionSettings(List.of(endpoint), SlowPeer.files().authorities(), Optional.empty());
             ApiTransport transport = new ApiTransport(settings, Optional.empty());
-            ApiTransport.Request change = new ApiTransport.Request("POST", "/", new byte[1], SlowPeer.LIMIT);
+            ApiTransport.Request change = new ApiTransport.Request("POST", "/", Map.of(), new byte[1], SlowPeer.LIMIT);
 
             assertThatThrownBy(() -> transport.exchange(endpoint, change, Map.of(), SlowPeer.LIMIT))
                     .hasMessage("no answer within 300 ms")

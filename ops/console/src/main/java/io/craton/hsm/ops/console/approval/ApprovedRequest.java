@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /**
  * A request as it is rebuilt from its {@link RequestText}. The API checks again that it is the approved one.
  *
- * @param path the path variables; {@code slot} stands for a token session
+ * @param path the path variables; a token is named by its label, if it has one
  * @param fields those that the cluster has stored
  * @param inputs the others, which the requester enters again
  */
@@ -96,18 +96,14 @@ public record ApprovedRequest(
         String[] segments = path.split("/", -1);
         Map<String, String> variables = new HashMap<>();
         for (String name : operation.variables()) {
-            String value = URLDecoder.decode(segments[template.indexOf("{" + name + "}")], StandardCharsets.UTF_8);
-            if (name.equals(AdminOperation.TOKEN_SESSION)) {
-                variables.put("slot", value.substring(RequestText.SESSION_OF_SLOT.length()));
-            } else {
-                variables.put(name, value);
-            }
+            variables.put(
+                    name, URLDecoder.decode(segments[template.indexOf("{" + name + "}")], StandardCharsets.UTF_8));
         }
         return variables;
     }
 
     public boolean needsOpenToken() {
-        return operation.variables().contains(AdminOperation.TOKEN_SESSION);
+        return operation.logsIn();
     }
 
     /** The stored fields as those of a form or a query. */

@@ -2,7 +2,8 @@ package io.craton.hsm.ops.console.approval;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.console.page.ConsoleSession.OpenToken;
+import io.craton.hsm.ops.api.token.TokenApi;
+import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.FormResult;
 import io.craton.hsm.ops.console.page.PageRequest;
 import io.craton.hsm.ops.console.page.Routes;
@@ -13,7 +14,6 @@ import io.craton.hsm.ops.route.operator.ApprovalGate;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
 /** Repeats an approved request for its requester. Thread-safe. */
 final class Completion {
@@ -23,7 +23,6 @@ final class Completion {
 
     /** The forms that keep or show a result which is returned only once. Their fields are those of the request. */
     static final Map<AdminOperation, String> FORMS = Map.of(
-            AdminOperation.TOKEN_SESSION_OPEN, OPEN,
             AdminOperation.TOKEN_BACKUP, "/slots/{slot}/backup",
             AdminOperation.KEY_EXPORT, KEY + "/export",
             AdminOperation.KEY_CSR, KEY + "/csr",
@@ -47,46 +46,48 @@ final class Completion {
             return FormResult.of(reply, "", PATH);
         }
         return ApprovedRequest.of(approval, request.operator())
-                .map(approved -> openToken(request, approved)
-                        .orElseGet(() -> ApprovalGate.completing(
-                                parameters.pathParam("approval"), () -> repeat(request, approved))))
+                .map(approved ->
+                        ApprovalGate.completing(parameters.pathParam("approval"), () -> inToken(request, approved)))
                 .orElseGet(() -> new FormResult.Rejected(
                         "You cannot complete this request",
                         approval.path("words").asText(),
                         PATH));
     }
 
-    /** Returns the reason if the request needs a token that cannot be opened. */
-    private Optional<FormResult> openToken(SignedInRequest request, ApprovedRequest approved) {
-        String slot = approved.path().getOrDefault("slot", "");
-        boolean isOpen = request.session()
-                .token()
-                .filter(token -> token.slot().equals(slot))
-                .isPresent();
-        if (!approved.needsOpenToken() || (isOpen && !request.form().has("pin"))) {
-            return Optional.empty();
+    /** Finds the request's token, and opens it if the form has its PIN. */
+    private FormResult inToken(SignedInRequest request, ApprovedRequest approved) {
+        Map<String, String> path = new HashMap<>(approved.path());
+        String token = path.remove(AdminOperation.TOKEN);
+        if (token == null) {
+            return repeat(request, approved, path);
         }
-        return Optional.of(submit(OPEN, request, Map.of("slot", slot)))
-                .filter(result -> !(result instanceof FormResult.Done done
-                        && done.notice().good()));
+        Reply found =
+                api.get(request.caller(), AdminOperation.TOKEN_SHOW, Map.of(AdminOperation.TOKEN, token), Map.of());
+        if (!(found instanceof Reply.Answered(JsonNode view))) {
+            return FormResult.of(found, "", PATH);
+        }
+        String slot = Integer.toString(Change.read(TokenApi.SHOW, view).slot());
+        path.put("slot", slot);
+        if (approved.needsOpenToken() && request.form().has("pin")) {
+            FormResult opened = submit(OPEN, request, Map.of("slot", slot));
+            if (!(opened instanceof FormResult.Done done && done.notice().good())) {
+                return opened;
+            }
+        }
+        return repeat(request, approved, path);
     }
 
-    private FormResult repeat(SignedInRequest request, ApprovedRequest approved) {
+    private FormResult repeat(SignedInRequest request, ApprovedRequest approved, Map<String, String> path) {
         AdminOperation operation = approved.operation();
         String form = FORMS.get(operation);
         if (form != null) {
             approved.texts().forEach(request.form()::set);
-            return submit(form, request, approved.path());
+            return submit(form, request, path);
         }
-        Map<String, String> path = new HashMap<>(approved.path());
-        if (approved.needsOpenToken()) {
-            path.put(
-                    AdminOperation.TOKEN_SESSION,
-                    request.session().token().map(OpenToken::tokenSession).orElse("none"));
-        }
+        RouteCaller.Caller caller = request.callerIn(path.getOrDefault("slot", ""));
         Reply reply = operation.method().hasBody()
-                ? api.ask(request.caller(), operation, path, Map.of(), approved.body(request.form()))
-                : api.ask(request.caller(), operation, path, approved.texts(), new byte[0]);
+                ? api.ask(caller, operation, path, Map.of(), approved.body(request.form()))
+                : api.ask(caller, operation, path, approved.texts(), new byte[0]);
         return FormResult.of(reply, "Request completed.", PATH);
     }
 

@@ -47,10 +47,8 @@ public final class AdoptionPages implements Area {
     }
 
     private Page page(SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token) {
-        Reply reply = new KeyReader(api, request.caller(), token.tokenSession()).get(DeviceApi.KEYS, "", Map.of());
-        if (KeyPages.isNotFound(reply)) {
-            return keys.ended(request, parameters.path());
-        }
+        Reply reply = KeyReader.of(api, request, token).get(DeviceApi.KEYS, "", Map.of());
+
         String option = CommandLines.token(
                 api.get(request.caller(), AdminOperation.TOKEN_LIST).answer().orElse(MissingNode.getInstance()),
                 token.slot());

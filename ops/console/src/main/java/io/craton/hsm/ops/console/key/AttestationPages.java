@@ -50,7 +50,7 @@ public final class AttestationPages implements Area {
                                 "attestation.csr")
                         .show(api, writer, request, CSR, Map.of(), "craton-admin attest csr"));
         routes.change(Change.of(PATH + "/certify", AttestationApi.CERTIFY, PATH, "Attestation key certified."));
-        KeyForms.inToken(routes, SELF_SIGN, (request, path) -> SELF_SIGN.make(api, request, path));
+        routes.change(SELF_SIGN);
         statement(routes, "attest", KeyApi.ATTEST, "Key attestation");
         statement(routes, "usage-statement", KeyApi.USAGE_STATEMENT, "Usage statement");
     }

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.console.key;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.Certificates;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyFiles;
@@ -11,6 +12,7 @@ import io.craton.hsm.ops.console.page.BulkChange;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.ConsoleSession;
+import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.FormResult;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.PageRequest;
@@ -20,23 +22,21 @@ import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.console.page.TextResult;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
-import java.util.HashMap;
+import io.craton.hsm.ops.route.TokenCredential;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The forms that open a token and change its keys. Thread-safe. */
+/** The forms that open an attended token, and change keys. Thread-safe. */
 public final class KeyForms implements Area {
     private static final String KEYS = "/slots/{slot}/keys";
     private static final String KEY = KEYS + "/{key}";
 
-    private static final Change OPEN = Change.of(
-                    "/slots/{slot}/open", AdminOperation.TOKEN_SESSION_OPEN, KEYS, "Token opened.")
-            .with("pin");
+    private static final Change OPEN =
+            Change.of("/slots/{slot}/open", AdminOperation.OBJECT_LIST, KEYS, "Token opened.");
     private static final Change GENERATE = Change.of("/slots/{slot}/generate", KeyApi.GENERATE, KEYS, "Key generated.");
     private static final Change IMPORT = Change.of("/slots/{slot}/import", KeyApi.IMPORT, KEYS, "");
     private static final Change EXPORT = Change.of(KEY + "/export", KeyApi.EXPORT, KEY, "");
@@ -112,12 +112,12 @@ public final class KeyForms implements Area {
                         made -> Change.read(KeyApi.IMPORT, made).objects().stream()
                                 .findFirst()
                                 .orElse("")));
-        inToken(routes, ADD_CERTIFICATE, (request, path) -> ADD_CERTIFICATE.make(api, request, path));
-        inToken(routes, REMOVE_CERTIFICATE, (request, path) -> REMOVE_CERTIFICATE.make(api, request, path));
+        routes.change(ADD_CERTIFICATE);
+        routes.change(REMOVE_CERTIFICATE);
         inToken(routes, CSR, this::csr);
         inToken(routes, EXPORT, this::export);
-        CHANGES.forEach(change -> inToken(routes, change, (request, path) -> change.make(api, request, path)));
-        inToken(routes, SET_LIMIT, (request, path) -> SET_LIMIT.make(api, request, path));
+        CHANGES.forEach(routes::change);
+        routes.change(SET_LIMIT);
         inToken(routes, REMOVE_LIMIT, this::removeLimit);
         inToken(routes, DESTROY, this::destroy);
         BULK_CHANGES.forEach(
@@ -129,38 +129,35 @@ public final class KeyForms implements Area {
         return new BulkChange(change, "key", Frame.Section.OBJECTS, title, command);
     }
 
-    /** Handles repeat in every token, so a form must not act on a token that was opened later, in another tab. */
     static void inToken(
             Routes routes, Change change, BiFunction<SignedInRequest, Map<String, String>, FormResult> handler) {
-        routes.form(
-                change.path(),
-                (request, parameters) -> request.session()
-                        .token()
-                        .filter(token -> token.slot().equals(parameters.pathParam("slot")))
-                        .map(token -> {
-                            Map<String, String> path = new HashMap<>(parameters.path());
-                            path.put(AdminOperation.TOKEN_SESSION, token.tokenSession());
-                            return handler.apply(request, path);
-                        })
-                        .orElseGet(() -> new FormResult.Rejected(
-                                "Nothing was changed", "This token is no longer open. Reload the page.", "/keys")));
+        routes.form(change.path(), (request, parameters) -> handler.apply(request, parameters.path()));
     }
 
+    /** Keeps the PIN for the following pages, if the token accepts it. */
     private FormResult open(SignedInRequest request, PageRequest parameters) {
-        Reply reply = OPEN.ask(api, request, parameters.path());
-        reply.answer()
-                .map(value -> new ConsoleSession.OpenToken(
-                        value.path("slot").asText(), value.path("tokenSession").asText(), value.hasNonNull("login")))
-                .flatMap(opened -> request.session().use(Optional.of(opened)))
-                .ifPresent(before -> before.close(api, request.caller()));
+        String slot = parameters.pathParam("slot");
+        ConsoleSession.OpenToken token = new ConsoleSession.OpenToken(slot, credential(request.form()));
+        Reply reply = KeyReader.of(api, request, token).get(KeyApi.LIST_OBJECTS, "", Map.of("limit", "1"));
+        if (reply.answer().isEmpty()) {
+            token.credential().close();
+        } else {
+            request.session().open(token);
+        }
         if (reply.answer().isPresent() && request.form().has("adopt")) {
-            return FormResult.of(reply, OPEN.done(), AdoptionPages.address(parameters.pathParam("slot")));
+            return FormResult.of(reply, OPEN.done(), AdoptionPages.address(slot));
         }
         return atKey(OPEN.result(reply, parameters.path()), request.form().text("key"));
     }
 
+    private static TokenCredential credential(Form form) {
+        try (Pin pin = new Pin(form.characters("pin"))) {
+            return pin.length() == 0 ? TokenCredential.WithoutPin.PUBLIC_ONLY : new TokenCredential.UserPin(pin.utf8());
+        }
+    }
+
     private FormResult close(SignedInRequest request, PageRequest parameters) {
-        request.session().use(Optional.empty()).ifPresent(token -> token.close(api, request.caller()));
+        request.session().closeToken();
         return new FormResult.Done(new Frame.Notice(true, "Token closed.", ""), "/keys");
     }
 
@@ -191,7 +188,8 @@ public final class KeyForms implements Area {
                         .collect(Collectors.joining());
         return TextResult.of(
                         "Certificate signing request",
-                        "Send this request to your certificate authority, then add the certificate to the key. The request is not stored.",
+                        "Send this request to your certificate authority, then add the certificate to the key. The"
+                                + " request is not stored.",
                         KeyApi.CSR,
                         Certificates.Csr::csr,
                         "request.csr")
@@ -204,10 +202,15 @@ public final class KeyForms implements Area {
                 request.form().text("operation"),
                 "period",
                 request.form().text("period"));
-        Map<String, String> variables = new HashMap<>(path);
-        variables.remove("slot");
+
         return REMOVE_LIMIT.result(
-                api.ask(request.caller(), REMOVE_LIMIT.operation(), variables, query, new byte[0]), path);
+                api.ask(
+                        request.callerIn(path.getOrDefault("slot", "")),
+                        REMOVE_LIMIT.operation(),
+                        path,
+                        query,
+                        new byte[0]),
+                path);
     }
 
     private FormResult export(SignedInRequest request, Map<String, String> path) {
@@ -242,14 +245,11 @@ public final class KeyForms implements Area {
     /** Destroys the objects that the page listed, not those that belong to the key by now. */
     private FormResult destroy(SignedInRequest request, Map<String, String> path) {
         String with = request.form().text("with");
+        String slot = path.getOrDefault("slot", "");
         Reply reply = api.ask(
-                request.caller(),
+                request.callerIn(slot),
                 DESTROY.operation(),
-                Map.of(
-                        AdminOperation.TOKEN_SESSION,
-                        path.getOrDefault(AdminOperation.TOKEN_SESSION, ""),
-                        "object",
-                        path.getOrDefault("key", "")),
+                Map.of("slot", slot, "object", path.getOrDefault("key", "")),
                 with.isEmpty() ? Map.of() : Map.of("with", with),
                 new byte[0]);
         return DESTROY.result(reply, path);

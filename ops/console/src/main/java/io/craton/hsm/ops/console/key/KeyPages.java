@@ -10,6 +10,7 @@ import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyList;
 import io.craton.hsm.ops.api.key.KeySearch;
 import io.craton.hsm.ops.api.key.VersionList;
+import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -24,6 +25,7 @@ import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.Cursor;
+import io.craton.hsm.ops.route.TokenCredential;
 import java.lang.reflect.RecordComponent;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +36,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The pages for a token's keys, read through the token session that the operator opened. Thread-safe. */
+/** The pages for a token's keys. An attended token must be opened first. Thread-safe. */
 public final class KeyPages implements Area {
     /** The query parameters of the list that are passed on to the API. */
     private static final List<String> FILTERS = Stream.of(KeySearch.class.getRecordComponents())
@@ -61,7 +63,7 @@ public final class KeyPages implements Area {
         routes.page(
                 "/keys",
                 (request, parameters) -> request.session()
-                        .token()
+                        .token(System.nanoTime())
                         .map(token -> list(request, parameters, token))
                         .orElseGet(() -> open(request, Map.of())));
         routes.page(
@@ -73,9 +75,13 @@ public final class KeyPages implements Area {
     }
 
     Page inToken(SignedInRequest request, PageRequest parameters, Function<ConsoleSession.OpenToken, Page> page) {
+        String slot = parameters.pathParam("slot");
         return request.session()
-                .token()
-                .filter(token -> token.slot().equals(parameters.pathParam("slot")))
+                .use(slot)
+                .or(() -> api.get(request.caller(), AdminOperation.TOKEN_SHOW, Map.of("slot", slot), Map.of())
+                        .answer()
+                        .filter(token -> Change.read(TokenApi.SHOW, token).isUnattended())
+                        .map(_ -> new ConsoleSession.OpenToken(slot, TokenCredential.WithoutPin.ROLE)))
                 .map(page)
                 .orElseGet(() -> open(request, parameters.path()));
     }
@@ -125,10 +131,8 @@ public final class KeyPages implements Area {
             query.put(name, value);
             options.append(' ').append(option(name)).append('=').append(CommandLines.quoted(value));
         }));
-        Reply reply = new KeyReader(api, request.caller(), token.tokenSession()).get(KeyApi.LIST, "", query);
-        if (isNotFound(reply)) {
-            return ended(request, Map.of("slot", token.slot()));
-        }
+        Reply reply = KeyReader.of(api, request, token).get(KeyApi.LIST, "", query);
+
         Frame frame =
                 writer.frame(request, Frame.Section.OBJECTS, "Keys", CommandLines.keys("list", token.slot()) + options);
         return writer.answered(reply, frame, answer -> {
@@ -139,13 +143,20 @@ public final class KeyPages implements Area {
                             "Keys",
                             "craton-admin key list" + CommandLines.token(found.token(), token.slot()) + options),
                     Map.of(
-                            "slot", token.slot(),
-                            "loggedIn", token.loggedIn(),
-                            "found", found,
-                            "list", listing(token, parameters, found, page),
+                            "slot",
+                            token.slot(),
+                            "loggedIn",
+                            token.loggedIn(),
+                            "isOpened",
+                            token.credential() != TokenCredential.WithoutPin.ROLE,
+                            "found",
+                            found,
+                            "list",
+                            listing(token, parameters, found, page),
                             "filtered",
-                                    FILTERS.stream().anyMatch(name -> !name.equals("sort") && query.containsKey(name)),
-                            "columns", KeyColumn.chosen(parameters.query())));
+                            FILTERS.stream().anyMatch(name -> !name.equals("sort") && query.containsKey(name)),
+                            "columns",
+                            KeyColumn.chosen(parameters.query())));
         });
     }
 
@@ -174,7 +185,7 @@ public final class KeyPages implements Area {
 
     /** Shows the key that a selector in the URL names. A name that several keys have leads to their list. */
     private Page key(SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token) {
-        KeyReader keys = new KeyReader(api, request.caller(), token.tokenSession());
+        KeyReader keys = KeyReader.of(api, request, token);
         String key = parameters.pathParam("key");
         if (!(selector(key).orElse(null) instanceof KeySelector.Named(String name))) {
             return key(request, parameters, token, keys.get(KeyApi.SHOW, key, Map.of()));
@@ -210,14 +221,12 @@ public final class KeyPages implements Area {
                             false, "This key is private or does not exist", "Open the token with its user PIN."));
             return open(request, parameters.path());
         }
-        if (isNotFound(reply) && hasEnded(request, token)) {
-            return ended(request, parameters.path());
-        }
+
         Frame frame = writer.frame(request, Frame.Section.OBJECTS, "Key", CommandLines.keys("list", token.slot()));
         if (isNotFound(reply)) {
             return writer.refused(frame, NOT_FOUND);
         }
-        KeyReader keys = new KeyReader(api, request.caller(), token.tokenSession());
+        KeyReader keys = KeyReader.of(api, request, token);
         return writer.answered(reply, frame, answer -> {
             ShownKey key = keys.shown(Change.read(KeyApi.SHOW, answer));
             String view = parameters.queryParam("view").orElse("");
@@ -261,21 +270,7 @@ public final class KeyPages implements Area {
         }
     }
 
-    private boolean hasEnded(SignedInRequest request, ConsoleSession.OpenToken token) {
-        return isNotFound(api.get(
-                request.caller(),
-                AdminOperation.OBJECT_LIST,
-                Map.of(AdminOperation.TOKEN_SESSION, token.tokenSession()),
-                Map.of("limit", "1")));
-    }
-
-    static boolean isNotFound(Reply reply) {
+    private static boolean isNotFound(Reply reply) {
         return reply instanceof Reply.Refused it && it.status() == 404;
-    }
-
-    Page ended(SignedInRequest request, Map<String, String> wanted) {
-        request.session().use(Optional.empty()).ifPresent(token -> token.close(api, request.caller()));
-        request.session().setNotice(new Frame.Notice(false, "Your token session has ended", "Open the token again."));
-        return open(request, wanted);
     }
 }

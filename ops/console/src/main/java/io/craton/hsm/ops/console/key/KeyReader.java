@@ -1,32 +1,36 @@
 package io.craton.hsm.ops.console.key;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.api.key.KeyList;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
+import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads keys through the admin API, in an operator's token session. Thread-safe. */
-record KeyReader(RouteCaller api, RouteCaller.Caller caller, String tokenSession) {
+/** Reads keys through the admin API. Thread-safe. */
+record KeyReader(RouteCaller api, RouteCaller.Caller caller, String slot) {
     /** Enough to tell whether a label is unique. */
     private static final String MAX_MATCHES = "2";
 
-    /** For the path parameters of a form that {@link KeyForms#inToken} handles. */
+    /** For the path parameters of a page or form of a token. */
     static KeyReader of(RouteCaller api, SignedInRequest request, Map<String, String> path) {
-        return new KeyReader(api, request.caller(), path.getOrDefault(AdminOperation.TOKEN_SESSION, ""));
+        String slot = path.getOrDefault("slot", "");
+        return new KeyReader(api, request.callerIn(slot), slot);
+    }
+
+    static KeyReader of(RouteCaller api, SignedInRequest request, ConsoleSession.OpenToken token) {
+        return new KeyReader(api, request.caller().offering(token.credential()), token.slot());
     }
 
     /** @param key a handle; ignored by operations that concern no single key */
     Reply get(Endpoint<?, ?> endpoint, String key, Map<String, String> query) {
-        return api.get(
-                caller, endpoint.operation(), Map.of(AdminOperation.TOKEN_SESSION, tokenSession, "key", key), query);
+        return api.get(caller, endpoint.operation(), Map.of("slot", slot, "key", key), query);
     }
 
     /** Empty if the API refuses. */

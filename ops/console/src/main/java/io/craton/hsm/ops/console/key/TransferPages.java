@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.console.key;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Transfers;
 import io.craton.hsm.ops.console.page.Area;
@@ -46,8 +45,8 @@ public final class TransferPages implements Area {
     @Override
     public void addTo(Routes routes) {
         routes.page(PATH, (request, parameters) -> keys.inToken(request, parameters, token -> page(request, token)));
-        KeyForms.inToken(routes, PREPARE, (request, path) -> PREPARE.make(api, request, path));
-        KeyForms.inToken(routes, IMPORT, (request, path) -> IMPORT.make(api, request, path));
+        routes.change(PREPARE);
+        routes.change(IMPORT);
         KeyForms.inToken(
                 routes,
                 EXPORT,
@@ -64,14 +63,7 @@ public final class TransferPages implements Area {
     }
 
     private Page page(SignedInRequest request, ConsoleSession.OpenToken token) {
-        Reply reply = api.get(
-                request.caller(),
-                AdminOperation.TRANSFER_LIST,
-                Map.of(AdminOperation.TOKEN_SESSION, token.tokenSession()),
-                Map.of());
-        if (KeyPages.isNotFound(reply)) {
-            return keys.ended(request, Map.of("slot", token.slot()));
-        }
+        Reply reply = KeyReader.of(api, request, token).get(KeyApi.LIST_TRANSPORT_KEYS, "", Map.of());
         Frame frame = writer.frame(
                 request,
                 Frame.Section.OBJECTS,

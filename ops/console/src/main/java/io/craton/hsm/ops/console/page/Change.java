@@ -5,14 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.console.page.ConsoleSession.OpenToken;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -81,18 +79,17 @@ public record Change(String path, AdminOperation operation, String next, String 
         return result(ask(api, request, parameters), parameters);
     }
 
-    /** Makes the request. The operator's open token session is available as a path parameter. */
+    /** Makes the request, with the PIN of its token if the operator has opened it. */
     public Reply ask(RouteCaller api, SignedInRequest request, Map<String, String> parameters) {
         if (request.form().hasMistypedSecret()) {
             return new Reply.Refused(400, "Nothing was changed", "The two entries differ. Enter both again.", "");
         }
-        Map<String, String> all = new HashMap<>(parameters);
-        if (operation.variables().contains(AdminOperation.TOKEN_SESSION)) {
-            all.putIfAbsent(
-                    AdminOperation.TOKEN_SESSION,
-                    request.session().token().map(OpenToken::tokenSession).orElse("none"));
-        }
-        return api.ask(request.caller(), operation, all, Map.of(), body.apply(request.form()));
+        return api.ask(
+                request.callerIn(parameters.getOrDefault("slot", "")),
+                operation,
+                parameters,
+                Map.of(),
+                body.apply(request.form()));
     }
 
     public FormResult result(Reply reply, Map<String, String> parameters) {

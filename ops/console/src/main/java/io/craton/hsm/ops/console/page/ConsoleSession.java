@@ -1,29 +1,34 @@
 package io.craton.hsm.ops.console.page;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.http.RouteCaller;
-import java.util.Map;
+import io.craton.hsm.ops.route.TokenCredential;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** This node's state for one sign-in: the notice for the next page, the open token and an inventory. Thread-safe. */
 public final class ConsoleSession {
+    /** The PIN of an attended token is wiped after this time without use. */
+    static final Duration TOKEN_IDLE = Duration.ofMinutes(10);
+
+    static final Duration TOKEN_LONGEST = Duration.ofHours(8);
+
     private final RouteCaller.Caller owner;
     private final String formToken;
     private final AtomicReference<Optional<Frame.Notice>> notice = new AtomicReference<>(Optional.empty());
-    private final AtomicReference<Optional<OpenToken>> token = new AtomicReference<>(Optional.empty());
+
     private volatile Optional<InventoryTotals> inventory = Optional.empty();
 
-    /** The operator's token session, with the ID that the API assigned. */
-    public record OpenToken(String slot, String tokenSession, boolean loggedIn) {
-        /** Closes an abandoned token session. Failures are ignored, since the session may have ended already. */
-        public void close(RouteCaller api, RouteCaller.Caller caller) {
-            var _ = api.ask(
-                    caller,
-                    AdminOperation.TOKEN_SESSION_CLOSE,
-                    Map.of(AdminOperation.TOKEN_SESSION, tokenSession),
-                    Map.of(),
-                    new byte[0]);
+    /** The attended token that is open. Guarded by this, as are the next two fields. */
+    private Optional<OpenToken> token = Optional.empty();
+
+    private long openedNanos;
+    private long usedNanos;
+
+    /** A token as the operator has opened it: with its PIN, with their role alone, or for its public objects. */
+    public record OpenToken(String slot, TokenCredential credential) {
+        public boolean loggedIn() {
+            return credential != TokenCredential.WithoutPin.PUBLIC_ONLY;
         }
     }
 
@@ -50,13 +55,36 @@ public final class ConsoleSession {
         return notice.getAndSet(Optional.empty());
     }
 
-    public Optional<OpenToken> token() {
-        return token.get();
+    /** The attended token that is open. Closes it if its time is up, or if the token has rejected its PIN. */
+    public synchronized Optional<OpenToken> token(long nowNanos) {
+        if (nowNanos - usedNanos > TOKEN_IDLE.toNanos()
+                || nowNanos - openedNanos > TOKEN_LONGEST.toNanos()
+                || token.filter(it -> it.credential() instanceof TokenCredential.UserPin pin && pin.isWiped())
+                        .isPresent()) {
+            closeToken();
+        }
+        return token;
     }
 
-    /** Replaces the open token and returns the previous one. */
-    public Optional<OpenToken> use(Optional<OpenToken> opened) {
-        return token.getAndSet(opened);
+    /** The open token if it is in this slot. This counts as a use. */
+    public synchronized Optional<OpenToken> use(String slot) {
+        long nowNanos = System.nanoTime();
+        Optional<OpenToken> found = token(nowNanos).filter(it -> it.slot().equals(slot));
+        found.ifPresent(_ -> usedNanos = nowNanos);
+        return found;
+    }
+
+    /** Replaces the open token, and takes ownership of its PIN. */
+    public synchronized void open(OpenToken opened) {
+        closeToken();
+        token = Optional.of(opened);
+        openedNanos = System.nanoTime();
+        usedNanos = openedNanos;
+    }
+
+    public synchronized void closeToken() {
+        token.ifPresent(it -> it.credential().close());
+        token = Optional.empty();
     }
 
     /** The latest check of a large inventory. */

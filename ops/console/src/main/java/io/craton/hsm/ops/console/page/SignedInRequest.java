@@ -18,6 +18,13 @@ public record SignedInRequest(ConsoleSession session, RouteCaller.Caller caller,
         return operator().may(operation);
     }
 
+    /** The caller for requests to the token in a slot, with its PIN if the operator has opened that token. */
+    public RouteCaller.Caller callerIn(String slot) {
+        return session.use(slot)
+                .map(token -> caller.offering(token.credential()))
+                .orElse(caller);
+    }
+
     public SignedInRequest with(Form sent) {
         return new SignedInRequest(session, caller, sent, times);
     }

@@ -23,7 +23,6 @@ import io.craton.hsm.ops.rest.Api;
 import io.craton.hsm.ops.route.FakeNode;
 import io.craton.hsm.ops.route.RequestText;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.TokenSessions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -50,14 +49,14 @@ class CompletionTest {
 
     @Test
     void asksOnlyForWhatTheClusterHasNotStored() throws IOException {
-        String text =
-                "POST /api/v1/token-sessions/slot-3/keys/name%3Aa+b%2F/export {\"names\":[\"a b\"],\"soPin\":\"(secret)\",\"publicKey\":\""
-                        + RequestText.CHECKSUM + "sha256:00\"}";
+        String text = "POST /api/v1/tokens/pay+roll/keys/name%3Aa+b%2F/export {\"names\":[\"a"
+                + " b\"],\"soPin\":\"(secret)\",\"publicKey\":\""
+                + RequestText.CHECKSUM + "sha256:00\"}";
 
         ApprovedRequest request = ApprovedRequest.of(approved(AdminOperation.KEY_EXPORT, text), operator("anne"))
                 .orElseThrow();
 
-        assertThat(request.path()).isEqualTo(Map.of("slot", "3", "key", "name:a b/"));
+        assertThat(request.path()).isEqualTo(Map.of("token", "pay roll", "key", "name:a b/"));
         assertThat(request.inputs())
                 .map(it -> it.label() + ": " + it.type())
                 .containsExactly("SO PIN: password", "Public key: pem");
@@ -82,21 +81,19 @@ class CompletionTest {
 
     @Test
     void everyResultThatIsReturnedOnceHasAFormThatShowsIt(@TempDir Path directory) throws Exception {
-        try (TokenSessions sessions = new TokenSessions(FakeNode.AWAY)) {
-            List<Route<?, ?>> all = Api.routes(
-                    new NodeFiles(directory).load(), FakeNode.AWAY, sessions, () -> new Route.Text("", ""), "test");
-            RouteCaller api = new RouteCaller(all, new MemoryTrail().operators());
-            PageWriter writer = new PageWriter(FakeNode.AWAY, "test", Assets.load());
+        List<Route<?, ?>> all =
+                Api.routes(new NodeFiles(directory).load(), FakeNode.AWAY, () -> new Route.Text("", ""), "test");
+        RouteCaller api = new RouteCaller(all, new MemoryTrail().operators());
+        PageWriter writer = new PageWriter(FakeNode.AWAY, "test", Assets.load());
 
-            assertThat(Areas.routes(api, writer, new DashboardPages(api, writer))
-                            .forms()
-                            .keySet())
-                    .containsAll(Completion.FORMS.values());
-            assertThat(all.stream()
-                            .filter(route -> NotCached.class.isAssignableFrom(route.response()))
-                            .map(Route::operation)
-                            .filter(AdminOperation::supportsApproval))
-                    .isSubsetOf(Completion.FORMS.keySet());
-        }
+        assertThat(Areas.routes(api, writer, new DashboardPages(api, writer))
+                        .forms()
+                        .keySet())
+                .containsAll(Completion.FORMS.values());
+        assertThat(all.stream()
+                        .filter(route -> NotCached.class.isAssignableFrom(route.response()))
+                        .map(Route::operation)
+                        .filter(AdminOperation::supportsApproval))
+                .isSubsetOf(Completion.FORMS.keySet());
     }
 }

@@ -3,12 +3,14 @@ package io.craton.hsm.ops.console.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
@@ -36,8 +38,10 @@ import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.KeyFixture;
 import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.TokenCredential;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +96,7 @@ class KeyPagesTest {
                 .containsOnlyOnce("/slots/0/device-keys/adopt");
 
         String fields = "label=&id=0a&name=ca&usage=";
-        assertThat(post("/slots/{slot}/device-keys/adopt", "1", "", fields)).isInstanceOf(FormResult.Rejected.class);
+
         assertThat(post("/slots/{slot}/device-keys/adopt", "0", "", fields)).isInstanceOf(FormResult.Done.class);
         assertThat(adopted).containsExactly(new DeviceApi.AdoptRequest(null, "0a", "ca", null));
     }
@@ -106,6 +110,43 @@ class KeyPagesTest {
         assertThat(post("/slots/{slot}/open", "0", "", "pin=1234&key=" + key))
                 .isInstanceOfSatisfying(
                         FormResult.Done.class, done -> assertThat(done.next()).isEqualTo("/slots/0/keys/" + key));
+    }
+
+    @Test
+    void showsAndChangesTheKeysOfAnUnattendedTokenWithoutAPin() {
+        KeyFixture.done(keys.asSecurityOfficer(
+                AdminOperation.TOKEN_SET_UNATTENDED, Map.of("unattended", true, "userPin", "1234")));
+
+        assertThat(page("/keys", "", Map.of()))
+                .contains("href=\"/slots/0/keys\"")
+                .doesNotContain("name=\"pin\"");
+        assertThat(post("/slots/{slot}/generate", "0", "", "type=aes&label=cards"))
+                .isInstanceOf(FormResult.Done.class);
+        assertThat(page("/slots/{slot}/keys", "", Map.of())).contains("cards").doesNotContain("Close token");
+    }
+
+    @Test
+    void keepsThePinOfAnAttendedTokenOnlyWhileItIsUsedAndCorrect() {
+        assertThat(post("/slots/{slot}/open", "0", "", "pin=wrong")).isInstanceOf(FormResult.Rejected.class);
+        assertThat(request.session().token(System.nanoTime())).isEmpty();
+
+        open();
+        var pin = (TokenCredential.UserPin)
+                request.session().use("0").orElseThrow().credential();
+        assertThat(request.callerIn("1").credential()).isEqualTo(TokenCredential.WithoutPin.ROLE);
+        assertThat(request.session()
+                        .token(System.nanoTime() + Duration.ofMinutes(11).toNanos()))
+                .isEmpty();
+        assertThat(pin.isWiped()).isTrue();
+        assertThat(post("/slots/{slot}/generate", "0", "", "type=aes&label=late"))
+                .isInstanceOf(FormResult.Rejected.class);
+
+        open();
+        KeyFixture.done(keys.asSecurityOfficer(
+                AdminOperation.PIN_RESET, Map.of("soPin", KeyFixture.SO_PIN, "newPin", "another pin")));
+        assertThat(page("/slots/{slot}/keys", "", Map.of())).contains("incorrect");
+        assertThat(page("/slots/{slot}/keys", "", Map.of())).contains("name=\"pin\"");
+        assertThat(keys.token().token(new SlotId(0)).userPinFailures()).isOne();
     }
 
     @Test
@@ -449,7 +490,6 @@ class KeyPagesTest {
                 IntStream.rangeClosed(0, 100).mapToObj(i -> "&item[]=" + i).collect(Collectors.joining());
         open();
 
-        assertThat(post(path, "1", "", form)).isInstanceOf(FormResult.Rejected.class);
         assertThat(post(path, "0", "", "reason=audit")).isInstanceOf(FormResult.Rejected.class);
         assertThat(post(path, "0", "", "reason=audit" + tooMany)).isInstanceOf(FormResult.Rejected.class);
         assertThat(post(path, "0", "", form))

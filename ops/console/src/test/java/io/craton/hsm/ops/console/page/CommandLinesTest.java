@@ -18,18 +18,16 @@ import io.craton.hsm.ops.rest.Api;
 import io.craton.hsm.ops.route.FakeNode;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.TokenSessions;
+import io.craton.hsm.ops.route.TokenCredential;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,29 +45,17 @@ class CommandLinesTest {
     @TempDir
     Path directory;
 
-    private TokenSessions sessions;
     private Routes routes;
     private PageWriter writer;
 
     @BeforeEach
     void makePages() throws Exception {
         NodeAccess away = FakeNode.AWAY;
-        sessions = new TokenSessions(away);
         RouteCaller api = new RouteCaller(
-                Api.routes(
-                        new NodeFiles(directory).load(),
-                        away,
-                        sessions,
-                        () -> new Route.Text("text/plain", ""),
-                        "test"),
+                Api.routes(new NodeFiles(directory).load(), away, () -> new Route.Text("text/plain", ""), "test"),
                 new MemoryTrail().operators());
         writer = new PageWriter(away, "test", Assets.load());
         routes = Areas.routes(api, writer, new DashboardPages(api, writer));
-    }
-
-    @AfterEach
-    void close() {
-        sessions.close();
     }
 
     @Test
@@ -110,7 +96,7 @@ class CommandLinesTest {
     private static SignedInRequest request() {
         RouteCaller.Caller caller = new RouteCaller.Caller(EVERYBODY, "192.0.2.1");
         ConsoleSession session = new ConsoleSession(caller, "form");
-        var _ = session.use(Optional.of(new OpenToken("1", "none", true)));
+        session.open(new OpenToken("1", TokenCredential.WithoutPin.ROLE));
         return new SignedInRequest(session, caller);
     }
 }

@@ -50,7 +50,7 @@ public final class InitCommand extends FilesCommand {
                --ca %2$s/ca/ca.pem \\
                --certificate %2$s/operators/security-officer.pem \\
                --private-key %2$s/operators/security-officer.key
-             craton-admin token create --label first --unattended
+             craton-admin token create --label first
         5. Onboard each application:
              craton-admin application onboard NAME --for pkcs11 --token first --key LABEL --out NAME
         6. Keep %2$s on an encrypted disk, away from the nodes and their backups.

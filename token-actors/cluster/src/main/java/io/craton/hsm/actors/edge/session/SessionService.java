@@ -13,6 +13,7 @@ import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.SessionView;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.ApplicationId;
@@ -274,7 +275,8 @@ public final class SessionService {
                 call,
                 session,
                 pin,
-                (blob, replyTo) -> new TokenMessage.LogIn(cause(call), session, role, blob, replyTo));
+                (blob, replyTo) -> new TokenMessage.LogIn(
+                        cause(call), session, role, blob, call.principal() instanceof Principal.Operator, replyTo));
     }
 
     /**
