@@ -3,8 +3,7 @@ package io.craton.hsm.auth.application;
 import io.craton.hsm.core.application.ResourceLimits;
 
 /**
- * Limits that stop one application from exhausting a node. All processes of an application count together. Under a
- * wildcard, those of one local user or common name do.
+ * Limits that stop one application from exhausting a node. All processes of an application count together.
  *
  * @param connections Unix socket and TLS connections combined; further ones are sent to another node
  * @param sessions sessions on this node; further ones get CKR_SESSION_COUNT

@@ -48,6 +48,10 @@ public final class Fixture implements NodeAccess, AutoCloseable {
     public TokenCredential credential = TokenCredential.WithoutPin.ROLE;
 
     public String operator = "anne";
+
+    /** The role of that operator. */
+    public Role role = Role.CRYPTO_OFFICER;
+
     public Optional<OperatorSignInService> service = Optional.empty();
     public Optional<ApplicationService> applications = Optional.empty();
     public final Map<String, AccessPolicy> policies = new ConcurrentHashMap<>();
@@ -190,8 +194,8 @@ public final class Fixture implements NodeAccess, AutoCloseable {
     }
 
     private <Q> ApiCall<Q> call(Map<String, String> parameters, Q request) {
-        Operator caller = new Operator(
-                new OperatorId("certificate", operator), Set.of(Role.CRYPTO_OFFICER), SecondFactorUse.NOT_REQUIRED);
+        Operator caller =
+                new Operator(new OperatorId("certificate", operator), Set.of(role), SecondFactorUse.NOT_REQUIRED);
         long deadlineNanos = System.nanoTime() + Duration.ofSeconds(10).toNanos();
         return new ApiCall<>("0123", "192.0.2.1", List.of(), Optional.of(caller), parameters, request, deadlineNanos);
     }

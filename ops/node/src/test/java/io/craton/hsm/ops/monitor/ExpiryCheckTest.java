@@ -25,11 +25,11 @@ class ExpiryCheckTest {
 
         assertThat(check.check(inDays(3619))).isEmpty();
         assertThat(check.check(inDays(3621)))
-                .hasSize(4)
+                .hasSize(3)
                 .allMatch(it -> it.kind() == AlertKind.CERTIFICATE_EXPIRING)
                 .anyMatch(it -> it.subject().equals("node.pem on n1"));
         assertThat(check.check(inDays(3651)))
-                .hasSize(7)
+                .hasSize(5)
                 .anyMatch(it -> it.kind() == AlertKind.CERTIFICATE_EXPIRED
                         && it.detail().contains("n1/node.pem expired at "))
                 .anyMatch(it -> it.detail().contains("operators.crl expires at "));
@@ -41,7 +41,7 @@ class ExpiryCheckTest {
                 .singleElement()
                 .matches(it -> it.kind() == AlertKind.CERTIFICATE_EXPIRING && !it.isLocal());
         check.attestationChain("");
-        assertThat(check.check(inDays(3621))).hasSize(4);
+        assertThat(check.check(inDays(3621))).hasSize(3);
     }
 
     private static Instant inDays(int days) {

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The calls and rate limits of the principals on this node, by name. Thread-safe; only a new name takes a lock. */
 public final class ApplicationTraffic {
-    /** Bounds the names, also those of deleted applications and of wildcards. Idle names are dropped first. */
+    /** Bounds the names, also those of deleted applications. Idle names are dropped first. */
     static final int MAX_APPLICATIONS = 2_048;
 
     private final Map<String, ApplicationMeter> meters = new ConcurrentHashMap<>();

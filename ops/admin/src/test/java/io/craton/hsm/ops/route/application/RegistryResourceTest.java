@@ -93,6 +93,7 @@ class RegistryResourceTest {
 
     RegistryResourceTest() {
         fixture.applications = Optional.of(first);
+        fixture.role = Role.SECURITY_OFFICER;
     }
 
     @BeforeAll
