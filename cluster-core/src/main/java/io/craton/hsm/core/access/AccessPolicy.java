@@ -76,6 +76,11 @@ public final class AccessPolicy {
         return slots.isEmpty() ? NONE : new AccessPolicy(List.of(Grant.everything(slots)), Rates.UNLIMITED);
     }
 
+    /** This policy, restricted to shared objects. */
+    public AccessPolicy withoutOwners() {
+        return new AccessPolicy(grants.stream().filter(it -> !it.namesOwner()).toList(), rates);
+    }
+
     public List<Grant> grants() {
         return grants;
     }

@@ -4,7 +4,6 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.fault.Outcome;
@@ -50,9 +49,9 @@ public final class TokenSearch {
     Outcome<List<ObjectHandle>> findGranted(
             Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
         SlotId slot = session.handle().slot();
-        // An operator searches for what an import already finds in the token. No owner's object may stand in for that.
+        // An operator searches for what an import can skip. No object of an owner may count as that.
         boolean omitsOwners = call.principal() instanceof Principal.Operator && Owner.isShared(wanted);
-        List<String> grants = Requester.grantsOf(omitsOwners ? AccessPolicy.UNRESTRICTED : call.policy(), slot);
+        List<String> grants = Requester.grantsOf(omitsOwners ? call.policy().withoutOwners() : call.policy(), slot);
         return inSteps(
                 after,
                 limit,
