@@ -79,12 +79,7 @@ public final class RegistryResource {
                         ApplicationApi.GRANT,
                         call -> new ApplicationCommand.AddGrant(
                                 call.parameter(NAME),
-                                PlantedKeyCheck.checked(
-                                        access,
-                                        call,
-                                        call.parameter(NAME),
-                                        inExistingSlots(
-                                                Grant.parse(call.request().grant()))))),
+                                inExistingSlots(Grant.parse(call.request().grant())))),
                 change(
                         ApplicationApi.UNGRANT,
                         call -> new ApplicationCommand.RemoveGrant(
@@ -228,12 +223,19 @@ public final class RegistryResource {
                         ApplicationChanged.class,
                         call -> execute(
                                 operation,
-                                parsed(() -> command.apply(call)),
+                                meetingNoStranger(parsed(() -> command.apply(call)), call),
                                 call,
                                 () -> describe(parsed(() -> command.apply(call)), call)))
-                .describedBy(call -> describe(parsed(() -> command.apply(call)), call))
+                .describedBy(call -> describe(meetingNoStranger(parsed(() -> command.apply(call)), call), call))
                 .assessedBy(call -> new ApplicationAuthority(call.caller(), operation)
                         .impact(serve(ApplicationService::read), parsed(() -> command.apply(call))));
+    }
+
+    /** A refusal says whose a key is, so this must come after the check that the caller may manage its token. */
+    private ApplicationCommand meetingNoStranger(ApplicationCommand command, ApiCall<?> call) {
+        return command instanceof ApplicationCommand.AddGrant(String name, Grant grant)
+                ? new ApplicationCommand.AddGrant(name, PlantedKeyCheck.checked(access, call, name, grant))
+                : command;
     }
 
     private ChangeSummary describe(ApplicationCommand command, ApiCall<?> call) {
