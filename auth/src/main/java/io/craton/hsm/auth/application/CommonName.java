@@ -23,7 +23,7 @@ public final class CommonName {
     }
 
     /** Empty if {@link #of} would refuse a certificate with this subject (RFC 2253). */
-    private static Optional<String> in(String subject) {
+    static Optional<String> in(String subject) {
         try {
             List<String> names = new LdapName(subject)
                     .getRdns().stream()

@@ -1,16 +1,21 @@
 package io.craton.hsm.ops.route.application;
 
 import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.application.CredentialOverlap;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationCommand.Settings;
 import io.craton.hsm.core.application.ApplicationRegistry;
+import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.ops.route.Impact;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides who may see and change an application. It belongs to the tokens of its grants, and an operator needs a role in
@@ -27,8 +32,15 @@ record ApplicationAuthority(Operator operator, AdminOperation operation) {
     /** What a command can cause. For an application that is not the operator's, this exceeds their roles. */
     Impact impact(ApplicationRegistry registry, ApplicationCommand command) {
         return switch (command) {
-            case ApplicationCommand.Create _ -> Impact.of(operation, SlotSet.NONE);
+            case ApplicationCommand.Create(String name, Settings settings) -> {
+                requireOwnClients(registry, settings);
+                // A new application replaces a revoked one of its name.
+                yield registry.find(name).isPresent()
+                        ? in(registry, name, Optional.of(SlotSet.NONE))
+                        : Impact.of(operation, SlotSet.NONE);
+            }
             case ApplicationCommand.Change(String name, Settings settings) -> {
+                requireOwnClients(registry, settings);
                 Impact impact = in(registry, name, Optional.empty());
                 yield settings.equals(Settings.of(List.of(), settings.removedCredentials()))
                         ? impact.only(Effect.STOP)
@@ -42,6 +54,24 @@ record ApplicationAuthority(Operator operator, AdminOperation operation) {
             case ApplicationCommand.SetIssuer _, ApplicationCommand.RemoveIssuer _, ApplicationCommand.WithdrawSlot _ ->
                 Impact.of(operation);
         };
+    }
+
+    /** Refuses a credential that could take clients away from an application that is not the operator's. */
+    private void requireOwnClients(ApplicationRegistry registry, Settings settings) {
+        List<Credential> foreign = registry.applications().stream()
+                .filter(application -> !covers(application))
+                .flatMap(application ->
+                        Stream.concat(application.credentials().stream(), application.blocked().stream()))
+                .toList();
+        for (Credential added : settings.addedCredentials()) {
+            if (foreign.stream().anyMatch(other -> CredentialOverlap.isPossible(added, other))) {
+                throw new Refusal(
+                        ProblemKind.NOT_ALLOWED,
+                        "The credential " + added.text()
+                                + " could match a client of another team. Choose a narrower one, or ask a security"
+                                + " officer of the whole cluster.");
+            }
+        }
     }
 
     /** @param tokens those that the change concerns, if not all of the application's */
