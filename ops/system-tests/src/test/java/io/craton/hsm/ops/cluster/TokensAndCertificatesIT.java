@@ -95,8 +95,8 @@ class TokensAndCertificatesIT {
         }
         assertThat(admin.run("token list" + as("enrolled")).exitCode()).isNotZero();
 
-        ends(5, "operator certificate create enrolled --request " + operators.resolve("enrolled.pem"));
-        approve("Enrol a certificate for operator \"enrolled\" as auditor");
+        // An auditor can do nothing that the standard rules guard.
+        admin.done("operator certificate create enrolled --request " + operators.resolve("enrolled.pem"));
 
         assertRevocationEndsAccess("enrolled");
     }

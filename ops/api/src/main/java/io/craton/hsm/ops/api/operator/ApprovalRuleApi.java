@@ -23,6 +23,7 @@ public final class ApprovalRuleApi {
      * @param token a label; absent for the whole cluster
      * @param approvers 0 removes the rule
      */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Rule(String effect, @Nullable String token, Integer approvers) {
         @Override
         public String toString() {
