@@ -3,6 +3,7 @@ package io.craton.hsm.auth.application;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,7 @@ public final class AdmissionControl {
     private volatile long confirmedNanos = System.nanoTime() - VALIDITY_NANOS;
     private volatile long requestedNanos = System.nanoTime() - IN_USE_NANOS;
     private volatile @Nullable Gateway gateway;
+    private volatile BiConsumer<String, String> rejections = (_, _) -> {};
 
     /**
      * Starts with an unconfirmed list.
@@ -158,6 +160,15 @@ public final class AdmissionControl {
 
     public void refused(String application) {
         refused.accept(application);
+    }
+
+    /** @param audit gets the origin and the reason of each client that the gateway rejects; must not block */
+    public void recordRejectionsWith(BiConsumer<String, String> audit) {
+        rejections = audit;
+    }
+
+    public void rejected(String origin, String reason) {
+        rejections.accept(origin, reason);
     }
 
     public void connected() {

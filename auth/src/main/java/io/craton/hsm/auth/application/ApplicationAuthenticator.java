@@ -45,9 +45,18 @@ public interface ApplicationAuthenticator {
         }
     }
 
-    /** @param expires when the proof stops being valid; null if it does not say */
+    /**
+     * @param expires when the proof stops being valid; null if it does not say
+     * @param credential what the audit log calls the credential, such as {@code token:ID}
+     * @param subject of a JWT; empty for other credentials
+     */
     record Authenticated(
-            Peer.Named peer, AccessPolicy policy, @Nullable Instant expires, ClientProfile profile) {}
+            Peer.Named peer,
+            AccessPolicy policy,
+            @Nullable Instant expires,
+            ClientProfile profile,
+            String credential,
+            String subject) {}
 
     /** A short-lived bearer token that every node accepts while the credential that obtained it stays valid. */
     record SignInToken(String token, Authenticated application, Instant expires) {

@@ -1,5 +1,7 @@
 package io.craton.hsm.auth.application;
 
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.tls.EnrolledClients;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
@@ -14,6 +16,16 @@ public sealed interface ClientIdentity {
 
     /** The holder of a self-signed certificate. Its subject proves nothing. */
     record Enrolled(String fingerprint, String address) implements ClientIdentity {}
+
+    /** What the client has shown, for the audit log. */
+    default String credential() {
+        Credential shown = switch (this) {
+            case Local it -> new Credential.UnixUser(it.user().name());
+            case Remote it -> new Credential.Subject(Printable.shortened(it.subject()));
+            case Enrolled it -> new Credential.Enrolled(it.fingerprint());
+        };
+        return shown.text();
+    }
 
     /**
      * The holder of a certificate that a TLS handshake has accepted.

@@ -2,6 +2,7 @@ package io.craton.hsm.auth.application;
 
 import io.craton.hsm.auth.application.BearerCredentials.Held;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
@@ -75,7 +76,8 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         Instant usual = Instant.ofEpochMilli(clock.millis()).plus(SIGN_IN_LIFETIME);
         Instant expires = usual.isBefore(latest.expires()) ? usual : latest.expires();
         return new SignInToken(
-                signInTokens.write(new SignInTokens.Content(expires, latest.binding(), latest.chain())),
+                signInTokens.write(
+                        new SignInTokens.Content(expires, latest.binding(), latest.subject(), latest.chain())),
                 proven.application(),
                 expires);
     }
@@ -142,7 +144,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
             throws InvalidProof {
         Held held = list().bearers().ofGenerated(kind, id, check, clock.instant());
         Instant expires = Instant.ofEpochMilli(((Credential.Generated) held.credential()).expiresMillis());
-        return proven(held, used, address, expires, expires);
+        return proven(held, "", used, address, expires, expires);
     }
 
     /** The JWTs of CI systems last only minutes, so a sign-in may outlast its JWT. */
@@ -150,7 +152,13 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         BearerCredentials before = list().bearers();
         VerifiedJwt jwt = jwts.verify(token, before.issuers(), check -> throttle.limited(address, check));
         // The credential may have been removed while the keys were fetched.
-        return proven(stillValid(before.ofJwt(jwt).binding()), used, address, jwt.expires(), Instant.MAX);
+        return proven(
+                stillValid(before.ofJwt(jwt).binding()),
+                Printable.shortened(jwt.subject()),
+                used,
+                address,
+                jwt.expires(),
+                Instant.MAX);
     }
 
     private Held stillValid(Octets binding) throws InvalidProof {
@@ -165,7 +173,13 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
             throw new InvalidProof("the sign-in token has expired");
         }
         if (content.chain().isEmpty()) {
-            return proven(stillValid(content.binding()), used, address, content.expires(), content.expires());
+            return proven(
+                    stillValid(content.binding()),
+                    content.subject(),
+                    used,
+                    address,
+                    content.expires(),
+                    content.expires());
         }
         Proven now = ofCertificate(content.chain(), used, address);
         if (!now.signIn().binding().equals(content.binding())) {
@@ -176,16 +190,27 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
                         now.application().peer(),
                         now.application().policy(),
                         content.expires(),
-                        now.application().profile()),
+                        now.application().profile(),
+                        now.application().credential(),
+                        ""),
                 content);
     }
 
     private static Proven proven(
-            Held held, ApplicationInterface used, String address, Instant expires, Instant signInExpires)
+            Held held,
+            String subject,
+            ApplicationInterface used,
+            String address,
+            Instant expires,
+            Instant signInExpires)
             throws InvalidProof {
         Admission admitted = admitted(AllowList.admit(held.application(), held.credential(), address, used));
+        String credential = held.credential() instanceof Credential.Jwt jwt
+                ? "jwt:" + jwt.issuer()
+                : held.credential().text();
         return new Proven(
-                authenticated(admitted, expires), new SignInTokens.Content(signInExpires, held.binding(), List.of()));
+                authenticated(admitted, expires, credential, subject),
+                new SignInTokens.Content(signInExpires, held.binding(), subject, List.of()));
     }
 
     private static Admission admitted(AllowList.Verdict verdict) throws InvalidProof {
@@ -195,9 +220,10 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         };
     }
 
-    private static Authenticated authenticated(Admission admitted, Instant expires) {
+    private static Authenticated authenticated(Admission admitted, Instant expires, String credential, String subject) {
         RegisteredApplication application = admitted.application();
-        return new Authenticated(admitted.peer(), application.policy(), expires, application.profile());
+        return new Authenticated(
+                admitted.peer(), application.policy(), expires, application.profile(), credential, subject);
     }
 
     private Proven ofCertificate(List<X509Certificate> chain, ApplicationInterface used, String address)
@@ -216,7 +242,9 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         // Like that of a bearer credential, it is never valid again once the certificate has been removed.
         Octets binding = BearerCredentials.digest(
                 application.generation() + "\n" + application.name() + "\n" + application.unblockings());
-        return new Proven(authenticated(admitted, expires), new SignInTokens.Content(expires, binding, chain));
+        return new Proven(
+                authenticated(admitted, expires, identity.credential(), ""),
+                new SignInTokens.Content(expires, binding, "", chain));
     }
 
     private static ClientIdentity identity(List<X509Certificate> chain, String address) throws InvalidProof {

@@ -348,6 +348,18 @@ class JwtCredentialTest {
     }
 
     @Test
+    void namesTheIssuerAndTheSubjectForTheAuditLogAlsoAfterASignIn() throws JOSEException {
+        String jwt = signed(claims());
+
+        for (String token : List.of(jwt, registry.signIn(new Proof.Bearer(jwt)))) {
+            var application =
+                    registry.authenticator.authenticate(new Proof.Bearer(token), TestRegistry.USED, "192.0.2.1");
+            assertThat(application.credential()).startsWith("jwt:").doesNotContain(",");
+            assertThat(application.subject()).isEqualTo("web");
+        }
+    }
+
+    @Test
     void aSignInOutlastsItsJwtButNotItsCredential() throws JOSEException {
         String signIn = registry.signIn(new Proof.Bearer(signed(claims())));
         registry.pass(Duration.ofMinutes(30));

@@ -3,6 +3,7 @@ package io.craton.hsm.core.audit;
 import io.craton.hsm.core.id.ObjectHandle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -72,11 +73,28 @@ public record Act(String name, List<Detail> details, boolean approved) {
         return new Act(name, all, approved);
     }
 
+    public Optional<Object> value(String detailName) {
+        return details.stream()
+                .filter(it -> it.name().equals(detailName))
+                .findFirst()
+                .map(Detail::value);
+    }
+
     public Act asApproved(boolean isApproved) {
         return new Act(name, details, isApproved);
     }
 
-    void writeTo(JsonText json) {
+    /** Writes the member {@code operation} of a record or a step. */
+    void writeTo(JsonText json, String result) {
+        JsonText operation = json.object("operation");
+        JsonText about = operation.object(name);
+        writeDetails(about);
+        about.put("fips_approved", approved && result.equals(AuditEntry.SUCCESS))
+                .end();
+        operation.end();
+    }
+
+    private void writeDetails(JsonText json) {
         for (Detail detail : details) {
             switch (detail.value()) {
                 case Long number -> json.put(detail.name(), number);

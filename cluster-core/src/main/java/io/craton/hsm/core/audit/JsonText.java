@@ -2,6 +2,8 @@ package io.craton.hsm.core.audit;
 
 import io.craton.hsm.core.Printable;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.function.BiConsumer;
 
 /** Writes one JSON object without whitespace, with members in insertion order. Not thread-safe. */
 final class JsonText {
@@ -57,6 +59,16 @@ final class JsonText {
     JsonText object(String name) {
         name(name);
         return new JsonText(text);
+    }
+
+    /** @param writer must end the object that it gets */
+    <T> void putObjects(String name, List<T> values, BiConsumer<T, JsonText> writer) {
+        name(name);
+        text.append('[');
+        for (int i = 0; i < values.size(); i++) {
+            writer.accept(values.get(i), new JsonText(i == 0 ? text : text.append(',')));
+        }
+        text.append(']');
     }
 
     void end() {

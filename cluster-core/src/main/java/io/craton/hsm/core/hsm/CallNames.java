@@ -4,6 +4,7 @@ import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyState;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,15 @@ public final class CallNames {
     /** More than any request names, except a derivation from many keys. Further objects stay without a name. */
     static final int MAX_OBJECTS = 16;
 
+    /** What the answers to a read of attributes do not show. */
+    public enum ValueAccess {
+        OTHER,
+        /** The object is a data object on the token, so its value is a secret. */
+        STORED_SECRET,
+        /** The caller has asked for a secret value that its grants do not let it read. */
+        NOT_GRANTED
+    }
+
     private record Named(
             ObjectHandle handle,
             ObjectName name,
@@ -24,6 +34,7 @@ public final class CallNames {
     private final Caller caller;
     private volatile @Nullable Named latest;
     private volatile @Nullable KeyState keyState;
+    private volatile @Nullable ValueAccess valueAccess;
 
     public CallNames(Caller caller) {
         this.caller = caller;
@@ -52,6 +63,14 @@ public final class CallNames {
     /** The state of a key that the call used or tried to use, unless all were active. */
     public Optional<KeyState> keyState() {
         return Optional.ofNullable(keyState);
+    }
+
+    public void noteValueAccess(ValueAccess access) {
+        valueAccess = access;
+    }
+
+    public ValueAccess valueAccess() {
+        return Objects.requireNonNullElse(valueAccess, ValueAccess.OTHER);
     }
 
     /** Empty if the call did not get as far as the object, or if the caller may not see it. */

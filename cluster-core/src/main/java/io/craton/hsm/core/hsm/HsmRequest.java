@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A request to the HSM, passed to {@link HsmService#ask}. Handlers switch over all requests without a default, so a new
- * request does not compile until the service and the audit log handle it.
+ * A request to the HSM, passed to {@link HsmService#ask}. A new request does not compile until the service handles it,
+ * and {@link RequestDescription} has a row for it.
  *
  * <p>A request owns its secrets and templates, and {@link #close} wipes them. PINs and key material travel only as
  * {@link Secret} or inside a {@link Template}, and data as {@link Input}, so {@code toString} never prints them.
@@ -39,6 +39,13 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         SessionHandle session();
 
         OperationSpec use();
+    }
+
+    /** A request that continues or finishes an operation in several parts. */
+    interface Continuing {
+        SessionHandle session();
+
+        long operationNumber();
     }
 
     /** A request that can create a whole key, instead of objects that may repeat any name. */
@@ -202,7 +209,7 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
     /**
      * Returns one answer for each type, in the same order.
      *
-     * @param readsSecret whether the value is that of a stored secret, so that the audit log records the read
+     * @param readsSecret whether the caller fetches the object, so that the audit log records even a public value
      */
     record GetAttributes(SessionHandle session, ObjectHandle object, List<AttributeType> types, boolean readsSecret)
             implements HsmRequest<List<AttributeAnswer>> {
@@ -401,18 +408,21 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
     record BeginOperation(SessionHandle session, long operationNumber, Operation operation, OperationSpec use)
             implements HsmRequest<Unit>, WithKey {}
 
-    record UpdateOperation(SessionHandle session, long operationNumber, Input data) implements HsmRequest<byte[]> {}
+    record UpdateOperation(SessionHandle session, long operationNumber, Input data)
+            implements HsmRequest<byte[]>, Continuing {}
 
     /**
      * Adds the value of a secret key to a digest. Faults: KEY_TYPE_INCONSISTENT for other objects, and KEY_SIZE_RANGE
      * if the value is unreadable and so short that its digest would reveal it.
      */
-    record DigestKey(SessionHandle session, long operationNumber, ObjectHandle key) implements HsmRequest<Unit> {}
+    record DigestKey(SessionHandle session, long operationNumber, ObjectHandle key)
+            implements HsmRequest<Unit>, Continuing {}
 
     /** Finishes an operation that returns bytes. The operation ends even if the request is refused. */
-    record FinishOperation(SessionHandle session, long operationNumber) implements HsmRequest<byte[]> {}
+    record FinishOperation(SessionHandle session, long operationNumber) implements HsmRequest<byte[]>, Continuing {}
 
-    record FinishVerify(SessionHandle session, long operationNumber, byte[] signature) implements HsmRequest<Unit> {}
+    record FinishVerify(SessionHandle session, long operationNumber, byte[] signature)
+            implements HsmRequest<Unit>, Continuing {}
 
     record CancelOperation(SessionHandle session, long operationNumber) implements HsmRequest<Unit> {}
 }

@@ -5,6 +5,7 @@ import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.SlotSet;
 import java.util.List;
@@ -38,7 +39,12 @@ public sealed interface Principal {
      *
      * @param policy its grants and rate limits at the start of the call
      */
-    record Application(Caller caller, AccessPolicy policy) implements Principal {
+    record Application(Caller caller, AccessPolicy policy, Authentication authentication) implements Principal {
+        /** For the steps of a request, whose record has the interface and the credential. */
+        public Application(Caller caller, AccessPolicy policy) {
+            this(caller, policy, Authentication.UNKNOWN);
+        }
+
         public Application {
             if (caller.kind() != Caller.Kind.APPLICATION) {
                 throw new IllegalArgumentException("the caller is not an application");

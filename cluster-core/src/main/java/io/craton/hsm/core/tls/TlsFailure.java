@@ -34,6 +34,10 @@ public final class TlsFailure {
     private static String withCause(SSLException failure) {
         String message = String.valueOf(failure.getMessage());
         Throwable cause = failure.getCause();
+        // Jetty wraps that exception once more.
+        if (cause instanceof SSLException && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
         return cause == null || cause.getMessage() == null || message.contains(cause.getMessage())
                 ? message
                 : message + ": " + cause.getMessage();

@@ -5,18 +5,26 @@ import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.SignInToken;
 import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.audit.RequestTrace;
+import io.craton.hsm.core.fault.NodeRefusal;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.keys.KeyCaller;
 import io.craton.hsm.keys.KeyGrants;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.ResidentSessions;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.eclipse.jetty.http.HttpStatus;
 
 /**
  * The only way from an adapter to the keys: a request's credential gives an application, and the application gets a
@@ -26,14 +34,24 @@ public final class KmsAccess {
     /** For all applications and tokens of a node together. */
     private static final int MAX_SESSIONS = 4_096;
 
+    /** The result of a request whose client was gone or too slow. */
+    private static final String DISCONNECTED = "DISCONNECTED";
+
     private final ApplicationAuthenticator authenticator;
     private final HsmService hsm;
     private final ClusterTime time;
     private final KeyGrants grants;
     private final ResidentSessions sessions;
+    private final RequestTrace.Log audit;
 
     /** @param hsm the audited service of the node */
-    public KmsAccess(ApplicationAuthenticator authenticator, HsmService hsm, ClusterTime time, KeyGrants grants) {
+    public KmsAccess(
+            ApplicationAuthenticator authenticator,
+            HsmService hsm,
+            ClusterTime time,
+            KeyGrants grants,
+            RequestTrace.Log audit) {
+        this.audit = audit;
         this.grants = grants;
         this.authenticator = authenticator;
         this.hsm = hsm;
@@ -58,7 +76,50 @@ public final class KmsAccess {
     /** @throws Refusal as {@link ApplicationAuthenticator#authenticate} */
     public Authenticated authenticate(ApplicationInterface used, KmsRequest request, Proof proof) {
         Supplier<Authenticated> check = () -> authenticator.authenticate(proof, used, request.address());
-        return KmsExchange.CURRENT.isBound() ? KmsExchange.CURRENT.get().authenticate(proof, check) : check.get();
+        return noted(
+                KmsExchange.CURRENT.isBound() ? KmsExchange.CURRENT.get().authenticate(proof, check) : check.get());
+    }
+
+    private static Authenticated noted(Authenticated application) {
+        RequestTrace.current()
+                .ifPresent(
+                        it -> it.madeBy(application.peer().caller(), application.credential(), application.subject()));
+        return application;
+    }
+
+    /**
+     * Runs a request and writes its audit record.
+     *
+     * @param wipe destroys a result that must be withheld
+     * @throws Refusal UNAVAILABLE if the request needs a record, and that cannot be written
+     */
+    public <T, X extends Exception> T audited(
+            RequestTrace trace, ScopedValue.CallableOp<T, X> request, Consumer<T> wipe) throws X {
+        T result;
+        try {
+            result = trace.during(request);
+        } catch (Refusal refusal) {
+            trace.failed(refusal);
+            requireRecorded(audit.record(trace));
+            throw refusal;
+        } catch (Exception e) {
+            trace.failed(e instanceof IOException ? DISCONNECTED : ProblemKind.DEFECT.name());
+            requireRecorded(audit.record(trace));
+            throw e;
+        }
+        boolean isRecorded = audit.record(trace);
+        if (!isRecorded) {
+            wipe.accept(result);
+        }
+        requireRecorded(isRecorded);
+        return result;
+    }
+
+    private static void requireRecorded(boolean isRecorded) {
+        if (!isRecorded) {
+            throw Refusal.of(new Outcome.Refused<>(
+                    NodeRefusal.AUDIT_LOG_FAILED.fault(), Optional.of(NodeRefusal.AUDIT_LOG_FAILED)));
+        }
     }
 
     /** @throws Refusal as {@link ApplicationAuthenticator#signIn} */
@@ -80,11 +141,9 @@ public final class KmsAccess {
      * @throws Refusal as {@link ResidentSessions#caller}
      */
     public KeyService keys(KmsRequest request, Authenticated application, String token) {
-        return new KeyService(
-                hsm,
-                time,
-                grants,
-                sessions.caller(application.peer(), application.policy(), token, request.deadlineNanos()));
+        KeyCaller caller = sessions.caller(application.peer(), application.policy(), token, request.deadlineNanos());
+        RequestTrace.noteToken(caller.scope().slot());
+        return new KeyService(hsm, time, grants, caller);
     }
 
     /**
@@ -117,5 +176,24 @@ public final class KmsAccess {
     public Instant now() {
         time.requireAgreed();
         return time.instant();
+    }
+
+    /** Has an adapter answer a request, and writes its audit record. */
+    <X extends Exception> KmsResponse answer(KmsAdapter adapter, ScopedValue.CallableOp<KmsResponse, X> request)
+            throws X {
+        RequestTrace trace = new RequestTrace(adapter.served().text());
+        return audited(
+                trace,
+                () -> {
+                    KmsResponse answer = request.call();
+                    if (answer.status() >= HttpStatus.BAD_REQUEST_400) {
+                        trace.failed((answer.status() == HttpStatus.NOT_FOUND_404
+                                        ? ProblemKind.NOT_FOUND
+                                        : ProblemKind.REFUSED)
+                                .name());
+                    }
+                    return answer;
+                },
+                withheld -> Arrays.fill(withheld.body(), (byte) 0));
     }
 }

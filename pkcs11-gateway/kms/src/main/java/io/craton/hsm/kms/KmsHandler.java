@@ -88,13 +88,15 @@ final class KmsHandler extends Handler.Abstract {
         return own(head);
     }
 
-    private static KmsResponse answer(KmsExchange exchange, KmsRequest head, Work work, Protocol protocol)
-            throws IOException {
+    private KmsResponse answer(KmsExchange exchange, KmsRequest head, Work work, Protocol protocol) throws IOException {
         KmsAdapter adapter = protocol.adapter();
         IndicatorMark mark = new IndicatorMark();
         try {
-            KmsResponse answer = mark.collect(() -> work.with(adapter));
-            exchange.admitted(answer.body());
+            KmsResponse answer = access.answer(adapter, () -> {
+                KmsResponse made = mark.collect(() -> work.with(adapter));
+                exchange.admitted(made.body());
+                return made;
+            });
             protocol.count(exchange.report(answer.status()));
             return answer.indicating(mark);
         } catch (RuntimeException e) {

@@ -14,6 +14,7 @@ import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ClientProfile;
+import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -37,7 +38,13 @@ import io.craton.hsm.keys.KeyCaller;
 import io.craton.hsm.keys.KeyGrants;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.kms.protocols.Protocols;
+import io.craton.hsm.ops.audit.AuditTrail;
+import io.craton.hsm.ops.audit.AuditedHsm;
+import io.craton.hsm.ops.audit.KeyUses;
+import io.craton.hsm.ops.audit.RecordNames;
+import io.craton.hsm.ops.audit.Recorder;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,9 +75,27 @@ public final class KmsFixture {
 
     private static final ScopedValue<List<String>> REQUESTS = ScopedValue.newInstance();
 
+    private static final AuditTrail NO_LOG = new AuditTrail() {
+        @Override
+        public boolean isWritable() {
+            return true;
+        }
+
+        @Override
+        public boolean write(AuditEntry entry) {
+            return true;
+        }
+
+        @Override
+        public boolean writeSoon(AuditEntry entry) {
+            return true;
+        }
+    };
+
     private final InMemoryNode node;
     private final Optional<DeviceBinding> device;
     private final Map<String, Authenticated> applications = new ConcurrentHashMap<>();
+    private final HsmService hsm;
     private final KmsAccess access;
     private final List<KmsAdapter> adapters;
 
@@ -85,9 +110,15 @@ public final class KmsFixture {
 
     /** @param device attached to the node; it keeps the keys of all tokens */
     public KmsFixture(InMemoryNode node, Optional<DeviceBinding> device) {
+        this(node, device, NO_LOG);
+    }
+
+    /** @param trail gets the audit records of the adapters' requests */
+    public KmsFixture(InMemoryNode node, Optional<DeviceBinding> device, AuditTrail trail) {
         this.device = device;
         this.node = node;
-        HsmService recording = new ForwardingHsm(node.service()) {
+        Recorder recorder = new Recorder(trail, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> TOKEN, true));
+        this.hsm = new ForwardingHsm(new AuditedHsm(node.service(), recorder)) {
             @Override
             public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
                 if (REQUESTS.isBound()) {
@@ -96,7 +127,8 @@ public final class KmsFixture {
                 return next.ask(call, request);
             }
         };
-        this.access = new KmsAccess(new Credentials(), recording, node.admin().time(), new KeyGrants(this::policies));
+        this.access =
+                new KmsAccess(new Credentials(), hsm, node.admin().time(), new KeyGrants(this::policies), recorder);
         node.reserveNamesOf(this::policies);
         this.adapters = Protocols.of(EnumSet.allOf(ApplicationInterface.class), access, NODE);
         addUnattendedToken(0, TOKEN);
@@ -126,7 +158,9 @@ public final class KmsFixture {
     public String application(String name, ClientProfile profile, String... grants) {
         AccessPolicy policy =
                 new AccessPolicy(Stream.of(grants).map(Grant::parse).toList(), Rates.UNLIMITED);
-        applications.put(name + "-token", new Authenticated(new Peer.Named(name, "test"), policy, null, profile));
+        applications.put(
+                name + "-token",
+                new Authenticated(new Peer.Named(name, "test"), policy, null, profile, "token:" + name, ""));
         applications.put(accessKeyId(name), applications.get(name + "-token"));
         return name + "-token";
     }
@@ -161,6 +195,11 @@ public final class KmsFixture {
 
     public InMemoryNode node() {
         return node;
+    }
+
+    /** The audited service. */
+    public HsmService hsm() {
+        return hsm;
     }
 
     public KmsAccess access() {
@@ -237,12 +276,13 @@ public final class KmsFixture {
         return send(adapters, request);
     }
 
-    public static KmsResponse send(List<KmsAdapter> adapters, KmsRequest request) {
+    public KmsResponse send(List<KmsAdapter> adapters, KmsRequest request) {
         KmsAdapter adapter =
                 adapters.stream().filter(it -> it.serves(request)).findFirst().orElseThrow();
         IndicatorMark mark = new IndicatorMark();
         try {
-            return mark.collect(() -> adapter.handle(request)).indicating(mark);
+            return access.answer(adapter, () -> mark.collect(() -> adapter.handle(request)))
+                    .indicating(mark);
         } catch (Refusal refusal) {
             return adapter.refused(request, refusal).indicating(mark);
         }

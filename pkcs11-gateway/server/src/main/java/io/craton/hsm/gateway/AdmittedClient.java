@@ -5,6 +5,7 @@ import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.auth.application.ClientIdentity;
 import io.craton.hsm.auth.application.Quota;
 import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.core.hsm.Principal;
 
 /** The admission of one connection, which follows the changes of the {@link AllowList}. Not thread-safe. */
@@ -41,9 +42,11 @@ final class AdmittedClient {
         return principal;
     }
 
-    private static Principal.Application principalOf(Admission admission) {
+    private Principal.Application principalOf(Admission admitted) {
         return new Principal.Application(
-                admission.peer().caller(), admission.application().policy());
+                admitted.peer().caller(),
+                admitted.application().policy(),
+                new Authentication(ApplicationInterface.PKCS11.text(), identity.credential(), ""));
     }
 
     /** Whether {@code current} admits the client as the same application. Cheap unless the list has changed. */

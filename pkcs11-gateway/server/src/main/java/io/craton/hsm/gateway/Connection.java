@@ -10,7 +10,6 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.RetryMark;
 import io.craton.hsm.core.hsm.StageClock;
 import io.craton.hsm.core.id.ApplicationId;
-import io.craton.hsm.core.tls.TlsFailure;
 import io.craton.hsm.gateway.request.RequestContent;
 import io.craton.hsm.gateway.request.WireResult;
 import io.craton.hsm.gateway.wire.Ckr;
@@ -98,7 +97,7 @@ final class Connection implements Runnable {
             LOG.trace("connection closed by this node", e);
         } catch (SSLException e) {
             service.counters().handshakesRefused.increment();
-            service.refusals().log(client.origin(), TlsFailure.describe(e));
+            service.refusedHandshakes().note("the gateway's port", client.origin(), e);
         } catch (IOException e) {
             LOG.debug("connection lost: {}", e.getMessage());
         } catch (RuntimeException e) {
@@ -177,6 +176,7 @@ final class Connection implements Runnable {
             case AllowList.Rejection(Optional<String> name, String reason, boolean _) -> {
                 service.settings().admission().refused(name.orElse(AllowList.UNKNOWN_APPLICATION));
                 service.refusals().log(client.description(), reason);
+                service.settings().admission().rejected(client.origin(), identity.credential() + ": " + reason);
                 yield new HandshakeHandler.Result.Refusal(Ckr.ACTION_PROHIBITED);
             }
             case Admission _

@@ -9,6 +9,7 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.object.rules.KeyRule;
+import io.craton.hsm.core.tls.RefusedHandshakes;
 import io.craton.hsm.gateway.request.RequestDispatcher;
 import io.craton.hsm.gateway.request.WireResult;
 import io.craton.hsm.gateway.wire.Ckr;
@@ -49,6 +50,7 @@ final class GatewayService {
     private final GatewayDirectory gateways;
 
     private final RefusalLog refusals = new RefusalLog();
+    private final RefusedHandshakes refusedHandshakes = new RefusedHandshakes(LOG::warn);
     private final RefusalLog exhaustedKeys = new RefusalLog();
     private final Map<KeyRule, RefusalLog> ruleRefusals = new ConcurrentHashMap<>();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -124,6 +126,10 @@ final class GatewayService {
 
     RefusalLog refusals() {
         return refusals;
+    }
+
+    RefusedHandshakes refusedHandshakes() {
+        return refusedHandshakes;
     }
 
     RefusalLog exhaustedKeys() {

@@ -79,6 +79,16 @@ class GatewayAdmissionTest {
     }
 
     @Test
+    void givesTheCredentialOfARejectedClientToTheAuditLog() throws IOException {
+        List<String> reasons = new CopyOnWriteArrayList<>();
+        admission.recordRejectionsWith((_, reason) -> reasons.add(reason));
+        admission.replace(Registered.NOBODY.list());
+
+        assertThat(handshake(Identity.NONE)).isEqualTo(Ckr.ACTION_PROHIBITED);
+        assertThat(reasons).singleElement().asString().startsWith("user:").contains("no registered application");
+    }
+
+    @Test
     void logsConnectionsAndFailedRequestsAtDebugLevel() throws IOException {
         admission.replace(WEB.list());
         Logger log = (Logger) LoggerFactory.getLogger(ConnectionLog.class);

@@ -3,6 +3,7 @@ package io.craton.hsm.raft.transport;
 import io.craton.hsm.core.tls.AddressBlock;
 import io.craton.hsm.core.tls.HandshakeQueue;
 import io.craton.hsm.core.tls.OpenConnections;
+import io.craton.hsm.core.tls.RefusedHandshakes;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,7 +22,9 @@ import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
 import org.apache.ratis.thirdparty.io.netty.channel.EventLoop;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reports the connections of the Raft port to {@link OpenConnections}, and queues their handshakes. It wraps the TLS
@@ -30,6 +33,8 @@ import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
 public final class PeerAdmission extends ServerTransportFilter implements ProtocolNegotiator {
     private final OpenConnections open = OpenConnections.ofMembers();
     private final HandshakeQueue handshakes = HandshakeQueue.forEventLoops();
+    private final RefusedHandshakes refusedHandshakes =
+            new RefusedHandshakes(LoggerFactory.getLogger(PeerAdmission.class)::warn);
     private final AtomicBoolean isFirstConnection = new AtomicBoolean(true);
     private final ProtocolNegotiator tls;
 
@@ -64,7 +69,15 @@ public final class PeerAdmission extends ServerTransportFilter implements Protoc
             Runnable ended = open.opened(peer, peer.getAddress(), () -> {
                 var _ = connection.close();
             });
-            var _ = connection.closeFuture().addListener(_ -> ended.run());
+            var _ = connection.closeFuture().addListener(_ -> {
+                ended.run();
+                if (connection.pipeline().get(SslHandler.class) instanceof SslHandler handler) {
+                    refusedHandshakes.note(
+                            connection.parent().localAddress(),
+                            peer,
+                            handler.handshakeFuture().cause());
+                }
+            });
             String source = AddressBlock.ofClient(peer.getAddress());
             connection
                     .pipeline()

@@ -132,6 +132,10 @@ public final class KeyService {
 
     /** @param isForUse see {@link KeyRequest.Find} */
     Optional<Key> lookUp(KeySelector selector, boolean isForUse) {
+        return token.noted(selector, askFor(selector, isForUse));
+    }
+
+    private Optional<Key> askFor(KeySelector selector, boolean isForUse) {
         try {
             return Optional.of(token.ask(new KeyRequest.Find(token.scope(), selector, isForUse)));
         } catch (Refusal refusal) {

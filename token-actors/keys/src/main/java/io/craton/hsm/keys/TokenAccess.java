@@ -4,6 +4,7 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.DeviceHealth;
 import io.craton.hsm.core.fault.Fault;
@@ -24,6 +25,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.TokenPage;
 import io.craton.hsm.core.object.AttributeType;
@@ -114,7 +116,21 @@ public final class TokenAccess {
 
     /** From the caller's cache if it has one. */
     Optional<Key> key(KeySelector selector, Supplier<Optional<Key>> lookUp) {
-        return caller.key(selector, lookUp);
+        return noted(selector, caller.key(selector, lookUp));
+    }
+
+    /** Tells the audit log which key the request is about. */
+    Optional<Key> noted(KeySelector selector, Optional<Key> found) {
+        RequestTrace.noteToken(scope().slot());
+        String name = found.map(Key::name).orElseGet(() -> switch (selector) {
+            case KeySelector.Named it -> it.name();
+            case KeySelector.WithPermanentName it -> it.name();
+            case KeySelector _ -> selector.text();
+        });
+        if (!NameRules.isSetting(name)) {
+            RequestTrace.noteKey(name, found.isPresent());
+        }
+        return found;
     }
 
     /** See {@link KeyCaller#found}. */

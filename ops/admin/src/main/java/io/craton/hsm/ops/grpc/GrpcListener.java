@@ -7,6 +7,7 @@ import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.SessionGate;
 import io.craton.hsm.ops.listener.ListenerSettings;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.OperatorInterface;
 import io.craton.hsm.ops.route.Route;
 import io.grpc.Attributes;
 import io.grpc.Codec;
@@ -86,7 +87,7 @@ public final class GrpcListener implements AutoCloseable {
             Duration maxFollowDuration) {
         List<Route<?, ?>> all = new ArrayList<>(routes);
         all.add(AuditSubscription.route(node));
-        RouteForwarder forwarder = new RouteForwarder(new RouteCaller(all, trail, gate));
+        RouteForwarder forwarder = new RouteForwarder(new RouteCaller(all, trail, OperatorInterface.GRPC, gate));
         this.health = new HealthReporter(node, trail);
         this.server = limited(NettyServerBuilder.forAddress(new InetSocketAddress(settings.host(), settings.port())))
                 .channelFactory(() -> new LimitedServerChannel(open))

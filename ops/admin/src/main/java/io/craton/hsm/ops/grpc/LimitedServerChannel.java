@@ -1,15 +1,20 @@
 package io.craton.hsm.ops.grpc;
 
 import io.craton.hsm.core.tls.OpenConnections;
+import io.craton.hsm.core.tls.RefusedHandshakes;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
+import org.slf4j.LoggerFactory;
 
 /** Reports each connection to {@link OpenConnections}, keyed by its remote address, to enforce the limit. */
 final class LimitedServerChannel extends NioServerSocketChannel {
+    private final RefusedHandshakes refusedHandshakes =
+            new RefusedHandshakes(LoggerFactory.getLogger(LimitedServerChannel.class)::warn);
     private final OpenConnections open;
 
     LimitedServerChannel(OpenConnections open) {
@@ -29,7 +34,13 @@ final class LimitedServerChannel extends NioServerSocketChannel {
             return count;
         }
         Runnable ended = open.opened(peer, address.getAddress(), () -> close(connection));
-        var _ = connection.closeFuture().addListener(_ -> ended.run());
+        var _ = connection.closeFuture().addListener(_ -> {
+            ended.run();
+            if (connection.pipeline().get(SslHandler.class) instanceof SslHandler handler) {
+                refusedHandshakes.note(
+                        localAddress(), peer, handler.handshakeFuture().cause());
+            }
+        });
         connection.pipeline().addFirst(new ConnectionCharges(open, peer));
 
         return count;

@@ -11,6 +11,7 @@ import io.craton.hsm.ops.api.NotCached;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.route.Access;
 import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.OperatorInterface;
 import io.craton.hsm.ops.route.PendingApproval;
 import io.craton.hsm.ops.route.Problem;
 import io.craton.hsm.ops.route.RequestLogin;
@@ -44,8 +45,12 @@ final class Dispatcher {
     private final SecureRandom random = ModuleRandom.secure();
 
     Dispatcher(CallerGate gate, OperatorTrail trail) {
+        this(gate, trail, OperatorInterface.API);
+    }
+
+    Dispatcher(CallerGate gate, OperatorTrail trail, OperatorInterface through) {
         this.gate = gate;
-        this.audit = new RouteAudit(trail);
+        this.audit = new RouteAudit(trail, through);
     }
 
     /** Serves one request; wipes its body and its PINs. */
@@ -129,12 +134,7 @@ final class Dispatcher {
                                         "Sign in, or present an operator's client certificate."),
                                 id);
                     case CallerGate.Decision.Refused(SignInRefusal refusal) -> {
-                        LOG.warn(
-                                "request {} from {} refused: {}, {}",
-                                id,
-                                request.source(),
-                                refusal.reason(),
-                                refusal.detail());
+                        logRefusal(route, request, id, refusal.reason().name(), refusal.detail());
                         yield problem(notSignedIn(refusal), id);
                     }
                     case CallerGate.Decision.Known(Operator operator) -> {
@@ -146,6 +146,12 @@ final class Dispatcher {
                     }
                 };
         };
+    }
+
+    private void logRefusal(Route<?, ?> route, ApiRequest request, String id, String reason, String detail) {
+        if (audit.refusedAnonymous(route, request.source(), reason, detail, id)) {
+            LOG.warn("request {} from {} refused: {}, {}", id, request.source(), reason, detail);
+        }
     }
 
     /** Executes a change at most once per idempotency key. */

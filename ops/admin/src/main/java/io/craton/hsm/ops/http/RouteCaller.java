@@ -7,6 +7,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.http.CallerGate.Decision;
+import io.craton.hsm.ops.route.OperatorInterface;
 import io.craton.hsm.ops.route.PendingApproval;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.TokenCredential;
@@ -31,14 +32,19 @@ public final class RouteCaller {
     private final Map<AdminOperation, Route<?, ?>> routes = new EnumMap<>(AdminOperation.class);
     private final Dispatcher dispatcher;
 
-    /** For operators who are already authenticated. */
+    /** For the console. */
     public RouteCaller(List<Route<?, ?>> routes, OperatorTrail trail) {
-        this(routes, trail, (_, _) -> new Decision.Known(CALLER.get()));
+        this(routes, trail, OperatorInterface.CONSOLE);
+    }
+
+    /** For operators who are already authenticated. */
+    public RouteCaller(List<Route<?, ?>> routes, OperatorTrail trail, OperatorInterface through) {
+        this(routes, trail, through, (_, _) -> new Decision.Known(CALLER.get()));
     }
 
     /** For callers that {@code gate} authenticates. */
-    public RouteCaller(List<Route<?, ?>> routes, OperatorTrail trail, CallerGate gate) {
-        this.dispatcher = new Dispatcher(gate, trail);
+    public RouteCaller(List<Route<?, ?>> routes, OperatorTrail trail, OperatorInterface through, CallerGate gate) {
+        this.dispatcher = new Dispatcher(gate, trail, through);
         routes.forEach(route -> this.routes.put(route.operation(), route));
     }
 

@@ -5,8 +5,10 @@ import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.route.OperatorInterface;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -149,7 +151,10 @@ final class CallGuard implements InvocationHandler {
             return visible(pass(method, arguments));
         }
         if (isOperation) {
-            trail.refused(new Actor.Person(operator.id().toString(), source()), act(arguments), "NOT_ALLOWED", "");
+            Authentication shown =
+                    OperatorInterface.JMX.with(Peer.current().map(Peer::chain).orElse(List.of()));
+            trail.refused(
+                    new Actor.Person(operator.id().toString(), source(), shown), act(arguments), "NOT_ALLOWED", "");
         }
         CALLS.info("{} refused: {}", operator.id(), call);
         throw new SecurityException(isRead ? PermissionTable.denial(Permission.VIEW_STATUS) : FORBIDDEN);

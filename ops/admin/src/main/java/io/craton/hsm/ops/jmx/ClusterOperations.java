@@ -9,6 +9,7 @@ import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.route.OperatorInterface;
 import io.craton.hsm.ops.route.Route;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -44,7 +45,7 @@ final class ClusterOperations {
         EXPOSED.forEach((name, operation) -> apiRoutes.stream()
                 .filter(route -> route.operation() == operation)
                 .forEach(route -> routes.put(name, route)));
-        this.api = new RouteCaller(List.copyOf(routes.values()), trail);
+        this.api = new RouteCaller(List.copyOf(routes.values()), trail, OperatorInterface.JMX);
     }
 
     boolean contains(String name) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.jmx;
 
+import io.craton.hsm.core.tls.RefusedHandshakes;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -17,9 +18,13 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** A TLS connection that sets the {@link Peer} of the thread that reads from it. */
 final class PeerSocket extends Socket {
+    private static final RefusedHandshakes REFUSED =
+            new RefusedHandshakes(LoggerFactory.getLogger(PeerSocket.class)::warn);
+
     /** Twice the size limit of the arguments. */
     static final int MAX_CALL_BYTES = 128 * 1024;
 
@@ -73,7 +78,7 @@ final class PeerSocket extends Socket {
     private void identify() throws IOException {
         Peer known = peer;
         if (known == null) {
-            tls.startHandshake();
+            REFUSED.handshake(tls);
             known = new Peer(chain(), tls.getInetAddress(), this::markIdentified);
             peer = known;
             if (!known.chain().isEmpty()) {

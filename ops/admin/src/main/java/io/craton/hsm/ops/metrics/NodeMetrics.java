@@ -50,6 +50,9 @@ public final class NodeMetrics {
                     "TLS handshakes that wait for their turn, on all ports but the actor port. Many are a sign"
                             + " of a flood."))
             .with(gatewayCounter(
+                    "tls_handshakes_refused",
+                    "TLS handshakes that failed, on all ports. The node's log has the reasons."))
+            .with(gatewayCounter(
                     "http_limits_exceeded", "HTTP requests that were ended for too many headers or unread frames."));
 
     static final MetricGroup<?> CRYPTO = group(

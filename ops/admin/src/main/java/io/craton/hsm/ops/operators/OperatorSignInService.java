@@ -308,7 +308,8 @@ public final class OperatorSignInService implements AutoCloseable {
                 } else {
                     LOG.info("{} signed in from {} as {}", operator.id(), source.text(), operator.roles());
                 }
-                Actor.Person person = new Actor.Person(operator.id().toString(), source.text());
+                Actor.Person person =
+                        new Actor.Person(operator.id().toString(), source.text(), OperatorTrail.currentInterface());
                 Act act = Act.of(
                         SIGN_IN,
                         Act.detail("roles", operator.roles().stream().sorted().toList()));

@@ -5,10 +5,13 @@ import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.audit.Authentication;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.ResultOnRecord;
+import io.craton.hsm.ops.api.Verdict;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -17,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Calls route handlers and writes an audit record for every change and every read of the audit log. Thread-safe. */
+/** Calls route handlers and writes one audit record for every change, denial, use of a key and read of the audit log. Thread-safe. */
 public final class RouteAudit {
     private static final Set<Permission> AUDIT_READS = EnumSet.of(Permission.READ_AUDIT, Permission.VERIFY_AUDIT);
 
@@ -28,17 +31,50 @@ public final class RouteAudit {
     private static final LateOutcomes LATE_OUTCOMES = new LateOutcomes();
 
     private final OperatorTrail trail;
+    private final OperatorInterface through;
 
+    /** For requests that the node runs when they are approved. */
     public RouteAudit(OperatorTrail trail) {
+        this(trail, OperatorInterface.APPROVAL);
+    }
+
+    public RouteAudit(OperatorTrail trail, OperatorInterface through) {
         this.trail = trail;
+        this.through = through;
     }
 
     /** Calls the route's handler. Open routes are not audited here; the sign-in service writes its own records. */
     public <Q extends Record, R> RouteResult<R> handle(Route<Q, R> route, ApiCall<Q> call) {
-        if (call.operator().isEmpty() || !isAudited(route)) {
-            return recordingDenial(route, call);
+        RequestTrace trace = new RequestTrace(through.text());
+        if (call.operator().isPresent() && isAudited(route)) {
+            return recorded(route, call, trace);
         }
-        Actor.Person person = call.principal().person();
+        RouteResult<R> answer;
+        try {
+            answer = trace.during(() -> route.handle(call));
+        } catch (RuntimeException e) {
+            var _ = recordedIfNeeded(route, call, ProblemKind.DEFECT.name(), trace);
+            throw e;
+        }
+        // A read of another team's token is denied only after the route has found out which token it is.
+        if (trace.events().isEmpty()
+                && answer instanceof RouteResult.Refused<R>(Problem problem)
+                && problem.kind().equals(ProblemKind.NOT_ALLOWED.name())
+                && call.operator().isPresent()) {
+            trail.refused(person(call), withToken(act(route, call), call), problem.kind(), call.requestId());
+        }
+        return recordedIfNeeded(route, call, result(answer), trace) ? answer : notWritable("Use another node.");
+    }
+
+    /** A read needs a record if it has used a key or read a secret. */
+    private boolean recordedIfNeeded(
+            Route<?, ?> route, ApiCall<? extends Record> call, String result, RequestTrace trace) {
+        return trace.events().isEmpty()
+                || trail.write(person(call), withToken(act(route, call), call), result, call.requestId(), trace);
+    }
+
+    private <Q extends Record, R> RouteResult<R> recorded(Route<Q, R> route, ApiCall<Q> call, RequestTrace trace) {
+        Actor.Person person = person(call);
         if (!trail.isWritable()) {
             return notWritable("Use another node.");
         }
@@ -51,32 +87,21 @@ public final class RouteAudit {
         UnknownOutcome unknown = new UnknownOutcome();
         RouteResult<R> answer;
         try {
-            answer = unknown.during(() -> route.handle(call));
+            answer = trace.during(() -> unknown.during(() -> route.handle(call)));
         } catch (RuntimeException e) {
             // The change may have been made despite the exception.
-            trail.refused(person, act, ProblemKind.DEFECT.name(), call.requestId());
+            var _ = trail.write(person, act, ProblemKind.DEFECT.name(), call.requestId(), trace);
             throw e;
         }
         Act done = withNew(act, outcome(answer)).with(approval(answer));
-        boolean isRecorded = trail.write(person, done, result(answer), call.requestId());
+        boolean isRecorded = trail.write(person, done, result(answer), call.requestId(), trace);
         if (result(answer).equals(AuditEntry.UNKNOWN)) {
-            Act late = done.with(List.of(Act.detail("late", true)));
+            Act late = trail.completed(done, trace).with(List.of(Act.detail("late", true)));
             unknown.check()
                     .ifPresent(check -> LATE_OUTCOMES.follow(
                             call.requestId(), check, result -> trail.write(person, late, result, call.requestId())));
         }
         return isRecorded ? answer : notWritable("The change may have been made; check on another node.");
-    }
-
-    /** A read of another team's token is denied only after the route has found out which token it is. */
-    private <Q extends Record, R> RouteResult<R> recordingDenial(Route<Q, R> route, ApiCall<Q> call) {
-        RouteResult<R> answer = route.handle(call);
-        if (call.operator().isPresent()
-                && answer instanceof RouteResult.Refused<R>(Problem problem)
-                && problem.kind().equals(ProblemKind.NOT_ALLOWED.name())) {
-            denied(route, call.caller(), call.source(), call.parameters(), call.requestId());
-        }
-        return answer;
     }
 
     private static <R> RouteResult<R> notWritable(String advice) {
@@ -95,10 +120,21 @@ public final class RouteAudit {
     /** Records that an operator was denied permission for a route. */
     public void denied(Route<?, ?> route, Operator operator, String source, Map<String, ?> details, String id) {
         trail.refused(
-                person(operator, source),
+                new Actor.Person(operator.id().toString(), source, Authentication.through(through.text())),
                 Act.of(route.operation().id()).with(details(details)),
                 ProblemKind.NOT_ALLOWED.name(),
                 id);
+    }
+
+    /**
+     * Records a request whose credential was refused, up to a limit.
+     *
+     * @return whether it got a record; if not, it should not be logged either
+     */
+    public boolean refusedAnonymous(Route<?, ?> route, String source, String reason, String detail, String id) {
+        return new RequestTrace(through.text())
+                .during(() ->
+                        trail.refusedAnonymous(source, Act.of(route.operation().id()), reason, detail, id));
     }
 
     /** Call before the change, which may rename or delete the token. */
@@ -108,8 +144,9 @@ public final class RouteAudit {
                 .orElse(act);
     }
 
-    private static Actor.Person person(Operator operator, String source) {
-        return new Actor.Person(operator.id().toString(), source);
+    private Actor.Person person(ApiCall<?> call) {
+        return new Actor.Person(
+                call.operator().map(it -> it.id().toString()).orElse(""), call.source(), through.with(call.chain()));
     }
 
     private static boolean isAudited(Route<?, ?> route) {
@@ -136,6 +173,7 @@ public final class RouteAudit {
 
     private static String result(RouteResult<?> answer) {
         return switch (answer) {
+            case RouteResult.Value<?>(Verdict verdict) when !verdict.failure().isEmpty() -> AuditEntry.FAILED;
             case RouteResult.Value<?> _ -> AuditEntry.SUCCESS;
             case RouteResult.Refused<?>(Problem problem) -> reason(problem);
             case RouteResult.Pending<?> _ -> "APPROVAL_PENDING";
@@ -155,9 +193,15 @@ public final class RouteAudit {
         if (answer instanceof RouteResult.Approved<?> approved) {
             return outcome(approved.answer());
         }
-        return answer instanceof RouteResult.Value<?>(Record value) && value instanceof ResultOnRecord
-                ? details(RequestText.fields(value))
-                : List.of();
+        List<Act.Detail> details = new ArrayList<>();
+        if (answer instanceof RouteResult.Value<?>(Record value) && value instanceof ResultOnRecord) {
+            details.addAll(details(RequestText.fields(value)));
+        }
+        if (answer instanceof RouteResult.Value<?>(Verdict verdict)
+                && !verdict.failure().isEmpty()) {
+            details.add(Act.detail("failure", verdict.failure()));
+        }
+        return details;
     }
 
     private static List<Act.Detail> approval(RouteResult<?> answer) {

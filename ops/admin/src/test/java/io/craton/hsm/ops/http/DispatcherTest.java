@@ -22,9 +22,11 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.Verdict;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.route.PendingApproval;
+import io.craton.hsm.ops.route.Problem;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.TokenCredential;
@@ -112,6 +114,46 @@ class DispatcherTest {
             assertThat(entry.actor()).isInstanceOf(Actor.Person.class);
             assertThat(entry.request()).matches("[0-9a-f]{16}");
         });
+    }
+
+    record Tested(String failure) implements Verdict {}
+
+    @Test
+    void auditsAFailedTestAsAFailure() {
+        for (String failure : List.of("", "The server does not answer.")) {
+            Route<Order, Tested> test =
+                    new Route<>(AdminOperation.TOKEN_INIT, Order.class, Tested.class, _ -> new Tested(failure));
+            ApiRequest request = request("{\"name\":\"x\",\"pin\":\"1234\"}", "application/json", null);
+            assertThat(dispatcher.serve(test, request).status()).isEqualTo(200);
+        }
+
+        assertThat(trail.entries).extracting(AuditEntry::result).containsExactly(AuditEntry.SUCCESS, AuditEntry.FAILED);
+        assertThat(trail.entries.getLast().act().value("failure")).contains("The server does not answer.");
+    }
+
+    @Test
+    void auditsRefusedCredentialsWithTheirInterfaceUpToALimit() {
+        caller = new Decision.Refused(new SignInRefusal(SignInRefusal.Reason.NO_ROLE, "CN=eve has no role"));
+
+        for (int i = 0; i < 25; i++) {
+            post("{}");
+        }
+
+        assertThat(trail.entries).hasSize(20).allSatisfy(entry -> {
+            assertThat(entry.result()).isEqualTo("NO_ROLE");
+            assertThat(((Actor.Person) entry.actor()).authentication().interfaceName())
+                    .isEqualTo("api");
+        });
+    }
+
+    @Test
+    void auditsAReadThatItsHandlerDenies() {
+        Route<Query, Receipt> denying =
+                query.handledBy(_ -> new RouteResult.Refused<>(Problem.of(ProblemKind.NOT_ALLOWED, "No.")));
+
+        dispatcher.serve(denying, request("", "application/json", null));
+
+        assertThat(trail.entries).extracting(AuditEntry::result).containsExactly("NOT_ALLOWED");
     }
 
     @Test

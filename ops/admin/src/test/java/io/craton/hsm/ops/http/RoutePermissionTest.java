@@ -12,6 +12,7 @@ import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.Verdict;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.http.CallerGate.Decision;
@@ -82,6 +83,19 @@ class RoutePermissionTest {
         for (Route<?, ?> route : routes) {
             assertThat(serve(route).status() == 401).as(route.path()).isEqualTo(!OPEN.contains(route.path()));
         }
+    }
+
+    @Test
+    void everyChangeThatAnswersWithAVerdictGivesItToTheAuditLog() {
+        Set<String> verdicts = Set.of("ok", "passed", "works", "valid", "backends");
+
+        assertThat(routes)
+                .filteredOn(
+                        route -> route.method().changes() && route.response().isRecord())
+                .filteredOn(route -> Stream.of(route.response().getRecordComponents())
+                        .anyMatch(it -> verdicts.contains(it.getName())))
+                .hasSizeGreaterThanOrEqualTo(5)
+                .allSatisfy(route -> assertThat(Verdict.class).isAssignableFrom(route.response()));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeFiles;
@@ -97,7 +98,8 @@ class ClusterOperationsTest {
 
     private void assertAudited(String operation, String result) {
         AuditEntry entry = trail.entries.getLast();
-        assertThat(entry.actor()).isEqualTo(new Actor.Person("certificate:anne", "127.0.0.1"));
+        assertThat(entry.actor())
+                .isEqualTo(new Actor.Person("certificate:anne", "127.0.0.1", Authentication.through("jmx")));
         assertThat(entry.act().name()).isEqualTo(operation);
         assertThat(entry.result()).isEqualTo(result);
     }

@@ -23,12 +23,17 @@ import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.AuditLogService;
+import io.craton.hsm.ops.audit.AuditedHsm;
+import io.craton.hsm.ops.audit.KeyUses;
 import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.ops.audit.RecordNames;
+import io.craton.hsm.ops.audit.Recorder;
 import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 public final class Fixture implements NodeAccess, AutoCloseable {
     public final InMemoryNode node = InMemoryNode.blank();
     public final HsmService hsm = node.service();
+    private HsmService served = hsm;
     public final FakeAdmin admin = new FakeAdmin(node);
 
     /** What {@link #call} offers to tokens. */
@@ -65,7 +71,13 @@ public final class Fixture implements NodeAccess, AutoCloseable {
 
     @Override
     public Optional<HsmService> hsm() {
-        return Optional.of(hsm);
+        return Optional.of(served);
+    }
+
+    /** Audits what the routes do on tokens from now on. */
+    public void auditIn(MemoryTrail trail) {
+        served = new AuditedHsm(
+                hsm, new Recorder(trail, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> "", true)));
     }
 
     @Override

@@ -71,6 +71,21 @@ class KeysByRoleTest {
     }
 
     @Test
+    void generatingAKeyLeavesOneAuditRecordWithItsTokenAndName() {
+        fixture.auditIn(trail);
+        trail.entries.clear();
+
+        done(ask(anne, AdminOperation.KEY_GENERATE, "pay roll", AES));
+
+        assertThat(trail.entries).singleElement().satisfies(entry -> {
+            assertThat(entry.act().name()).isEqualTo("key.generate");
+            assertThat(entry.act().value("slot")).isPresent();
+            assertThat(entry.act().value("key_name")).contains("cards");
+            assertThat(entry.steps()).extracting(it -> it.act().name()).containsExactly("GenerateKey");
+        });
+    }
+
+    @Test
     void aRoleIsEnoughForTheKeysOfANewTokenAndLeavesNoSession() {
         done(ask(anne, AdminOperation.KEY_GENERATE, "pay roll", AES));
         done(ask(anne, AdminOperation.KEY_ROTATE, "pay roll", Map.of()));

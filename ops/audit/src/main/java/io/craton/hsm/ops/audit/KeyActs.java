@@ -21,17 +21,16 @@ import java.util.stream.Collectors;
 final class KeyActs {
     private KeyActs() {}
 
-    static Act of(KeyRequest.Changing request) {
+    static Act of(KeyRequest.Changing request, String action) {
         Act act = switch (request) {
             case KeyRequest.Change it -> of(it.change());
             case KeyRequest.Rotate it ->
-                Act.of("RotateKey", detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
+                Act.of(action, detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
                         .with(details(it.edits()));
-            case KeyRequest.RotateIfDue _ -> Act.of("RotateKey");
             case KeyRequest.AddVersion it ->
-                Act.of("AddKeyVersion", detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
+                Act.of(action, detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
                         .with(details(it.edits()));
-            case KeyRequest.ReplaceCertificates _ -> Act.of("ReplaceCertificates");
+            case KeyRequest.RotateIfDue _, KeyRequest.ReplaceCertificates _ -> Act.of(action);
         };
         return act.with(List.of(detail("slot", request.scope().slot().value()), detail("key", request.key())));
     }

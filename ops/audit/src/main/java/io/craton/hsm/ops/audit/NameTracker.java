@@ -29,7 +29,7 @@ public final class NameTracker extends ForwardingHsm {
     /** A missing label must not delay an application for long. */
     private static final Duration READ_TIMEOUT = Duration.ofMillis(500);
 
-    private static final ApplicationId NO_APPLICATION = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));
+    static final ApplicationId NO_APPLICATION = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));
 
     /** @param checkedNanos when the last attempt to read the label began */
     private record Label(String text, long checkedNanos) {}

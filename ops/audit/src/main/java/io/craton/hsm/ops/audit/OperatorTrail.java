@@ -4,13 +4,16 @@ import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.audit.Authentication;
+import io.craton.hsm.core.audit.RequestTrace;
+import io.craton.hsm.core.audit.Step;
 import io.craton.hsm.core.id.SlotId;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 
 /** Records operator actions from the API, the console and JMX in the audit log. Thread-safe. */
 public final class OperatorTrail {
@@ -26,23 +29,22 @@ public final class OperatorTrail {
     private final AtomicLong suppressed = new AtomicLong();
     private final AuditTrail trail;
     private final Clock clock;
-    private final Function<SlotId, String> tokens;
+    private final RecordNames names;
 
     /** A trail that knows no tokens. */
     public OperatorTrail(AuditTrail trail, Clock clock) {
-        this(trail, clock, _ -> "");
+        this(trail, clock, new RecordNames(_ -> "", true));
     }
 
-    /** @param tokens returns the label of a token; empty if it is not known */
-    public OperatorTrail(AuditTrail trail, Clock clock, Function<SlotId, String> tokens) {
-        this.tokens = tokens;
+    public OperatorTrail(AuditTrail trail, Clock clock, RecordNames names) {
+        this.names = names;
         this.trail = trail;
         this.clock = clock;
     }
 
     /** Adds the label that the token has now, unless {@code act} names a token already. Blocks briefly. */
     public Act onToken(Act act, SlotId slot) {
-        String label = act.details().stream().anyMatch(it -> it.name().equals("token")) ? "" : tokens.apply(slot);
+        String label = act.value("token").isPresent() ? "" : names.tokens().apply(slot);
         return label.isEmpty() ? act : act.with(List.of(Act.detail("token", label)));
     }
 
@@ -59,6 +61,29 @@ public final class OperatorTrail {
      */
     public boolean write(Actor.Person person, Act act, String result, String request) {
         return trail.write(new AuditEntry(clock.instant(), person, act, result, request));
+    }
+
+    /** The same for a request of the API, with what it has done on tokens as its steps. */
+    public boolean write(Actor.Person person, Act act, String result, String request, RequestTrace trace) {
+        List<Step> steps = new RequestSummary(trace).steps();
+        return RequestSummary.write(
+                trail, new AuditEntry(clock.instant(), person, completed(act, trace), result, request, steps), true);
+    }
+
+    /** Adds the token and the key that a request has worked on, as far as its parameters do not name them. */
+    public Act completed(Act act, RequestTrace trace) {
+        Optional<Act> main = new RequestSummary(trace).main().map(AuditEntry::act);
+        List<Act.Detail> token = main.stream()
+                .flatMap(it -> it.details().stream())
+                .filter(it -> it.name().equals("slot") || it.name().equals("token"))
+                .filter(it ->
+                        act.value("slot").isEmpty() && act.value(it.name()).isEmpty())
+                .toList();
+        // A creation first looks up names that do not exist.
+        String key = trace.key().isEmpty() || trace.lacksKey()
+                ? main.flatMap(RecordNames::labelIn).orElse(trace.key())
+                : trace.key();
+        return names.completed(act.with(token), trace, key);
     }
 
     /** Records, asynchronously, that the node itself did something, such as ending an approval. */
@@ -91,8 +116,15 @@ public final class OperatorTrail {
             return false;
         }
         Act explained = act.with(List.of(Act.detail("detail", Printable.shortened(detail))));
-        refused(new Actor.Person("", source), explained, reason, request);
+        refused(new Actor.Person("", source, currentInterface()), explained, reason, request);
         return true;
+    }
+
+    /** The interface of the request that this thread serves, for records that a service writes itself. */
+    public static Authentication currentInterface() {
+        return RequestTrace.current()
+                .map(it -> Authentication.through(it.authentication().interfaceName()))
+                .orElse(Authentication.UNKNOWN);
     }
 
     /** Records how many anonymous requests got no record, at most once a minute. Call this regularly. */

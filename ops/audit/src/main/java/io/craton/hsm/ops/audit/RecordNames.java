@@ -1,9 +1,11 @@
 package io.craton.hsm.ops.audit;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Act.Detail;
 import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -12,6 +14,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.formats.record.AuditRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -38,6 +41,33 @@ public record RecordNames(Function<SlotId, String> tokens, boolean withKeyLabels
             }
         }
         return new Act(act.name(), all, act.approved());
+    }
+
+    /**
+     * Adds the token and the key that a request has named, as far as its act lacks them.
+     *
+     * @param key empty if there is none
+     */
+    Act completed(Act act, RequestTrace trace, String key) {
+        List<Detail> more = new ArrayList<>();
+        if (act.value("slot").isEmpty()) {
+            trace.slot().ifPresent(slot -> {
+                more.add(Act.detail("slot", slot.value()));
+                add(more, "token", act.value("token").isEmpty() ? tokens.apply(slot) : "");
+            });
+        }
+        if (withKeyLabels && labelIn(act).isEmpty()) {
+            add(more, AuditRecord.KEY_NAME, Printable.shortened(key));
+        }
+        return act.with(more);
+    }
+
+    /** The label of the first object that has one. */
+    static Optional<String> labelIn(Act act) {
+        return act.details().stream()
+                .filter(it -> it.name().endsWith(AuditRecord.LABEL))
+                .findFirst()
+                .map(it -> it.value().toString());
     }
 
     /** The label and ID that a change gives to an object. A label that is removed appears as an empty value. */

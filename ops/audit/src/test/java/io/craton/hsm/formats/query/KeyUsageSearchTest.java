@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +74,17 @@ class KeyUsageSearchTest {
         return report(query("release")).nodes().stream()
                 .flatMap(node -> node.gaps().stream())
                 .toList();
+    }
+
+    @Test
+    void countsTheStepsOfARequestAndNotTheRequestItself() {
+        Act sign = on("Sign", "key", 14, "release");
+        Actor anne = new Actor.Person("anne", "192.0.2.1");
+        logs.write(
+                "n1", 2_000, WEB, sign, "DATA_INVALID", new Step(sign, SUCCESS, 50), new Step(sign, "DATA_INVALID", 2));
+        logs.write("n1", 2_001, anne, Act.of("key.csr", detail("slot", 0)), SUCCESS, new Step(sign, SUCCESS, 1));
+
+        assertThat(uses("release")).containsExactlyInAnyOrder("web Sign 50/2", "anne Sign 1/0");
     }
 
     @Test

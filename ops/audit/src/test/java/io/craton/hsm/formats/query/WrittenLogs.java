@@ -8,6 +8,7 @@ import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
+import io.craton.hsm.core.audit.Step;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.formats.log.AuditFiles;
@@ -58,10 +59,10 @@ final class WrittenLogs implements NodeLogs {
                 new ApplicationId(Octets.ofHex("ab".repeat(ApplicationId.BYTES))), Caller.application(name, source));
     }
 
-    void write(String node, long second, Actor actor, Act act, String result) {
+    void write(String node, long second, Actor actor, Act act, String result, Step... steps) {
         Log log = log(node);
-        ChainHead.Added added =
-                log.head.add(new AuditEntry(START.plusSeconds(second), actor, act, result, Long.toString(second)));
+        ChainHead.Added added = log.head.add(
+                new AuditEntry(START.plusSeconds(second), actor, act, result, Long.toString(second), List.of(steps)));
         log.segment.writeBytes(added.line());
         log.segment.write('\n');
         log.head = added.head();

@@ -8,6 +8,8 @@ import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.audit.RequestTrace;
+import io.craton.hsm.core.audit.Step;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.device.Arrangement;
 import io.craton.hsm.core.device.DeviceBinding;
@@ -17,6 +19,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.ApplicationTicket;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.CallNames;
 import io.craton.hsm.core.hsm.EncapsulatedKey;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
@@ -64,6 +67,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -251,7 +255,17 @@ class AuditedHsmTest {
             case HsmRequest.DeriveTlsKeys _ -> Outcome.done(new TlsKeys(List.of(object), new byte[0]));
             case HsmRequest.EncapsulateKey _ -> Outcome.done(new EncapsulatedKey(object, new byte[1]));
             case HsmRequest.CreateObjects _, KeyRequest.Unwrap _, KeyRequest.Adopt _ -> Outcome.done(List.of(object));
-            case HsmRequest.DestroyObject _ -> Outcome.OK;
+            case HsmRequest.DestroyObject _,
+                    HsmRequest.SetAttributes _,
+                    HsmRequest.InitToken _,
+                    HsmRequest.InitPin _,
+                    HsmRequest.SetPin _,
+                    HsmRequest.Login _,
+                    HsmRequest.LoginForUse _,
+                    HsmRequest.LoginWithoutPin _,
+                    HsmRequest.Logout _ -> Outcome.OK;
+            case HsmRequest.WrapKey _ -> Outcome.done(new byte[1]);
+            case KeyRequest.StatefulSigning _ -> Outcome.done(true);
             case KeyRequest.Changing _ -> Outcome.done(new KeyChangeResult(Optional.empty(), List.of(object)));
             case HsmRequest.GetAttributes _ -> Outcome.done(List.of());
             default -> Outcome.done(object);
@@ -529,36 +543,74 @@ class AuditedHsmTest {
     }
 
     @Test
-    void recordsThatAnOperatorHasReadASecretButNotItsValue() {
-        Actor.Person anne = new Actor.Person("certificate:anne", "192.0.2.1");
-        Principal operator = new Principal.Operator(Caller.operator(anne.operator()), anne, "api-request");
+    void recordsTheReadOfADataObjectButNotItsValue() {
         next = Outcome.done(List.of(new AttributeAnswer.Value(AttributeValue.of(Octets.ofHex("c0ffee")))));
+        Call call = new Call(WEB, APPLICATION, 3, 3, Long.MAX_VALUE, 0);
+        call.names().noteValueAccess(CallNames.ValueAccess.STORED_SECRET);
 
-        audited()
-                .ask(
-                        new Call(operator, APPLICATION, 3, 3, Long.MAX_VALUE, 0),
-                        new HsmRequest.GetAttributes(SESSION, KEY, List.of(AttributeType.VALUE)));
+        audited().ask(call, new HsmRequest.GetAttributes(SESSION, KEY, List.of(AttributeType.VALUE)));
 
-        assertThat(trail.entries).singleElement().satisfies(entry -> {
+        assertThat(trail.awaited).singleElement().satisfies(entry -> {
             assertThat(entry.act().details()).contains(Act.detail("read", "VALUE"));
             assertThat(entry.toString()).doesNotContain("c0ffee");
         });
     }
 
-    @Test
-    void recordsTheCallsOfAnOperatorAsStepsOfTheirRequest() {
-        Actor.Person anne = new Actor.Person("certificate:anne", "192.0.2.1");
-        Principal operator = new Principal.Operator(Caller.operator(anne.operator()), anne, "api-request");
+    private static final Actor.Person ANNE = new Actor.Person("certificate:anne", "192.0.2.1");
 
-        audited()
-                .ask(
-                        new Call(operator, APPLICATION, 3, 3, Long.MAX_VALUE, 0),
-                        new HsmRequest.DestroyObject(SESSION, KEY));
+    private static Call callOfAnne() {
+        Principal operator = new Principal.Operator(Caller.operator(ANNE.operator()), ANNE, "api-request");
+        return new Call(operator, APPLICATION, 3, 3, Long.MAX_VALUE, 0);
+    }
+
+    @Test
+    void recordsTheCallsOfAnOperatorAsStepsOfOneRecord() {
+        RequestTrace trace = new RequestTrace("api");
+        trace.during(() -> List.of(
+                audited().ask(callOfAnne(), new HsmRequest.Login(SESSION, Role.USER, new Pin())),
+                audited().ask(callOfAnne(), new HsmRequest.DestroyObject(SESSION, KEY)),
+                audited().ask(callOfAnne(), new HsmRequest.Logout(SESSION))));
+        assertThat(trail.entries).isEmpty();
+
+        assertThat(trail.operators().write(ANNE, Act.of("key.destroy"), AuditEntry.SUCCESS, "api-request", trace))
+                .isTrue();
+
+        assertThat(trail.awaited).singleElement().satisfies(entry -> {
+            assertThat(entry.act()).isEqualTo(Act.of("key.destroy", Act.detail("slot", 3)));
+            assertThat(entry.steps()).extracting(it -> it.act().name()).containsExactly("DestroyObject");
+        });
+    }
+
+    @Test
+    void continuesInFurtherRecordsIfTheStepsDoNotFitIntoALine() {
+        RequestTrace trace = new RequestTrace("api");
+        HsmService audited = audited();
+        trace.during(() -> IntStream.rangeClosed(1, 1_000)
+                .mapToObj(
+                        i -> audited.ask(callOfAnne(), new HsmRequest.DestroyObject(SESSION, ObjectHandle.ofToken(i))))
+                .toList());
+
+        trail.operators().write(ANNE, Act.of("key.destroy"), AuditEntry.SUCCESS, "api-request", trace);
+
+        assertThat(trail.entries).hasSizeGreaterThan(2).allSatisfy(entry -> {
+            assertThat(entry.act().value("slot")).contains(3);
+            assertThat(entry.steps().stream().mapToInt(Step::bytes).sum())
+                    .isLessThan(RequestSummary.MAX_STEP_BYTES + 200);
+        });
+        assertThat(trail.entries).flatExtracting(AuditEntry::steps).hasSize(1_000);
+        assertThat(trail.entries)
+                .extracting(it -> it.act().name())
+                .containsOnlyOnce("key.destroy")
+                .endsWith("key.destroy");
+    }
+
+    @Test
+    void recordsTheCallsOfAnOperatorByThemselvesWhenTheirRequestHasEnded() {
+        audited().ask(callOfAnne(), new HsmRequest.DestroyObject(SESSION, KEY));
 
         assertThat(trail.entries).singleElement().satisfies(entry -> {
-            assertThat(entry.actor()).isEqualTo(anne);
+            assertThat(entry.actor()).isEqualTo(ANNE);
             assertThat(entry.request()).isEqualTo("api-request");
-            assertThat(entry.act().details()).contains(Act.detail("step", 3L));
         });
     }
 

@@ -22,6 +22,7 @@ import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.application.ApplicationCodec;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationEvent;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.ApplicationMachine.Decision;
 import io.craton.hsm.core.application.ApplicationRegistry;
@@ -30,6 +31,7 @@ import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.time.TimeOfDay;
@@ -198,10 +200,20 @@ public final class ApplicationService implements AutoCloseable {
                         (message, tag) -> key.verify(Purpose.APPLICATION_SIGN_IN, message, tag)),
                 accessKeys,
                 clients,
-                (address, reason) -> trail.refusedAnonymous(
-                        address, Act.of("AuthenticateApplication"), "INVALID_CREDENTIAL", reason, ""),
+                (address, reason) -> refused(trail, address, reason),
                 LOG::warn,
                 TimeOfDay.CLOCK);
+    }
+
+    /** Has the clients that the gateway rejects recorded, like the refused credentials of other listeners. */
+    public void recordRejectionsIn(OperatorTrail trail) {
+        admission()
+                .recordRejectionsWith((origin, reason) -> new RequestTrace(ApplicationInterface.PKCS11.text())
+                        .during(() -> refused(trail, origin, reason)));
+    }
+
+    private static boolean refused(OperatorTrail trail, String source, String reason) {
+        return trail.refusedAnonymous(source, Act.of("AuthenticateApplication"), "INVALID_CREDENTIAL", reason, "");
     }
 
     /** The registry that is in effect on this node. Does not block. */

@@ -78,6 +78,7 @@ public record Search(
 
         private static boolean concerns(AuditRecord record, String key) {
             return record.newLabel().equals(key)
+                    || record.keyLabel().equals(key)
                     || record.namedObjects().stream()
                             .anyMatch(it -> it.label().equals(key) || it.id().equalsIgnoreCase(key));
         }
@@ -115,8 +116,13 @@ public record Search(
         return (since == null || !time.isBefore(since)) && (until == null || time.isBefore(until));
     }
 
-    /** Whether the actor, operation and result match. */
+    /** Whether the actor, operation and result match, of the record or of one of its steps. */
     boolean matchesContent(AuditRecord record) {
+        return matchesPart(record)
+                || (record.fields().has("steps") && record.steps().stream().anyMatch(this::matchesPart));
+    }
+
+    private boolean matchesPart(AuditRecord record) {
         return (operation == null || operation.equalsIgnoreCase(record.operation()))
                 && (result == null
                         || result.equalsIgnoreCase(record.result())

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Runs one step of {@link LogQuestion.Keys}. It reads to the end of the log, because a key may have got its label after
@@ -50,15 +51,18 @@ final class KeyFinder {
 
     private Facts facts(AuditRecord record) {
         return new Facts(
-                record.namedObjects().stream()
-                        .filter(object -> question.query().selects(record, object) && KeyHistory.isOnToken(object))
-                        // A refused rename must not attach another key to this label.
-                        .filter(object -> record.succeeded()
-                                || object.label().equals(question.query().label()))
-                        .map(object -> KeyHistory.of(record, object))
-                        .toList(),
+                record.steps().stream().flatMap(this::keysIn).toList(),
                 record.operation().equals("StartNode"),
                 !record.details().path("key_uses_before").asText().startsWith("LEFT_OUT"),
                 !record.details().path("key_uses").asText().startsWith("LEFT_OUT"));
+    }
+
+    private Stream<KeyHistory> keysIn(AuditRecord step) {
+        return step.namedObjects().stream()
+                .filter(object -> question.query().selects(step, object) && KeyHistory.isOnToken(object))
+                // A refused rename must not attach another key to this label.
+                .filter(object -> step.succeeded()
+                        || object.label().equals(question.query().label()))
+                .map(object -> KeyHistory.of(step, object));
     }
 }

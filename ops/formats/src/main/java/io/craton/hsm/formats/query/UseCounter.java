@@ -1,6 +1,5 @@
 package io.craton.hsm.formats.query;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.formats.log.OldestFirst;
@@ -18,12 +17,14 @@ final class UseCounter {
     /** A step ends with this many counts, so that its answer fits into a message. */
     static final int MAX_COUNTS = 100;
 
-    /** @param uses one entry if the record concerns a selected key, otherwise none */
-    private record Facts(List<UseCount.Use> uses, boolean succeeded, List<String> sources, List<KeyHistory> keys) {}
+    /** @param uses one entry if the step concerns a selected key, otherwise none */
+    private record Facts(
+            List<UseCount.Use> uses, int times, boolean succeeded, List<String> sources, List<KeyHistory> keys) {}
 
     private final LogQuestion.Uses question;
     private final Set<KeyHistory.Handle> selected;
-    private final RecordLine.Cache<Facts> facts = new RecordLine.Cache<>(this::facts);
+    private final RecordLine.Cache<List<Facts>> facts = new RecordLine.Cache<>(
+            record -> record.steps().stream().map(this::facts).toList());
     private final Map<UseCount.Use, UseCount> counts = new LinkedHashMap<>();
     private final Map<KeyHistory.Handle, KeyHistory> keys = new LinkedHashMap<>();
     private long lastUse;
@@ -41,17 +42,17 @@ final class UseCounter {
 
     private boolean visit(RecordLine line) {
         if (question.query().covers(line.time())) {
-            facts.apply(line).ifPresent(found -> count(found, line));
+            facts.apply(line).ifPresent(steps -> steps.forEach(found -> count(found, line)));
         }
         return counts.size() < MAX_COUNTS;
     }
 
     private void count(Facts found, RecordLine line) {
-        int done = found.succeeded() ? 1 : 0;
+        int done = found.succeeded() ? found.times() : 0;
         for (UseCount.Use use : found.uses()) {
             counts.merge(
                     use,
-                    new UseCount(use, done, 1 - done, line.time(), line.time(), found.sources(), false),
+                    new UseCount(use, done, found.times() - done, line.time(), line.time(), found.sources(), false),
                     UseCount::plus);
             lastUse = line.sequence();
         }
@@ -59,15 +60,12 @@ final class UseCounter {
     }
 
     private Facts facts(AuditRecord record) {
-        // A request to the API has a record of its own, in addition to the record of what it did on the token.
-        List<AuditRecord.Named> objects = AdminOperation.named(record.operation())
-                        .isPresent()
-                ? List.of()
-                : record.namedObjects().stream()
-                        .filter(it -> isFollowed(record, it) || question.query().selects(record, it))
-                        .toList();
+        List<AuditRecord.Named> objects = record.namedObjects().stream()
+                .filter(it -> isFollowed(record, it) || question.query().selects(record, it))
+                .toList();
         return new Facts(
                 objects.stream().limit(1).map(it -> use(record, it)).toList(),
+                record.count(),
                 record.succeeded(),
                 record.source().isEmpty() ? List.of() : List.of(record.source()),
                 objects.stream()

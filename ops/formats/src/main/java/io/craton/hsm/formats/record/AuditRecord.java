@@ -2,7 +2,9 @@ package io.craton.hsm.formats.record;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.AuditEntry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A parsed audit record. Callers must not modify {@code fields} or {@code details}.
@@ -33,6 +36,9 @@ public record AuditRecord(String line, JsonNode fields, Instant time, String ope
     /** The detail with the label that a change gives to an object. */
     public static final String NEW_LABEL = "new_label";
 
+    /** The detail with the name of the key that a request is about, if the record has no object with a label. */
+    public static final String KEY_NAME = "key_name";
+
     /**
      * An object in a record. Its label and ID are empty if it has none, or if the record does not have them.
      *
@@ -48,24 +54,60 @@ public record AuditRecord(String line, JsonNode fields, Instant time, String ope
     public static Optional<AuditRecord> parse(byte[] line) {
         try {
             JsonNode fields = JSON.readTree(line);
-            JsonNode operation = fields.path("operation");
-            if (operation.size() != 1) {
-                return Optional.empty();
-            }
-            Map.Entry<String, JsonNode> only =
-                    operation.properties().stream().findFirst().orElseThrow(IOException::new);
-            return only.getValue() instanceof ObjectNode details
-                    ? Optional.of(new AuditRecord(
-                            new String(line, StandardCharsets.UTF_8),
-                            fields,
-                            Instant.parse(fields.path("time").asText()),
-                            only.getKey(),
-                            details))
-                    : Optional.empty();
+            return of(
+                    new String(line, StandardCharsets.UTF_8),
+                    fields,
+                    Instant.parse(fields.path("time").asText()));
         } catch (IOException | DateTimeException e) {
             // Files can contain other kinds of lines, and detecting tampering is left to verification.
             return Optional.empty();
         }
+    }
+
+    private static Optional<AuditRecord> of(String line, JsonNode fields, Instant time) {
+        JsonNode operation = fields.path("operation");
+        if (operation.size() != 1) {
+            return Optional.empty();
+        }
+        return operation.properties().stream()
+                .findFirst()
+                .flatMap(only -> only.getValue() instanceof ObjectNode details
+                        ? Optional.of(new AuditRecord(line, fields, time, only.getKey(), details))
+                        : Optional.empty());
+    }
+
+    /**
+     * What the request has done on tokens, each as a record with its own operation and result, and with the other fields
+     * of this one. That is this record itself, unless it has steps or is an operator's request.
+     */
+    public List<AuditRecord> steps() {
+        if (!(fields.path("steps") instanceof ArrayNode steps && fields instanceof ObjectNode whole)) {
+            return isAdminOperation() ? List.of() : List.of(this);
+        }
+        return steps.valueStream()
+                .flatMap(step -> step instanceof ObjectNode own ? Stream.of(own) : Stream.empty())
+                .flatMap(step -> {
+                    ObjectNode merged = JSON.createObjectNode().setAll(whole);
+                    merged.setAll(step);
+                    return of(line, merged.without("steps"), time).stream();
+                })
+                .toList();
+    }
+
+    /** The {@link #steps}, and then the request itself if it is an operator's. Nothing is in it twice. */
+    public List<AuditRecord> parts() {
+        return isAdminOperation()
+                ? Stream.concat(steps().stream(), Stream.of(this)).toList()
+                : steps();
+    }
+
+    private boolean isAdminOperation() {
+        return AdminOperation.named(operation).isPresent();
+    }
+
+    /** How often the request has done this step. */
+    public int count() {
+        return fields.path("count").asInt(1);
     }
 
     public String node() {
@@ -132,13 +174,13 @@ public record AuditRecord(String line, JsonNode fields, Instant time, String ope
         return index == 0 ? role : role + "_" + (index + 1);
     }
 
-    /** The label of the first object that has one; empty if none has. */
+    /** The label of the first object that has one, or else the name that the request gave. May be empty. */
     public String keyLabel() {
         return namedObjects().stream()
                 .map(Named::label)
                 .filter(label -> !label.isEmpty())
                 .findFirst()
-                .orElse("");
+                .orElse(details.path(KEY_NAME).asText());
     }
 
     /** Empty unless the operation sets a label. */
@@ -165,13 +207,18 @@ public record AuditRecord(String line, JsonNode fields, Instant time, String ope
     public List<Map.Entry<String, JsonNode>> otherDetails() {
         String label = keyLabel();
         return details.properties().stream()
-                .filter(it -> !it.getKey().equals("token"))
+                .filter(it -> !it.getKey().equals("token") && !it.getKey().equals(KEY_NAME))
                 .filter(it ->
                         !it.getKey().equals("fips_approved") || it.getValue().asBoolean())
                 .filter(it -> !it.getKey().endsWith(LABEL)
                         || it.getKey().equals(NEW_LABEL)
                         || !it.getValue().asText().equals(label))
                 .toList();
+    }
+
+    /** For example {@code vault} or {@code console}; empty if the record has none. */
+    public String interfaceName() {
+        return actor().path("interface").asText();
     }
 
     /** The address or local user of the actor; empty if the record has none. */

@@ -44,6 +44,7 @@ final class CefEvent {
     private void actor(AuditRecord record) {
         put("suid", record.actor().path("application").asText());
         put("sproc", Printable.of(record.applicationName()));
+        put("app", record.interfaceName());
         put("suser", record.actor().path("operator").asText(record.address().isEmpty() ? record.source() : ""));
         String source = record.address();
         if (source.contains(":")) {

@@ -176,11 +176,11 @@ final class OcsfEvent {
         ObjectNode source = JsonNodeFactory.instance.objectNode();
         String address = record.address();
         if (record.actor().has("application")) {
-            source.put("svc_name", "pkcs11")
-                    .put("uid", record.actor().path("application").asText());
+            source.put("uid", record.actor().path("application").asText());
         } else if (address.isEmpty()) {
             source.put("hostname", record.node());
         }
+        putUnlessEmpty(source, "svc_name", record.interfaceName());
         putUnlessEmpty(source, address.isEmpty() ? "name" : "ip", record.source());
         return source;
     }

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.listener;
 
+import io.craton.hsm.core.tls.RefusedHandshakes;
+import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,13 +11,27 @@ import org.eclipse.jetty.http2.HTTP2Connection;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.io.ssl.SslHandshakeListener;
+import org.slf4j.LoggerFactory;
 
-/** Identifies the clients of a Jetty connector that present a certificate, and watches HTTP/2. Thread-safe. */
+/** Identifies the clients of a Jetty connector that present a certificate, reports refused handshakes, and watches HTTP/2. Thread-safe. */
 final class ConnectionWatch implements Connection.Listener {
+    private final RefusedHandshakes refusedHandshakes =
+            new RefusedHandshakes(LoggerFactory.getLogger(ConnectionWatch.class)::warn);
+
     @Override
     public void onOpened(Connection connection) {
         if (connection instanceof SslConnection tls && tls.getEndPoint() instanceof ClientEndPoint client) {
+            SocketAddress port = client.getLocalSocketAddress();
+            SocketAddress peer = client.getRemoteSocketAddress();
             tls.addHandshakeListener(new SslHandshakeListener() {
+                @Override
+                public void handshakeFailed(Event event, Throwable failure) {
+                    // Jetty also reports a client that has only closed its connection.
+                    if (!client.isInputShutdown() || tls.getBytesIn() > 0) {
+                        refusedHandshakes.note(port, peer, failure);
+                    }
+                }
+
                 @Override
                 public void handshakeSucceeded(Event event) {
                     if (!certificates(event.getSSLEngine().getSession()).isEmpty()) {

@@ -7,11 +7,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.core.tls.RawHttp2;
+import io.craton.hsm.core.tls.RefusedHandshakes;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -96,6 +98,18 @@ class AnonymousConnectionTest {
             assertThat(client.ping()).isEqualTo(Http2Watch.WINDOW_BYTES - Http2Watch.ANONYMOUS_WINDOW_BYTES);
             await().until(() -> held.size() == STREAMS);
             assertThat(open.anonymousBytes()).isZero();
+        }
+    }
+
+    @Test
+    void countsARefusedHandshake() throws Exception {
+        int port = listen();
+        long before = RefusedHandshakes.total();
+
+        try (Socket client = new Socket("127.0.0.1", port)) {
+            client.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+
+            await().untilAsserted(() -> assertThat(RefusedHandshakes.total()).isGreaterThan(before));
         }
     }
 

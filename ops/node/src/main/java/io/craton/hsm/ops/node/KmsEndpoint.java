@@ -46,7 +46,8 @@ final class KmsEndpoint {
                         tls.trustManager(), foundation.audit().operators()),
                 audited,
                 time,
-                new KeyGrants(applications::policies));
+                new KeyGrants(applications::policies),
+                foundation.audit().requests());
         Optional<KmsListener.KmipPort> kmip = configuration
                 .kmip()
                 .map(it ->

@@ -6,6 +6,7 @@ import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.health.Backlog;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SlotId;
@@ -63,6 +64,7 @@ final class NodeAudit implements AutoCloseable {
     private final AuditReceivers receivers;
     private final Clock clock;
     private final OperatorTrail operators;
+    private final Recorder recorder;
     private final NodeConfiguration.Audit settings;
     private final ProcessNames processes = new ProcessNames();
     private final ClusterLogs cluster;
@@ -95,7 +97,9 @@ final class NodeAudit implements AutoCloseable {
         this.retention = retention;
         this.receivers = receivers;
         this.clock = clock;
-        this.operators = new OperatorTrail(log, clock, this::currentToken);
+        this.operators = new OperatorTrail(log, clock, new RecordNames(this::currentToken, configuration.keyLabels()));
+        this.recorder = new Recorder(
+                log, clock, configuration.keyUses(), new RecordNames(this::token, configuration.keyLabels()));
         this.settings = configuration;
         this.cluster = new ClusterLogs(
                 log.head().node(),
@@ -172,7 +176,7 @@ final class NodeAudit implements AutoCloseable {
                     Act.detail("backend", backend.name()),
                     Act.detail("version", backend.version()),
                     Act.detail("detail", backend.detail()));
-            if (!log.writeSoon(entry(act, backend.usable() ? AuditEntry.SUCCESS : "Failed"))) {
+            if (!log.writeSoon(entry(act, backend.usable() ? AuditEntry.SUCCESS : AuditEntry.FAILED))) {
                 throw new NodeStartException("the audit log cannot be written; see the node log for the cause");
             }
         }
@@ -272,8 +276,17 @@ final class NodeAudit implements AutoCloseable {
     HsmService of(HsmService service) {
         NameTracker tracker = new NameTracker(service, processes);
         latestTracker = tracker;
-        RecordNames names = new RecordNames(tracker::token, settings.keyLabels());
-        return new AuditedHsm(tracker, new Recorder(log, clock, settings.keyUses(), names));
+        return new AuditedHsm(tracker, recorder);
+    }
+
+    /** Records the requests of the KMS listener. */
+    RequestTrace.Log requests() {
+        return recorder;
+    }
+
+    private String token(SlotId slot) {
+        NameTracker tracker = latestTracker;
+        return tracker == null ? "" : tracker.token(slot);
     }
 
     private String currentToken(SlotId slot) {

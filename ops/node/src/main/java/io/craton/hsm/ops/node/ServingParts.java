@@ -30,6 +30,7 @@ import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.HandshakeQueue;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.OpenConnections;
+import io.craton.hsm.core.tls.RefusedHandshakes;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
@@ -282,6 +283,7 @@ final class ServingParts implements AutoCloseable {
                     node.traffic()::denied,
                     TimeOfDay.CLOCK));
             node.reserveNamesOf(applications::policies);
+            applications.recordRejectionsIn(audit.operators());
             HsmService audited = audit.of(node.service());
             new PendingRevocations(
                             admin,
@@ -494,6 +496,7 @@ final class ServingParts implements AutoCloseable {
         List<Counter> counts = new ArrayList<>();
         counts.add(new Counter("anonymousConnectionsClosed", OpenConnections.evicted()));
         counts.add(new Counter("handshakesWaiting", HandshakeQueue.waitingInAll()));
+        counts.add(new Counter("tlsHandshakesRefused", RefusedHandshakes.total()));
         counts.add(new Counter("httpLimitsExceeded", HttpsConnector.limitsExceeded()));
         Optional.ofNullable(gateway)
                 .ifPresent(open -> counts.addAll(

@@ -2,6 +2,7 @@ package io.craton.hsm.kms.aws;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsAccess;
@@ -50,10 +51,12 @@ public final class AwsAdapter implements KmsAdapter {
                 return CallerIdentity.answer(request, application.peer().name());
             }
             AwsOperation<?> operation = AwsOperation.named(target.get());
+            RequestTrace.noteCall(operation.name());
             try (AwsCall call = new AwsCall(access.keysOrDefault(request, application, signature.region()))) {
                 return response(200, operation.call(call, request.body()));
             }
         } catch (AwsError.Raised raised) {
+            RequestTrace.noteFailure(raised.error.name());
             return error(request, raised);
         }
     }

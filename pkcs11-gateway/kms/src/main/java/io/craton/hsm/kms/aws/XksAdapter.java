@@ -3,6 +3,7 @@ package io.craton.hsm.kms.aws;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.keys.KeyService;
@@ -89,10 +90,12 @@ public final class XksAdapter implements KmsAdapter {
             if (!request.method().equals("POST")) {
                 return new KmsResponse(405, Map.of("allow", "POST"), new byte[0], Map.of());
             }
+            RequestTrace.noteCall(Objects.requireNonNullElse(path.group("operation"), "health"));
             try (AwsCall call = new AwsCall(keys(request, Objects.requireNonNullElse(path.group("token"), "")))) {
                 return KmsResponse.json(200, Json.write(answer(call, request, path)));
             }
         } catch (AwsError.Raised raised) {
+            RequestTrace.noteFailure(raised.error.name());
             return error(raised);
         }
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -108,7 +109,9 @@ public final class EkmAdapter implements KmsAdapter {
         if (path.length == 2 && path[1].equals("info")) {
             return KmsResponse.json(200, Json.write(info));
         }
-        return switch (name.isEmpty() ? "" : path[2]) {
+        String operation = name.isEmpty() ? "" : path[2];
+        RequestTrace.noteCall(List.of("metadata", "wrapkey", "unwrapkey").contains(operation) ? operation : "");
+        return switch (operation) {
             case "metadata" -> KmsResponse.json(200, Json.write(metadata(call)));
             case "wrapkey" ->
                 operate(

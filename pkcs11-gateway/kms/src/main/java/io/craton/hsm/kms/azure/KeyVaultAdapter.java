@@ -4,6 +4,7 @@ import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.keys.FaultText;
@@ -130,6 +131,7 @@ public final class KeyVaultAdapter implements KmsAdapter {
         if (handler == null) {
             throw unsupported(request);
         }
+        RequestTrace.noteCall(pattern);
         VaultAddress address = VaultAddress.of(request);
         return handler.apply(new AzureCall(
                 request,

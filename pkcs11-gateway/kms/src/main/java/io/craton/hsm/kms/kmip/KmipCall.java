@@ -1,6 +1,7 @@
 package io.craton.hsm.kms.kmip;
 
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.kms.kmip.ttlv.ResultReason;
 import io.craton.hsm.kms.kmip.ttlv.Tag;
@@ -37,6 +38,7 @@ public final class KmipCall {
         if (keys == null) {
             keys = token.get();
         }
+        RequestTrace.noteToken(keys.slot());
         return keys;
     }
 

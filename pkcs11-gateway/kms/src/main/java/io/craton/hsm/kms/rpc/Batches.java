@@ -3,6 +3,7 @@ package io.craton.hsm.kms.rpc;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.kms.KmsRequest;
@@ -45,6 +46,7 @@ final class Batches {
                 checkRoom(call, bytes);
                 result = run(call, batch.getToken(), item);
             } catch (Refusal refusal) {
+                RequestTrace.noteFailure(refusal);
                 result = BatchResult.newBuilder()
                         .setProblem(Problems.of(refusal))
                         .build();

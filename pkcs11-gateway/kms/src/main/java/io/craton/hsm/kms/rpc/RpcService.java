@@ -3,6 +3,7 @@ package io.craton.hsm.kms.rpc;
 import com.google.protobuf.Message;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.kms.KmsAccess;
@@ -28,6 +29,7 @@ final class RpcService {
             RpcMethod method,
             Function<SecretArrays, Message> decoder,
             BiFunction<Message, SecretArrays, byte[]> encoder) {
+        RequestTrace.noteCall(method.descriptor().getName());
         Authenticated application = access.authenticate(ApplicationInterface.NATIVE, http, http.bearerToken());
         try (SecretArrays arrays = new SecretArrays()) {
             Message request = decoder.apply(arrays);

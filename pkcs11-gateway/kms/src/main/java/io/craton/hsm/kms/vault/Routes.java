@@ -2,10 +2,12 @@ package io.craton.hsm.kms.vault;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.kms.KmsResponse;
 import io.craton.hsm.kms.vault.VaultRequest.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,8 @@ public final class Routes {
         Reply handle(VaultCall call);
     }
 
-    private record Route(Operation operation, List<String> pattern, Handler handler) {}
+    /** @param name for the audit log */
+    private record Route(String name, Operation operation, List<String> pattern, Handler handler) {}
 
     private final String type;
     private final List<Route> routes = new ArrayList<>();
@@ -52,7 +55,8 @@ public final class Routes {
     }
 
     private Routes add(Operation operation, String pattern, Handler handler) {
-        routes.add(new Route(operation, List.of(pattern.split("/", -1)), handler));
+        String name = operation.name().toLowerCase(Locale.ROOT) + " " + pattern;
+        routes.add(new Route(name, operation, List.of(pattern.split("/", -1)), handler));
         return this;
     }
 
@@ -70,6 +74,7 @@ public final class Routes {
         for (Route route : routes) {
             if (matches(route.pattern(), path)) {
                 if (route.operation() == request.operation()) {
+                    RequestTrace.noteCall(route.name());
                     VaultCall call = new VaultCall(request, parameters(request, route, path), application, mount);
                     return Optional.of(route.handler().handle(call).response(type, call.warnings()));
                 }

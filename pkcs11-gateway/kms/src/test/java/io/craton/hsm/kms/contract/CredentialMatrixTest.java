@@ -289,7 +289,7 @@ class CredentialMatrixTest {
                     time);
             adapters = Protocols.of(
                     configured,
-                    new KmsAccess(authenticator, FIXTURE.node().service(), time, new KeyGrants(Map::of)),
+                    new KmsAccess(authenticator, FIXTURE.node().service(), time, new KeyGrants(Map::of), _ -> true),
                     KmsFixture.NODE);
         }
 
@@ -374,7 +374,7 @@ class CredentialMatrixTest {
                     client.chain(),
                     plain.deadlineNanos());
             return adapters.stream().anyMatch(it -> it.serves(request))
-                    ? KmsFixture.send(adapters, request)
+                    ? FIXTURE.send(adapters, request)
                     : KmsResponse.json(404, new byte[0]);
         }
     }

@@ -28,7 +28,15 @@ record Clients(
         Pkcs11Keys pkcs11,
         OperatorKeys operator) {
     static Clients of(KmsFixture fixture, String name) {
-        String grant = "slot=0 keys=all allow=use,export,create,destroy,lifecycle";
+        return of(
+                fixture,
+                name,
+                "slot=0 keys=all allow=use,export,create,destroy,lifecycle",
+                "slot=0 keys=all allow=use");
+    }
+
+    /** @param useGrant for Vault's uses of keys, which would create a missing key if they could */
+    static Clients of(KmsFixture fixture, String name, String grant, String useGrant) {
         String credential = fixture.application(name, grant);
         OperatorKeys operator = new OperatorKeys(fixture, name + "-operator");
         AccessPolicy policy = new AccessPolicy(List.of(Grant.parse(grant)), Rates.UNLIMITED);
@@ -37,7 +45,7 @@ record Clients(
                 new NativeKeys(new NativeClient(fixture, NativeClient.Encoding.REST, credential, KmsFixture.TOKEN)),
                 new VaultKeys(
                         new VaultClient(fixture, credential),
-                        new VaultClient(fixture, fixture.application(name + "-user", "slot=0 keys=all allow=use"))),
+                        new VaultClient(fixture, fixture.application(name + "-user", useGrant))),
                 new AwsKeys(new AwsClient(fixture, name)),
                 new AzureKeys(new AzureClient(fixture, credential, "demo.example.org")),
                 new KmipKeys(KmipClient.of(fixture, credential), operator),

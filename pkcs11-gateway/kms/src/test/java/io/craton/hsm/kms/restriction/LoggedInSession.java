@@ -29,7 +29,7 @@ final class LoggedInSession implements KeyCaller {
     private long sequence;
 
     LoggedInSession(KmsFixture fixture, Peer peer, Principal principal) {
-        this.hsm = fixture.node().service();
+        this.hsm = fixture.hsm();
         this.principal = principal;
         this.application = hsm.admit(peer).application();
         this.handle = Refusal.valueOf(call(it -> hsm.ask(it, new HsmRequest.OpenSession(SLOT, true))));

@@ -12,13 +12,14 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.ForwardingHsm;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.RequestDescription;
 import io.craton.hsm.core.id.SlotId;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Checks the {@link Requirement} of each request against the policy of its principal, and counts calls and rejections.
+ * Checks what each request {@linkplain RequestDescription needs} against the policy of its principal, and counts calls and rejections.
  * The edge behind it checks the grants on objects. Thread-safe.
  */
 public final class GuardedHsm extends ForwardingHsm {
@@ -38,11 +39,6 @@ public final class GuardedHsm extends ForwardingHsm {
         return traffic;
     }
 
-    /** The slot that must be granted for a request, if any. */
-    public static Optional<SlotId> slotOf(HsmRequest<?> request) {
-        return Optional.ofNullable(Requirement.of(request).slot());
-    }
-
     @Override
     public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
         ApplicationMeter meter = traffic.meter(ApplicationTraffic.nameOf(call.principal()));
@@ -58,7 +54,8 @@ public final class GuardedHsm extends ForwardingHsm {
 
     private <R> Outcome<R> askRestricted(Call call, HsmRequest<R> request, ApplicationMeter meter) {
         try (request) {
-            Outcome<R> outcome = admit(call, Requirement.of(request), meter).flatMap(_ -> next.ask(call, request));
+            Outcome<R> outcome =
+                    admit(call, RequestDescription.of(request), meter).flatMap(_ -> next.ask(call, request));
             Optional<Denial> denial = Denial.of(outcome);
             if (denial.isPresent()) {
                 (denial.get().isRateLimit() ? meter.throttled : meter.denied).increment();
@@ -67,7 +64,7 @@ public final class GuardedHsm extends ForwardingHsm {
         }
     }
 
-    private Outcome<Outcome.Unit> admit(Call call, Requirement needed, ApplicationMeter meter) {
+    private Outcome<Outcome.Unit> admit(Call call, RequestDescription needed, ApplicationMeter meter) {
         AccessPolicy policy = call.policy();
         SlotId slot = needed.slot();
         if (slot == null) {
@@ -77,7 +74,7 @@ public final class GuardedHsm extends ForwardingHsm {
             return Outcome.refused(needed.missing(), Denial.SLOT_NOT_GRANTED);
         }
         Rates rates = policy.rates();
-        return switch (needed.kind()) {
+        return switch (needed.need()) {
             case UNLIMITED -> Outcome.OK;
             case OFFICER ->
                 policy.permitsAny(Right.SO, slot)

@@ -11,11 +11,12 @@ import io.craton.hsm.core.hsm.ForwardingHsm;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.RequestDescription;
+import io.craton.hsm.core.hsm.RequestDescription.Use;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.mechanism.ApprovedUse;
 import io.craton.hsm.core.mechanism.KeyType;
-import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Attributes;
@@ -39,32 +40,6 @@ final class IndicatingHsm extends ForwardingHsm {
             Fault.WRAPPING_KEY_SIZE_RANGE,
             Fault.UNWRAPPING_KEY_SIZE_RANGE);
 
-    private record Use(Mechanism mechanism, Operation operation, MechanismParameters parameters) {
-        boolean isPrehashed() {
-            return (operation == Operation.SIGN || operation == Operation.VERIFY)
-                    && mechanism.hash().isEmpty()
-                    && mechanism.algorithm().approvedUse().equals(Optional.of(ApprovedUse.SIGNATURE));
-        }
-    }
-
-    /** @param use null for a service without a mechanism of the caller's choice */
-    private record Service(
-            @Nullable SessionHandle session, @Nullable Use use) {
-        Service(SessionHandle session, Mechanism mechanism, Operation operation) {
-            this(session, new Use(mechanism, operation, MechanismParameters.None.NONE));
-        }
-
-        Service(HsmRequest.WithKey request, Operation operation) {
-            this(
-                    request.session(),
-                    new Use(request.use().mechanism(), operation, request.use().parameters()));
-        }
-
-        Service(@Nullable SessionHandle session) {
-            this(session, null);
-        }
-    }
-
     private final KeyCustodian custodian;
     private final Residencies residencies;
 
@@ -76,17 +51,15 @@ final class IndicatingHsm extends ForwardingHsm {
 
     @Override
     public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
-        Service service = serviceOf(call, request);
+        RequestDescription description = RequestDescription.of(request);
+        Use use = request instanceof HsmRequest.Continuing part ? begun(call, part) : description.use();
         if (request instanceof HsmRequest.WithKey agreement && usesSharedSecretAsKey(agreement)) {
-
             note(call, agreement.session(), false);
             return Outcome.refused(Fault.MECHANISM_PARAM_INVALID, ModeRefusal.NO_KDF_IN_APPROVED_MODE);
         }
         Outcome<R> outcome = next.ask(call, request);
-        Use use = service == null ? null : service.use();
-
-        if (service != null) {
-            note(call, service.session(), outcome.isDone() && isSoftware(call, request) && isApproved(use));
+        if (description.isService()) {
+            note(call, description.session(), outcome.isDone() && isSoftware(call, request) && isApproved(use));
         } else if (request instanceof HsmRequest.GetAttributes read
                 && outcome instanceof Outcome.Done<?>(List<?> answers)) {
             noteRead(call, read, answers);
@@ -117,54 +90,22 @@ final class IndicatingHsm extends ForwardingHsm {
         return wanted.keyType().orElse(KeyType.GENERIC_SECRET) != KeyType.GENERIC_SECRET;
     }
 
-    /** Null for queries, logins, and changes of attributes and states. */
-    private @Nullable Service serviceOf(Call call, HsmRequest<?> request) {
-        return switch (request) {
-            case HsmRequest.Sign r -> new Service(r, Operation.SIGN);
-            case HsmRequest.Verify r -> new Service(r, Operation.VERIFY);
-            case HsmRequest.Encrypt r -> new Service(r, Operation.ENCRYPT);
-            case HsmRequest.Decrypt r -> new Service(r, Operation.DECRYPT);
-            case HsmRequest.SignRecover r -> new Service(r, Operation.SIGN_RECOVER);
-            case HsmRequest.VerifyRecover r -> new Service(r, Operation.VERIFY_RECOVER);
-            case HsmRequest.WrapKey r -> new Service(r, Operation.WRAP);
-            case HsmRequest.UnwrapKey r -> new Service(r, Operation.UNWRAP);
-            case HsmRequest.DeriveKey r -> new Service(r, Operation.DERIVE);
-            case HsmRequest.DeriveTlsKeys r -> new Service(r, Operation.DERIVE);
-            case HsmRequest.EncapsulateKey r -> new Service(r, Operation.ENCAPSULATE);
-            case HsmRequest.DecapsulateKey r -> new Service(r, Operation.DECAPSULATE);
-            case KeyRequest.Unwrap r -> new Service(r, Operation.UNWRAP);
-            case HsmRequest.BeginOperation r -> new Service(r, r.operation());
-            case HsmRequest.UpdateOperation r -> begun(call, r.session(), r.operationNumber());
-            case HsmRequest.DigestKey r -> begun(call, r.session(), r.operationNumber());
-            case HsmRequest.FinishOperation r -> begun(call, r.session(), r.operationNumber());
-            case HsmRequest.FinishVerify r -> begun(call, r.session(), r.operationNumber());
-            case HsmRequest.Digest r -> new Service(r.session(), r.mechanism(), Operation.DIGEST);
-            case HsmRequest.GenerateKey r -> new Service(r.session(), r.mechanism(), Operation.GENERATE);
-            case HsmRequest.GenerateKeyPair r -> new Service(r.session(), r.mechanism(), Operation.GENERATE_KEY_PAIR);
-            case HsmRequest.DerivePasswordKey r ->
-                new Service(r.session(), new Use(Mechanism.PKCS5_PBKD2, Operation.GENERATE, r.parameters()));
-            case HsmRequest.GenerateRandom r -> new Service(r.session());
-            case HsmRequest.CreateObject r -> new Service(r.session());
-            case HsmRequest.CreateObjects r -> new Service(r.session());
-            case KeyRequest.Adopt r -> new Service(r.session());
-            case HsmRequest.CopyObject r -> new Service(r.session());
-            case HsmRequest.DestroyObject r -> new Service(r.session());
-            case KeyRequest.Change r when !r.change().destroys() -> null;
-            case KeyRequest.Changing r -> new Service(r.scope().session().orElse(null));
-            case HsmRequest<?> _ -> null;
-        };
-    }
-
-    private Service begun(Call call, SessionHandle session, long number) {
-        ActiveOperation begun =
-                session(call, session).flatMap(it -> it.operation(number)).orElse(null);
+    /** The mechanism that an operation in several parts has begun with. Null, and not approved, if there is none. */
+    private @Nullable Use begun(Call call, HsmRequest.Continuing request) {
+        ActiveOperation begun = session(call, request.session())
+                .flatMap(it -> it.operation(request.operationNumber()))
+                .orElse(null);
         if (begun == null) {
             call.indicator().note(false);
-            return new Service(session);
+            return null;
         }
-        return new Service(
-                session,
-                new Use(begun.use().mechanism(), begun.operation(), begun.use().parameters()));
+        return new Use(begun.use().mechanism(), begun.operation(), begun.use().parameters());
+    }
+
+    private static boolean isPrehashed(Use use) {
+        return (use.operation() == Operation.SIGN || use.operation() == Operation.VERIFY)
+                && use.mechanism().hash().isEmpty()
+                && use.mechanism().algorithm().approvedUse().equals(Optional.of(ApprovedUse.SIGNATURE));
     }
 
     /** Reading attributes is a service if it asks for key material or a stored secret. */
@@ -204,7 +145,7 @@ final class IndicatingHsm extends ForwardingHsm {
             return refused;
         }
         if (use != null
-                && use.isPrehashed()
+                && isPrehashed(use)
                 && (fault == Fault.MECHANISM_INVALID || fault == Fault.DATA_INVALID || fault == Fault.DATA_LEN_RANGE)) {
             return Outcome.refused(fault, ModeRefusal.PREHASHED_IN_APPROVED_MODE);
         }

@@ -2,6 +2,7 @@ package io.craton.hsm.actors.system;
 
 import io.craton.hsm.core.tls.HandshakeBudget;
 import io.craton.hsm.core.tls.OpenConnections;
+import io.craton.hsm.core.tls.RefusedHandshakes;
 import java.net.InetAddress;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -11,6 +12,7 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.stream.StreamTcpException;
 import org.apache.pekko.stream.impl.FanIn;
 import org.apache.pekko.stream.impl.io.TLSActor;
+import org.slf4j.LoggerFactory;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
@@ -21,6 +23,8 @@ import scala.jdk.javaapi.CollectionConverters;
  */
 final class ActorPortAdmission {
     private final OpenConnections open = OpenConnections.ofMembers();
+    private final RefusedHandshakes refusedHandshakes =
+            new RefusedHandshakes(LoggerFactory.getLogger(ActorPortAdmission.class)::warn);
     private final HandshakeBudget budget = new HandshakeBudget(System.nanoTime());
 
     /**
@@ -39,8 +43,14 @@ final class ActorPortAdmission {
                 open.closed(connection);
             }
         };
+        AtomicBoolean hasFailed = new AtomicBoolean();
         AtomicBoolean hasBegun = new AtomicBoolean();
-        return new WatchedEngine(engine, identifying, step -> runWithinBudget(step, hasBegun.getAndSet(true)));
+        return new WatchedEngine(
+                engine, identifying, step -> runWithinBudget(step, hasBegun.getAndSet(true)), failure -> {
+                    if (isAnonymous.get() && !hasFailed.getAndSet(true)) {
+                        refusedHandshakes.note("the actor port", "", failure);
+                    }
+                });
     }
 
     private void runWithinBudget(Runnable step, boolean hasBegun) {

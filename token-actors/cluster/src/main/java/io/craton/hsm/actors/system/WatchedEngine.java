@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
@@ -20,6 +21,7 @@ final class WatchedEngine extends SSLEngine {
     private final SSLEngine engine;
     private final Watch watch;
     private final Executor handshake;
+    private final Consumer<SSLException> failed;
 
     /** Called by one thread at a time. */
     @FunctionalInterface
@@ -28,12 +30,16 @@ final class WatchedEngine extends SSLEngine {
         void inspect(SSLSession session, ByteBuffer decrypted) throws SSLException;
     }
 
-    /** @param handshake runs each computation of the handshake on the calling thread, or throws to end the connection */
-    WatchedEngine(SSLEngine engine, Watch watch, Executor handshake) {
+    /**
+     * @param handshake runs each computation of the handshake on the calling thread, or throws to end the connection
+     * @param failed gets the failures of the engine itself
+     */
+    WatchedEngine(SSLEngine engine, Watch watch, Executor handshake, Consumer<SSLException> failed) {
         super(engine.getPeerHost(), engine.getPeerPort());
         this.engine = engine;
         this.watch = watch;
         this.handshake = handshake;
+        this.failed = failed;
     }
 
     @Override
@@ -42,7 +48,13 @@ final class WatchedEngine extends SSLEngine {
         for (int i = 0; i < length; i++) {
             begins[i] = targets[offset + i].position();
         }
-        SSLEngineResult result = engine.unwrap(source, targets, offset, length);
+        SSLEngineResult result;
+        try {
+            result = engine.unwrap(source, targets, offset, length);
+        } catch (SSLException e) {
+            failed.accept(e);
+            throw e;
+        }
         if (result.bytesProduced() > 0) {
             for (int i = 0; i < length; i++) {
                 ByteBuffer target = targets[offset + i];
@@ -56,7 +68,12 @@ final class WatchedEngine extends SSLEngine {
 
     @Override
     public SSLEngineResult wrap(ByteBuffer[] sources, int offset, int length, ByteBuffer target) throws SSLException {
-        return engine.wrap(sources, offset, length, target);
+        try {
+            return engine.wrap(sources, offset, length, target);
+        } catch (SSLException e) {
+            failed.accept(e);
+            throw e;
+        }
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.ops.api.Digested;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.Verdict;
 import io.craton.hsm.ops.audit.ClusterLogs;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
@@ -29,7 +30,12 @@ public final class AuditVerificationResource {
             String node, String state, @Nullable String started, String words, List<String> findings) {}
 
     /** @param ok whether all nodes have answered; otherwise {@code words} says why not */
-    record Verifications(List<NodeVerification> nodes, boolean ok, String words) {}
+    record Verifications(List<NodeVerification> nodes, boolean ok, String words) implements Verdict {
+        @Override
+        public String failure() {
+            return ok ? "" : words;
+        }
+    }
 
     private static final String UNKNOWN = "unknown";
 

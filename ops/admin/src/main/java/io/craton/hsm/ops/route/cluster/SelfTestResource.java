@@ -4,12 +4,14 @@ import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Verdict;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.ServingNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Shows the latest cryptographic self-test results and runs the tests again. */
@@ -29,7 +31,15 @@ public final class SelfTestResource {
      */
     record SelfTests(boolean approvedOnly, List<String> notTested, List<NodeTests> nodes) {}
 
-    record NodeTests(String node, boolean answers, List<BackendTests> backends) {}
+    record NodeTests(String node, boolean answers, List<BackendTests> backends) implements Verdict {
+        @Override
+        public String failure() {
+            return backends.stream()
+                    .filter(it -> it.tests().stream().anyMatch(test -> !test.passed()) || !it.usable())
+                    .map(it -> it.name() + ": " + it.detail())
+                    .collect(Collectors.joining("; "));
+        }
+    }
 
     /** @param tested when the tests started, ISO 8601 */
     record BackendTests(

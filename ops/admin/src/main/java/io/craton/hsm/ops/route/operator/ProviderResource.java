@@ -15,6 +15,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.Verdict;
 import io.craton.hsm.ops.api.operator.ActionResult;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;
@@ -65,7 +66,12 @@ public final class ProviderResource {
      * @param words the result, in one or two sentences
      * @param groups those of the user, if the test was for one
      */
-    record Check(boolean ok, String words, List<Group> groups) {}
+    record Check(boolean ok, String words, List<Group> groups) implements Verdict {
+        @Override
+        public String failure() {
+            return ok ? "" : words;
+        }
+    }
 
     record Removal(String provider) implements OnRecord {}
 

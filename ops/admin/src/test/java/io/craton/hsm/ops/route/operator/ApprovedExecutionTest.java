@@ -31,6 +31,7 @@ import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.Nothing;
@@ -118,7 +119,9 @@ class ApprovedExecutionTest {
         assertThat(entry.failure()).isNull();
         assertThat(executed).containsExactly("n1: anne drains n3");
         assertThat(n1.trail.entries).singleElement().satisfies(record -> {
-            assertThat(record.actor()).isEqualTo(new Actor.Person("certificate:anne", SOURCE));
+            assertThat(record.actor())
+                    .isEqualTo(new Actor.Person(
+                            "certificate:anne", SOURCE, new Authentication("approval", "serial:1000", "")));
             assertThat(record.result()).isEqualTo(AuditEntry.SUCCESS);
             assertThat(record.act())
                     .isEqualTo(Act.of(

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.api.key;
 
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.Verdict;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,14 @@ public interface Migrations {
     record Batch(Pin objects, @Nullable Boolean dryRun) implements OnRecord {}
 
     /** @param objects in the order of the request */
-    record Results(List<MigratedObject> objects) {}
+    record Results(List<MigratedObject> objects) implements Verdict {
+        @Override
+        public String failure() {
+            long refused =
+                    objects.stream().filter(it -> it.result().equals("refused")).count();
+            return refused == 0 ? "" : refused + " of " + objects.size() + " objects were refused.";
+        }
+    }
 
     /**
      * @param result imported, present, importable (in a dry run) or refused

@@ -4,6 +4,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.Verdict;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,12 @@ public final class DeviceApi {
     public record DeviceCheckRequest(@Nullable String node) implements OnRecord {}
 
     /** @param passed false if a test has failed; a feature that the device does not offer is no failure */
-    public record DeviceChecked(String device, String node, boolean passed, List<DeviceTest> tests) {}
+    public record DeviceChecked(String device, String node, boolean passed, List<DeviceTest> tests) implements Verdict {
+        @Override
+        public String failure() {
+            return passed ? "" : "The device has failed a test on node " + node + ".";
+        }
+    }
 
     public record DeviceTest(String name, String result, String detail) {}
 

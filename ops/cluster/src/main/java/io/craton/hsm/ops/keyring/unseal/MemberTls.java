@@ -22,6 +22,13 @@ record MemberTls(String self, Roster roster, RenewableTls tls) {
     }
 
     SSLSocket handshake(Socket socket, boolean isClient) throws IOException {
+        SSLSocket secured = secured(socket, isClient);
+        secured.startHandshake();
+        return secured;
+    }
+
+    /** Before its handshake. */
+    SSLSocket secured(Socket socket, boolean isClient) throws IOException {
         SSLSocket secured =
                 (SSLSocket) tls.context().getSocketFactory().createSocket(socket, null, socket.getPort(), true);
         secured.setUseClientMode(isClient);
@@ -31,7 +38,6 @@ record MemberTls(String self, Roster roster, RenewableTls tls) {
         parameters.setNeedClientAuth(true);
         secured.setSSLParameters(parameters);
         socket.setTcpNoDelay(true);
-        secured.startHandshake();
         return secured;
     }
 

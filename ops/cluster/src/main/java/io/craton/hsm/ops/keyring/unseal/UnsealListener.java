@@ -2,6 +2,7 @@ package io.craton.hsm.ops.keyring.unseal;
 
 import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.tls.OpenConnections;
+import io.craton.hsm.core.tls.RefusedHandshakes;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -22,6 +23,7 @@ public final class UnsealListener implements AutoCloseable {
     private final ServerSocket server;
     private final MemberTls members;
     private final SealedNode node;
+    private final RefusedHandshakes refusedHandshakes = new RefusedHandshakes(LOG::warn);
     private final OpenConnections open = OpenConnections.ofMembers();
     private final Thread acceptor =
             Thread.ofPlatform().daemon().name("craton-unseal").unstarted(this::accept);
@@ -67,7 +69,8 @@ public final class UnsealListener implements AutoCloseable {
         Optional<SealedNode.Handled> handled = Optional.empty();
         try (Deadline deadline = Deadline.after(MemberTls.TIMEOUT);
                 Socket socket = deadline.guard(accepted);
-                SSLSocket secured = members.handshake(socket, false)) {
+                SSLSocket secured = members.secured(socket, false)) {
+            refusedHandshakes.handshake(secured);
             var _ = open.identified(accepted);
             handled = handle(secured);
             if (handled.isPresent()) {

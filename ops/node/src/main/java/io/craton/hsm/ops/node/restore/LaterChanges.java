@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What audit logs say has changed after a backup. Not thread-safe. */
 public final class LaterChanges {
@@ -46,11 +47,20 @@ public final class LaterChanges {
     /** @param paths see {@link LaterRecords#read}; may be empty */
     public static LaterChanges read(List<Path> paths, Instant backup) throws IOException {
         LaterChanges changes = new LaterChanges(backup);
-        changes.logs = LaterRecords.read(paths, backup.minus(MARGIN), LaterChanges::isChange, changes::add);
+        changes.logs = LaterRecords.read(
+                paths,
+                backup.minus(MARGIN),
+                record -> changesIn(record).findAny().isPresent(),
+                changes::add);
         return changes;
     }
 
-    private static boolean isChange(AuditRecord record) {
+    /** A request can fail after some of its steps have changed a token. */
+    private static Stream<AuditRecord> changesIn(AuditRecord record) {
+        return record.parts().stream().filter(LaterChanges::isChange);
+    }
+
+    static boolean isChange(AuditRecord record) {
         // A revocation that may have been made is repeated.
         return (record.succeeded()
                         || (record.hasUnknownOutcome()
@@ -77,7 +87,7 @@ public final class LaterChanges {
         }
         // Applications can destroy any number of objects, which must not displace what operators have revoked.
         long room = record.actor().has("operator") ? MAX_KEPT_BYTES : MAX_KEPT_BYTES / 2;
-        if (!isRelevant(record)) {
+        if (changesIn(record).noneMatch(LaterChanges::isRelevant)) {
             return;
         }
         if (keptBytes + record.line().length() <= room) {
@@ -121,7 +131,8 @@ public final class LaterChanges {
     }
 
     private static String describe(AuditRecord record) {
-        return (Revocation.madeBy(record).isEmpty() ? "  " : "* ") + record.time() + " " + record.operation() + " by "
+        return (changesIn(record).allMatch(it -> Revocation.madeBy(it).isEmpty()) ? "  " : "* ") + record.time() + " "
+                + record.operation() + " by "
                 + record.actorName() + ": "
                 + record.details().properties().stream()
                         .filter(detail -> !detail.getValue().isBoolean())

@@ -116,6 +116,7 @@ public record PendingRevocations(
                 .map(line -> AuditRecord.parse(line.getBytes(StandardCharsets.UTF_8))
                         .orElseThrow(() -> new IllegalArgumentException("a line is not an audit record")))
                 .sorted(Comparator.comparing(AuditRecord::time))
+                .flatMap(record -> record.parts().stream().filter(LaterChanges::isChange))
                 .forEachOrdered(record -> {
                     for (Revocation revocation : Revocation.madeBy(record)) {
                         if (record.succeeded() && revocation instanceof Revocation.OfConstraint it) {

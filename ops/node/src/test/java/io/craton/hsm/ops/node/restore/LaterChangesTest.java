@@ -11,6 +11,7 @@ import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
+import io.craton.hsm.core.audit.Step;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStates;
@@ -36,12 +37,12 @@ class LaterChangesTest {
     private ChainHead head = ChainHead.before("n1");
 
     private void record(int minutes, String result, String operation, Act.Detail... details) {
+        record(minutes, result, Act.of(operation, details), List.of());
+    }
+
+    private void record(int minutes, String result, Act act, List<Step> steps) {
         ChainHead.Added added = head.add(new AuditEntry(
-                BACKUP.plusSeconds(60L * minutes),
-                new Actor.Person("certificate:sam", ""),
-                Act.of(operation, details),
-                result,
-                ""));
+                BACKUP.plusSeconds(60L * minutes), new Actor.Person("certificate:sam", ""), act, result, "", steps));
         head = added.head();
         log.append(new String(added.line(), StandardCharsets.UTF_8)).append('\n');
     }
@@ -91,6 +92,19 @@ class LaterChangesTest {
         assertThat(String.join("\n", changes.report()))
                 .contains("* 2026-03-20T12:01:00Z key.compromise", "  2026-03-20T12:10:00Z SetPIN")
                 .doesNotContain("renewed", "spared", "Sign");
+    }
+
+    @Test
+    void repeatsTheStepsThatSucceededAlsoIfTheirRequestFailed() throws IOException {
+        Act first = Act.of("DestroyObject", detail("slot", 1), detail("object", new ObjectHandle(10)));
+        Act second = Act.of("DestroyObject", detail("slot", 1), detail("object", new ObjectHandle(12)));
+        List<Step> steps = List.of(new Step(first, AuditEntry.SUCCESS, 1), new Step(second, "ACTION_PROHIBITED", 1));
+        record(1, "ACTION_PROHIBITED", Act.of("key.destroy", detail("slot", 1)), steps);
+
+        LaterChanges changes = read(log.toString());
+
+        assertThat(pending(changes)).containsExactly(new Revocation.OfKey(1, new ObjectHandle(10), KeyState.SUSPENDED));
+        assertThat(String.join("\n", changes.report())).contains("* 2026-03-20T12:01:00Z key.destroy");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.setup.join;
 
 import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.tls.OpenConnections;
+import io.craton.hsm.core.tls.RefusedHandshakes;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,6 +18,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import org.slf4j.LoggerFactory;
 
 /** The TLS port at which machines join. It limits connections and their time, and passes on requests. Thread-safe. */
 final class JoinListener implements AutoCloseable {
@@ -35,6 +37,9 @@ final class JoinListener implements AutoCloseable {
     private final Thread acceptor;
 
     /** A machine shows its join token only with its request, so every connection can be displaced. */
+    private final RefusedHandshakes refusedHandshakes =
+            new RefusedHandshakes(LoggerFactory.getLogger(JoinListener.class)::warn);
+
     private final OpenConnections open = OpenConnections.of(MAX_CONNECTIONS, 0);
 
     JoinListener(
@@ -80,7 +85,7 @@ final class JoinListener implements AutoCloseable {
                 new JoinCodec(secure).write(reply);
             }
         } catch (IOException e) {
-            // Not logged, because anyone could fill the log. A joining machine reports the failure itself.
+            // Only refused handshakes are logged. A joining machine reports other failures itself.
         } finally {
             open.closed(socket);
         }
@@ -90,7 +95,7 @@ final class JoinListener implements AutoCloseable {
         JoinRequest request;
         try (Deadline deadline = Deadline.after(timeout)) {
             var _ = deadline.guard(socket);
-            secure.startHandshake();
+            refusedHandshakes.handshake(secure);
             request = new JoinCodec(secure).readRequest();
         } catch (ProtocolException e) {
             return new JoinReply.Refused(String.valueOf(e.getMessage()));

@@ -2,6 +2,7 @@ package io.craton.hsm.kms.kmip.object;
 
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.AvailabilityRules;
 import io.craton.hsm.core.key.Key;
@@ -81,11 +82,14 @@ public final class KmipObject {
 
     /** The identifier that the token gave wins, and then the oldest import, so no object can take the place of another. */
     public static Optional<KmipObject> lookUp(KmipCall call, String id) {
-        return id.isEmpty()
-                ? Optional.empty()
-                : lookUp(call, id, it -> it.hasId(id))
-                        .sorted(Comparator.comparing(it -> !it.stored.uniqueId().equals(id)))
-                        .findFirst();
+        if (id.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<KmipObject> found = lookUp(call, id, it -> it.hasId(id))
+                .sorted(Comparator.comparing(it -> !it.stored.uniqueId().equals(id)))
+                .findFirst();
+        RequestTrace.noteKey(found.map(it -> it.stored.key().name()).orElse(id), found.isPresent());
+        return found;
     }
 
     /** See {@link ManagedObjects#lookUp}. */

@@ -1,8 +1,11 @@
 package io.craton.hsm.kms.kmip.server;
 
+import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.IndicatorMark;
+import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.kmip.KmipCall;
 import io.craton.hsm.kms.kmip.ttlv.ItemType;
@@ -73,7 +76,8 @@ final class Batch {
         items.forEach(it -> response.fail(it, failure));
     }
 
-    void run(KmipCall call, Operations operations, long deadlineNanos) {
+    /** Each operation gets an audit record of its own. */
+    void run(KmipCall call, KmsAccess access, Operations operations, long deadlineNanos) {
         BatchErrorContinuationOption onError =
                 header.find(BatchErrorContinuationOption.class).orElse(BatchErrorContinuationOption.STOP);
         EarlierResults earlier = new EarlierResults(call);
@@ -85,9 +89,10 @@ final class Batch {
                 KmsRequest.reserveResult(response.bytes());
                 Ttlv operation = item.get(Tag.OPERATION);
                 IndicatorMark mark = new IndicatorMark();
-                Ttlv result = mark.collect(() -> Tag.RESPONSE_PAYLOAD.of(operations
-                        .handler(operation, call.version())
-                        .handle(call, earlier.resolved(item.get(Tag.REQUEST_PAYLOAD)))));
+                Ttlv result = access.audited(
+                        traceOf(call),
+                        () -> mark.collect(() -> carryOut(call, operations, earlier, item)),
+                        response::wipeOnClose);
                 response.succeed(item, result, mark.isApproved());
                 earlier.succeeded(operation, result);
             } catch (KmipError | Refusal e) {
@@ -105,5 +110,27 @@ final class Batch {
                 }
             }
         }
+    }
+
+    private static Ttlv carryOut(KmipCall call, Operations operations, EarlierResults earlier, Ttlv item) {
+        Ttlv operation = item.get(Tag.OPERATION);
+        RequestTrace.noteCall(operation.valueName());
+        try {
+            return Tag.RESPONSE_PAYLOAD.of(operations
+                    .handler(operation, call.version())
+                    .handle(call, earlier.resolved(item.get(Tag.REQUEST_PAYLOAD))));
+        } catch (KmipError error) {
+            RequestTrace.noteFailure(error.reason().name());
+            throw error;
+        }
+    }
+
+    private static RequestTrace traceOf(KmipCall call) {
+        RequestTrace trace = new RequestTrace(ApplicationInterface.KMIP.text());
+        trace.madeBy(
+                call.application().peer().caller(),
+                call.application().credential(),
+                call.application().subject());
+        return trace;
     }
 }

@@ -83,7 +83,7 @@ public final class KmipAdapter implements KmsAdapter {
                     response.version(),
                     application,
                     () -> access.keys(request, application, token(request, application, message)));
-            batch.run(call, operations, request.deadlineNanos());
+            batch.run(call, access, operations, request.deadlineNanos());
         } catch (KmipError | Refusal e) {
             batch.refuse(e);
         }

@@ -2,6 +2,7 @@ package io.craton.hsm.kms.vault.transit;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -111,6 +112,7 @@ record Batch(int failedStatus, UnaryOperator<ObjectNode> failed) {
 
         private ObjectNode failure(Refusal refusal) {
             IndicatorMark.noteUnapprovedPart();
+            RequestTrace.noteFailure(refusal);
             return failed.apply(Reply.object()).put("error", VaultErrors.message(refusal));
         }
 

@@ -16,6 +16,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.CallNames.ValueAccess;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -123,9 +124,19 @@ public final class ObjectService {
         Outcome<Attributes> shown =
                 counted(call, session, handle, object, types).map(it -> isInDevice ? unmarked(it) : it);
         Outcome<Boolean> mayRead = mayRead(call, session, handle, object, types);
+        if (types.stream().anyMatch(type -> isContent(object.attributes(), type))) {
+            call.names().noteValueAccess(valueAccess(call, session, handle, object.attributes()));
+        }
         return stateAnswer(call, session, object, types)
                 .flatMap(state -> mayRead.flatMap(
                         may -> shown.flatMap(it -> answers(call, session.slot(), object, it, types, may, state))));
+    }
+
+    private static ValueAccess valueAccess(Call call, SessionHandle session, ObjectHandle handle, Attributes object) {
+        if (!ObjectResolver.mayExport(call, session.slot(), handle, object)) {
+            return ValueAccess.NOT_GRANTED;
+        }
+        return isData(object) && !handle.isSessionObject() ? ValueAccess.STORED_SECRET : ValueAccess.OTHER;
     }
 
     /** To callers, the mark of approved mode promises approved services, which a token in a device never reports. */
