@@ -63,7 +63,7 @@ public final class TokenResolver {
      * Looks only at the caller's own tokens, so those of other teams neither show nor interfere. A token stays usable
      * while others have no leader. Applications can give two tokens the same label.
      */
-    private SlotId labelled(String label, SlotSet own, ApiCall<?> call) {
+    SlotId labelled(String label, SlotSet own, ApiCall<?> call) {
         TokenSlots used = ServingNode.admin(node).tokenSlots(deadline(call));
         long deadline = deadline(call);
         Map<SlotId, Outcome<String>> labels = used.found().stream()
@@ -87,13 +87,13 @@ public final class TokenResolver {
     }
 
     /** Empty for an empty slot. */
-    private Outcome<String> label(SlotId slot, long deadlineNanos) {
+    Outcome<String> label(SlotId slot, long deadlineNanos) {
         return ServingNode.admin(node)
                 .token(slot, deadlineNanos)
                 .map(token -> token.view().initialized() ? token.view().label() : "");
     }
 
-    private static long deadline(ApiCall<?> call) {
+    static long deadline(ApiCall<?> call) {
         long now = System.nanoTime();
         return now + Math.min(call.deadlineNanos() - now, LIST_TIMEOUT.toNanos());
     }

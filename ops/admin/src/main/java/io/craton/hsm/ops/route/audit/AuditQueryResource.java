@@ -22,7 +22,7 @@ import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.ServingNode;
-import io.craton.hsm.ops.route.token.TokenLookup;
+import io.craton.hsm.ops.route.TokenLookup;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
