@@ -27,7 +27,7 @@ public final class TrainingServer implements AutoCloseable {
     private static final String LENGTH = "Content-Length: ";
 
     private static final String STATUS = """
-            {"name": "training", "answeredBy": "n1", "level": 1, "approvedOnly": false, "alerts": [],
+            {"name": "training", "cluster": "training", "answeredBy": "n1", "level": 1, "approvedOnly": false, "alerts": [],
              "failureTolerance": {"quorum": true, "nodes": 0, "words": "no further node may fail"},
              "slots": [{"slot": 0, "answers": false}],
              "groups": [{"name": "meta", "leader": "n1", "term": 1, "committedIndex": 1,
