@@ -6,6 +6,7 @@ import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The JSON body of a request. It is wiped on close, and PINs are never copied into a {@code String}. Not thread-safe.
@@ -71,6 +72,22 @@ public final class RequestBody implements AutoCloseable {
         return this;
     }
 
+    /** Adds a list of objects. {@code fields} adds the fields of one of them to this body. */
+    <T> RequestBody objects(String field, List<T> values, Consumer<T> fields) {
+        name(field);
+        append('[');
+        for (int i = 0; i < values.size(); i++) {
+            if (i > 0) {
+                append(',');
+            }
+            append('{');
+            fields.accept(values.get(i));
+            append('}');
+        }
+        append(']');
+        return this;
+    }
+
     public boolean isEmpty() {
         return length == 1;
     }
@@ -92,7 +109,7 @@ public final class RequestBody implements AutoCloseable {
     }
 
     private void name(String field) {
-        if (length > 1) {
+        if (text[length - 1] != '{') {
             append(',');
         }
         append('"');

@@ -37,20 +37,27 @@ public final class RequestFields {
 
     static void write(Record request, RequestBody body) throws CliException {
         try {
-            fields(request).forEach((name, value) -> {
-                switch (value) {
-                    case String text -> body.put(name, text);
-                    case Number number -> body.put(name, number.longValue());
-                    case Boolean flag -> body.put(name, flag.booleanValue());
-                    case Pin secret -> body.take(name, secret.copy());
-                    case List<?> list ->
-                        body.put(name, list.stream().map(String::valueOf).toList());
-                    default -> throw new IllegalStateException("the field " + name + " has an unsupported type");
-                }
-            });
+            writeFields(request, body);
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()), "too-large");
         }
+    }
+
+    private static void writeFields(Record request, RequestBody body) {
+        fields(request).forEach((name, value) -> {
+            switch (value) {
+                case String text -> body.put(name, text);
+                case Number number -> body.put(name, number.longValue());
+                case Boolean flag -> body.put(name, flag.booleanValue());
+                case Pin secret -> body.take(name, secret.copy());
+                case List<?> list
+                when list.stream().allMatch(Record.class::isInstance) ->
+                    body.objects(name, list, it -> writeFields((Record) it, body));
+                case List<?> list ->
+                    body.put(name, list.stream().map(String::valueOf).toList());
+                default -> throw new IllegalStateException("the field " + name + " has an unsupported type");
+            }
+        });
     }
 
     /** Without the question mark. */
