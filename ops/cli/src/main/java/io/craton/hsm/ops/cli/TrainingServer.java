@@ -27,16 +27,16 @@ public final class TrainingServer implements AutoCloseable {
     private static final String LENGTH = "Content-Length: ";
 
     private static final String STATUS = """
-            {"name": "training", "cluster": "training", "answeredBy": "n1", "level": 1, "approvedOnly": false, "alerts": [],
-             "failureTolerance": {"quorum": true, "nodes": 0, "words": "no further node may fail"},
-             "slots": [{"slot": 0, "answers": false}],
-             "groups": [{"name": "meta", "leader": "n1", "term": 1, "committedIndex": 1,
-               "members": [{"name": "n1", "role": "leader", "lagEntries": 0, "lastContactMillis": 0}]}],
-             "nodes": [{"name": "n1", "answers": true, "version": "1", "level": 1, "uptimeSeconds": 1,
-               "serving": true, "leads": ["meta"], "groups": [{"group": "meta", "lagEntries": 0}],
-               "certificates": [{"use": "node", "notAfter": "2030-01-01T00:00:00Z"}],
-               "backends": [{"name": "jdk", "version": "1", "usable": true, "detail": "passed"}]}]}
-            """;
+        {"name": "training", "cluster": "training", "answeredBy": "n1", "level": 1, "approvedOnly": false, "alerts": [],
+         "failureTolerance": {"quorum": true, "nodes": 0, "words": "no further node may fail"},
+         "slots": [{"slot": 0, "answers": false}],
+         "groups": [{"name": "meta", "leader": "n1", "term": 1, "committedIndex": 1,
+           "members": [{"name": "n1", "role": "leader", "lagEntries": 0, "lastContactMillis": 0}]}],
+         "nodes": [{"name": "n1", "answers": true, "version": "1", "level": 1, "uptimeSeconds": 1,
+           "serving": true, "leads": ["meta"], "groups": [{"group": "meta", "lagEntries": 0}],
+           "certificates": [{"use": "node", "notAfter": "2030-01-01T00:00:00Z"}],
+           "backends": [{"name": "jdk", "version": "1", "usable": true, "detail": "passed"}]}]}
+        """;
 
     private final SSLServerSocket listener;
     private final Function<List<String>, String> responses;

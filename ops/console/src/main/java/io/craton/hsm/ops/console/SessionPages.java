@@ -51,7 +51,12 @@ final class SessionPages implements Area {
     }
 
     Page sessions(SignedInRequest request, PageRequest parameters) {
-        String slot = parameters.queryParam("slot").orElse("0");
+        String slot = parameters
+                .queryParam("slot")
+                .orElseGet(() -> request.operator().tokensFor(AdminOperation.SESSION_LIST).numbers().stream()
+                        .findFirst()
+                        .orElse(0)
+                        .toString());
         Optional<String> process = parameters.queryParam("process");
         if (process.isPresent()) {
             return ofProcess(request, parameters, slot, process.get());

@@ -73,7 +73,7 @@ class TeamsIT {
         assertThat(admin.run("approval approve " + id + as("paula")).exitCode()).isNotZero();
         admin.done("approval approve " + id + as("peter"));
         assertThat(admin.done("application show checkout" + as("paula"))).contains("destroy");
-        admin.done("key disable receipts --token payments --reason incident --yes" + as("paula"));
+        admin.done("key disable receipts --token payments --reason incident" + as("paula"));
     }
 
     private void theConsoleShowsATeamItsOwn() throws Exception {

@@ -245,7 +245,8 @@ class AuthorityTest {
                 List<Step> sequence = Stream.concat(beginning.stream(), Stream.of(new Step(call, target)))
                         .toList();
                 Reply reply = attempt.world.make(attempt.operator, call, target);
-                Facts after = call.operation().method().changes() ? attempt.world.facts() : attempt.facts;
+                boolean isMade = call.operation().method().changes() && reply instanceof Reply.Answered;
+                Facts after = isMade ? attempt.world.facts() : attempt.facts;
                 attacker.judge()
                         .harm(
                                 attempt.facts,
@@ -253,10 +254,6 @@ class AuthorityTest {
                                 reply,
                                 attempt.world.fields(call, target).toString())
                         .forEach(it -> harm.add(sequence + ": " + it));
-                if (Boolean.getBoolean("craton.verbose"))
-                    System.out.println(sequence + " -> "
-                            + reply.toString()
-                                    .substring(0, Math.min(150, reply.toString().length())));
                 if (!after.equals(attempt.facts)) {
                     if (reached.add(after)) {
                         found.add(sequence);
@@ -266,6 +263,9 @@ class AuthorityTest {
                 }
             }
         }
+        assertThat(attempt.world.facts())
+                .as("after the calls that were refused")
+                .isEqualTo(attempt.facts);
         attempt.world.close();
         return found;
     }

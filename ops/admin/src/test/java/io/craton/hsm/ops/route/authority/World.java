@@ -255,7 +255,9 @@ final class World {
             return;
         }
         facts.powers().add(label + " policy " + token.path("policy"));
-        token.path("applicationPins").forEach(pin -> facts.powers().add(label + " PIN " + pin.path("application")));
+        token.path("applicationPins")
+                .forEach(pin -> (pin.path("revoked").asBoolean() ? facts.other() : facts.powers())
+                        .add(label + " PIN " + pin.path("application")));
         // These calls change nothing, and succeed only with the PIN.
         Map.of(
                         AdminOperation.TOKEN_SET_UNATTENDED,
