@@ -3,14 +3,10 @@ package io.craton.hsm.ops.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
 import io.craton.hsm.ops.program.ExitCode;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,20 +84,7 @@ class ApplicationSetupTest {
     }
 
     private String run(int statusOfChanges, int exitCode, String command) throws Exception {
-        ClientKey key = TrainingCertificates.write(directory);
-        Path authority = directory.resolve(TrainingCertificates.AUTHORITY);
-        try (TrainingServer node = new TrainingServer(key, authority, it -> answer(it.getFirst(), statusOfChanges))) {
-            String[] arguments = (command + " --endpoint " + node.endpoint() + " --ca " + authority + " --certificate "
-                            + key.certificate() + " --private-key " + key.privateKey())
-                    .split(" ", -1);
-            StringWriter output = new StringWriter();
-            int actual = AdminCli.commandLine(List.of(arguments), Map.of("XDG_CONFIG_HOME", directory.toString()))
-                    .setOut(new PrintWriter(output))
-                    .setErr(new PrintWriter(output))
-                    .execute(arguments);
-            assertThat(actual).as(output.toString()).isEqualTo(exitCode);
-            return output.toString();
-        }
+        return ScriptedNode.run(directory, it -> answer(it, statusOfChanges), exitCode, command);
     }
 
     private String answer(String request, int statusOfChanges) {
@@ -109,6 +92,6 @@ class ApplicationSetupTest {
         if (isChange) {
             changes.add(request.split(" ", -1)[1]);
         }
-        return "HTTP/1.1 " + (isChange ? statusOfChanges : 200) + " OK\r\nConnection: close\r\n\r\n" + ANSWER;
+        return ScriptedNode.response(isChange ? statusOfChanges : 200, ANSWER);
     }
 }

@@ -99,7 +99,7 @@ class ApplyIT {
     @Test
     void showsTheDifferenceBeforeItChangesAnything() {
         assertThat(ended(ExitCode.DIFFERENT, dryRun))
-                .contains("+ create", "+ generate AES 256", "+ register", "every 0s -> 6h");
+                .contains("+ create", "+ generate AES 256", "+ register", "+ grant crypto-officer", "every 0s -> 6h");
         assertThat(ended(ExitCode.USAGE, unconfirmed)).contains("+ generate AES 256", "--yes");
         assertThat(ended(ExitCode.USAGE, withoutPin)).contains("shop.so.pin");
         assertThat(tokensBefore).doesNotContain(" shop ");
@@ -119,6 +119,72 @@ class ApplyIT {
         admin.done("key rotate orders --yes" + login);
 
         assertThat(converge(example)).startsWith("No changes");
+    }
+
+    @Test
+    void exportsAFileWithoutChangesOrSecrets() throws IOException {
+        String file = admin.done("apply --export");
+
+        assertThat(file).contains("storefront", "orders", "ou=shop").doesNotContain("a user PIN", "PRIVATE KEY");
+        assertThat(ended(ExitCode.OK, apply(file, "--prune --dry-run"))).contains("No changes");
+    }
+
+    @Test
+    void aViewerPlansButChangesNothing() throws IOException {
+        cluster.craton("operator-certificate", "--roles", "viewer", "planner");
+        String viewer = AdminProgram.as(cluster, "planner");
+
+        assertThat(ended(ExitCode.OK, apply(example, "--dry-run" + viewer)))
+                .contains("owner, origin, tags, rotation", "No changes");
+        assertThat(ended(ExitCode.DIFFERENT, apply(keys("planned: {type: aes}"), "--dry-run" + viewer)))
+                .contains("+ generate AES 256");
+        ended(ExitCode.DENIED, apply(keys("planned: {type: aes}"), "--yes" + viewer));
+    }
+
+    @Test
+    void aTeamAppliesAndExportsAFileForItsOwnToken() throws IOException {
+        admin.doneApproved(
+                cluster, "operator grant security-officer,crypto-officer --group ou=shop-leads --token shop");
+        cluster.craton("operator-certificate", "--group", "shop-leads", "shop-lead");
+        String team = AdminProgram.as(cluster, "shop-lead");
+        String wanted = keys("of-team: {type: ec}")
+                + "applications: {store-team: {interfaces: [vault], grants: [{token: shop, key: of-team}]}}\n"
+                + "roles: [{group: ou=shop-guests, roles: [viewer], tokens: [shop]}]\n";
+
+        ended(ExitCode.OK, apply(wanted, "--yes" + team));
+
+        String file = admin.done("apply --export" + team);
+        assertThat(file).contains("of-team", "store-team", "ou=shop-guests").doesNotContain("craton-demo:", "backups:");
+        assertThat(ended(ExitCode.OK, apply(file, "--prune --dry-run" + team))).contains("No changes");
+        ended(ExitCode.DENIED, apply("roles: [{group: ou=shop-guests, roles: [viewer]}]", "--yes" + team));
+    }
+
+    @Test
+    void addsAProviderWithItsRolesAndThenARule() throws IOException {
+        Files.writeString(directory.resolve("applied.secret"), "a client secret");
+        String wanted = """
+            providers:
+              applied: {kind: oidc, issuer: "https://id.example.com", client-id: hsm,
+                redirect: "https://hsm.example.com/sign-in/oidc/applied/return"}
+            roles: [{provider: applied, group: staff, roles: [viewer], tokens: [shop]}]
+            approvals: {tokens: {shop: {require: {disclosure: 1}}}}
+            """;
+        Ended run = apply(wanted, "--yes -o json");
+        try {
+            for (int round = 0; round < 3 && run.exitCode() == ExitCode.APPROVAL_PENDING; round++) {
+                ended(ExitCode.OK, admin.approve(cluster, run.out()));
+                run = apply(wanted, "--yes -o json");
+            }
+            ended(ExitCode.OK, run);
+
+            assertThat(converge(wanted)).startsWith("No changes");
+            assertThat(admin.done("apply --export --only providers,roles,approvals"))
+                    .contains("id.example.com", "staff", "disclosure: 1")
+                    .doesNotContain("a client secret");
+        } finally {
+            admin.runApproved(cluster, "approval require none --token shop");
+            admin.runApproved(cluster, "operator provider remove applied --yes");
+        }
     }
 
     @Test
@@ -218,7 +284,8 @@ class ApplyIT {
         assertThat(ended(
                         ExitCode.DIFFERENT,
                         apply(
-                                others.replaceFirst("\\{", "{store-new: {credentials: ['cn:store-new']}, "),
+                                others.replaceFirst(
+                                        "\\{", "{store-new: {interfaces: [pkcs11], credentials: ['cn:store-new']}, "),
                                 "--prune --dry-run")))
                 .containsSubsequence("+ register", "- revoke");
         ended(ExitCode.OK, apply(others, "--prune --yes"));

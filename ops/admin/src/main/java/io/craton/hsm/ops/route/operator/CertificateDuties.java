@@ -11,6 +11,7 @@ import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.ops.api.operator.RoleApi;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.route.ApiCall;
 import java.util.List;
@@ -72,9 +73,9 @@ record CertificateDuties(AccessRules rules, CertificateRegistry registry) {
     }
 
     /** The valid enrolled certificates that get the roles of a grant. None if the grant is invalid, and will be refused. */
-    List<EnrolledCertificate> reachedBy(RoleResource.Assignment grant) {
+    List<EnrolledCertificate> reachedBy(RoleApi.Assignment grant) {
         try {
-            return holders(grant.assignee(rules.settings())).toList();
+            return holders(RoleResource.namedIn(grant, rules.settings())).toList();
         } catch (IllegalArgumentException e) {
             return List.of();
         }

@@ -51,9 +51,17 @@ public final class ProviderResource {
      * @param type {@code certificate}, {@code ldap}, {@code oidc} or {@code break-glass}
      * @param facts the main settings, for people
      * @param settings all settings, by the field names of the request that changes them
+     * @param authorities the CAs of an LDAP directory or OpenID provider, as PEM; empty for those of the system
      * @param groups the roles that each group grants
      */
-    record Provider(String name, String type, String kind, List<Fact> facts, List<Fact> settings, List<Group> groups) {}
+    record Provider(
+            String name,
+            String type,
+            String kind,
+            List<Fact> facts,
+            List<Fact> settings,
+            String authorities,
+            List<Group> groups) {}
 
     record Fact(String name, String value) {}
 
@@ -115,6 +123,7 @@ public final class ProviderResource {
                         new Fact("Name", BreakGlass.ID.name()),
                         new Fact("Second factor", "none; every use is logged as a warning")),
                 List.of(),
+                "",
                 List.of(new Group(BreakGlass.ID.name(), SettingsRoutes.labels(BreakGlass.ROLES)))));
         return new Providers(providers);
     }
@@ -134,6 +143,7 @@ public final class ProviderResource {
                                 "Revocation lists",
                                 it.revocationLists().isEmpty() ? "none" : fileNames(it.revocationLists()))),
                 List.of(),
+                "",
                 groups(now, CertificateProvider.NAME));
     }
 
@@ -143,7 +153,13 @@ public final class ProviderResource {
             case OIDC -> "OpenID Connect";
         };
         return new Provider(
-                it.name(), it.kind().label(), kind, facts(it), ProviderSettings.fields(it), groups(now, it.name()));
+                it.name(),
+                it.kind().label(),
+                kind,
+                facts(it),
+                ProviderSettings.fields(it),
+                it.authorities(),
+                groups(now, it.name()));
     }
 
     private static List<Fact> facts(ProviderDefinition it) {

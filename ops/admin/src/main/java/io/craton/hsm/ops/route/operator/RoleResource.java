@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.route.operator;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.Roles;
@@ -14,8 +13,10 @@ import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotSet;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.operator.RoleApi;
+import io.craton.hsm.ops.api.operator.RoleApi.Assignment;
+import io.craton.hsm.ops.api.operator.RoleApi.PermissionEntry;
+import io.craton.hsm.ops.api.operator.RoleApi.RoleList;
 import io.craton.hsm.ops.config.ApiSettings;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
@@ -36,46 +37,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists the roles, and assigns them to groups and operators. */
 public final class RoleResource {
-    /**
-     * Roles of either a {@code group} or the operator with this {@code name}.
-     *
-     * @param tokens the labels of the tokens to which the roles are limited; absent for the whole cluster
-     */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Assignment(
-            String provider,
-            @Nullable String group,
-            @Nullable String name,
-            List<String> roles,
-            @Nullable List<String> tokens)
-            implements OnRecord {
-        static Assignment of(Assignee assignee, Set<Role> roles, @Nullable List<String> tokens) {
-            boolean isGroup = assignee.kind() == Assignee.Kind.GROUP;
-            return new Assignment(
-                    assignee.provider(),
-                    isGroup ? assignee.name() : null,
-                    isGroup ? null : assignee.name(),
-                    SettingsRoutes.labels(roles),
-                    tokens);
-        }
-
-        /** @throws IllegalArgumentException if there is no valid group or name */
-        Assignee assignee(OperatorSettings now) {
-            if (group != null && name == null) {
-                return now.group(provider, group);
-            }
-            if (name != null && group == null) {
-                return new Assignee(provider, Assignee.Kind.OPERATOR, name);
-            }
-            throw new IllegalArgumentException("specify either a group or the name of an operator");
-        }
-    }
-
-    /** @param operations the IDs of the operations that need the permission */
-    record PermissionEntry(String meaning, List<String> roles, List<String> operations) {}
-
-    record RoleList(List<String> roles, List<PermissionEntry> permissions, List<Assignment> assignments) {}
-
     /** Keeps a description below the size limit of an approval request. */
     private static final int MAX_LISTED_HOLDERS = 4;
 
@@ -89,10 +50,8 @@ public final class RoleResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                                AdminOperation.ROLE_LIST,
-                                Nothing.class,
-                                RoleList.class,
+                Route.of(
+                                RoleApi.LIST,
                                 call -> settings.with(
                                         service -> list(service.current().settings(), call)))
                         .keptToOwnTokens(),
@@ -108,14 +67,28 @@ public final class RoleResource {
                 .forEach((assignee, roles) -> roles.within(visible)
                         .byTokens()
                         .forEach((tokens, held) -> assignments.add(
-                                Assignment.of(assignee, held, tokens.isAll() ? null : names.labels(tokens)))));
+                                assignment(assignee, held, tokens.isAll() ? null : names.labels(tokens)))));
         return new RoleList(
                 SettingsRoutes.labels(EnumSet.allOf(Role.class)),
                 Stream.of(Permission.values())
                         .map(RoleResource::entry)
                         .filter(entry -> !entry.operations().isEmpty())
                         .toList(),
-                assignments);
+                assignments,
+                now.providers().values().stream()
+                        .filter(it -> it.kind() == ProviderDefinition.Kind.LDAP)
+                        .map(ProviderDefinition::name)
+                        .toList());
+    }
+
+    private static Assignment assignment(Assignee assignee, Set<Role> roles, @Nullable List<String> tokens) {
+        boolean isGroup = assignee.kind() == Assignee.Kind.GROUP;
+        return new Assignment(
+                assignee.provider(),
+                isGroup ? assignee.name() : null,
+                isGroup ? null : assignee.name(),
+                SettingsRoutes.labels(roles),
+                tokens);
     }
 
     private static PermissionEntry entry(Permission permission) {
@@ -217,7 +190,18 @@ public final class RoleResource {
         if (!now.hasProvider(request.provider())) {
             throw new Refusal(ProblemKind.NOT_FOUND, "There is no such provider, or its roles are fixed.");
         }
-        return request.assignee(now);
+        return namedIn(request, now);
+    }
+
+    /** @throws IllegalArgumentException if there is no valid group or name */
+    static Assignee namedIn(Assignment request, OperatorSettings now) {
+        if (request.group() != null && request.name() == null) {
+            return now.group(request.provider(), request.group());
+        }
+        if (request.name() != null && request.group() == null) {
+            return new Assignee(request.provider(), Assignee.Kind.OPERATOR, request.name());
+        }
+        throw new IllegalArgumentException("specify either a group or the name of an operator");
     }
 
     private static String words(Assignee assignee) {

@@ -8,6 +8,9 @@ import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationEntry;
 import io.craton.hsm.ops.api.backup.BackupApi;
+import io.craton.hsm.ops.api.inventory.InventoryApi;
+import io.craton.hsm.ops.api.inventory.InventoryPage;
+import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.Response;
@@ -15,11 +18,14 @@ import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.OutputFormat;
 import io.craton.hsm.ops.program.ExitCode;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +41,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "apply",
         description = {
-            "Make tokens, keys, applications, grants and the backup schedule match a file.",
+            "Make tokens, keys, applications, roles and other settings match a file.",
             "It shows the difference and asks first. What the file leaves out stays as it is, and no key or token is"
                     + " ever destroyed. After a failure or an approval, repeat the command."
         },
@@ -43,7 +49,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  craton-admin apply hsm.yaml --dry-run",
             "  craton-admin apply hsm.yaml --pin-directory /run/secrets/pins --yes",
-            "  craton-admin apply hsm.yaml --profile crypto-officer --only keys",
+            "  craton-admin apply --export --only applications,roles",
             "",
             "A file:",
             "  tokens:",
@@ -55,15 +61,27 @@ import picocli.CommandLine.Parameters;
             "      interfaces: [pkcs11]",
             "      credentials: [\"user:www-data\"]",
             "      grants: [{token: shop, key: tls, allow: [sign]}]",
+            "  roles: [{group: ou=shop, roles: [crypto-officer], tokens: [shop]}]",
+            "  approvals: {preset: standard}",
             "  backups: {every: 6h, keep-days: 30}"
         })
 public final class ApplyCommand extends AdminCommand {
-    @Parameters(paramLabel = "FILE", description = "The desired state, in YAML.")
-    private Path file = Path.of("");
+    private static final int INVENTORY_PAGE_KEYS = 1_000;
+
+    /** The sections from which {@code --prune} removes something. */
+    private static final List<Section> PRUNED =
+            List.of(Section.applications, Section.providers, Section.roles, Section.approvals);
+
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "The desired state, in YAML.")
+    private @Nullable Path file;
+
+    @Option(names = "--export", description = "Print the state of the cluster as such a file, without any secret.")
+    private boolean export;
 
     @Option(
             names = "--dry-run",
-            description = "Only show the difference. Exits with " + ExitCode.DIFFERENT + " if there is one.")
+            description = "Only show the difference, which any role may do. Exits with " + ExitCode.DIFFERENT
+                    + " if there is one.")
     private boolean dryRun;
 
     @Option(
@@ -73,13 +91,18 @@ public final class ApplyCommand extends AdminCommand {
             description = "Only these sections: ${COMPLETION-CANDIDATES}.")
     private Set<Section> sections = EnumSet.allOf(Section.class);
 
-    @Option(names = "--prune", description = "Also revoke the applications that are not in the file.")
+    @Option(
+            names = "--prune",
+            description =
+                    "Also remove the applications, providers, roles and approval rules that are not in the file, if it"
+                            + " has their section.")
     private boolean prune;
 
     @Option(
             names = "--pin-directory",
             paramLabel = "DIRECTORY",
-            description = "Read PINs from the files TOKEN.user.pin and TOKEN.so.pin. If omitted, you are prompted.")
+            description = "Read PINs and secrets from the files TOKEN.user.pin, TOKEN.so.pin and PROVIDER.secret. If"
+                    + " omitted, you are prompted.")
     private @Nullable Path pinDirectory;
 
     @Mixin
@@ -92,9 +115,34 @@ public final class ApplyCommand extends AdminCommand {
 
     @Override
     public Integer call() throws CliException {
-        DesiredState wanted = StateFile.read(file);
-        if (prune && (wanted.applications() == null || !sections.contains(Section.applications))) {
-            throw new CliException(ExitCode.USAGE, "--prune needs the section applications");
+        if (export == (file != null) || (export && (dryRun || prune))) {
+            throw new CliException(ExitCode.USAGE, "specify either a file, or --export without --dry-run and --prune");
+        }
+        try (Secrets secrets = new Secrets(pinDirectory)) {
+            return file == null ? export(secrets) : converge(StateFile.read(file), secrets);
+        }
+    }
+
+    private int export(Secrets secrets) throws CliException {
+        AdminClient client = client();
+        String cluster =
+                client.call(AdminOperation.SIGN_IN_SHOW).path("cluster").asText();
+        JsonNode state = new Export(client, new Tokens(client, secrets), it -> note("Left out: " + it + "."))
+                .of(cluster, sections, pinDirectory != null);
+        String text = OutputFormat.yaml.text(state);
+        if (text.getBytes(StandardCharsets.UTF_8).length > StateFile.MAX_BYTES) {
+            note("Warning: this is larger than a file for apply may be. Split it, for example by token.");
+        }
+        print(state, () -> text);
+        return ExitCode.OK;
+    }
+
+    private int converge(DesiredState wanted, Secrets secrets) throws CliException {
+        if (prune && PRUNED.stream().noneMatch(it -> manages(wanted, it))) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "--prune needs one of the sections "
+                            + PRUNED.stream().map(Section::name).collect(Collectors.joining(", ")));
         }
         AdminClient client = client();
         JsonNode operator = client.call(AdminOperation.SIGN_IN_SHOW);
@@ -109,18 +157,25 @@ public final class ApplyCommand extends AdminCommand {
             missingRoles.put(
                     missing.path("permission").asText(), missing.path("roles").asText());
         }
-        try (Tokens tokens = new Tokens(client, pinDirectory)) {
-            compare(client, tokens, wanted);
-            try {
-                int exitCode = apply(tokens, cluster);
-                if (sections.contains(Section.applications) && wanted.applications() != null) {
-                    new UnmatchedGrants(client, tokens, wanted, this::note).inCluster();
-                }
-                return exitCode;
-            } finally {
-                print(Response.of(new Plan.Report(cluster, plan.entries())).document(), () -> "");
+        Tokens tokens = new Tokens(client, secrets);
+        compare(client, tokens, wanted);
+        compareOperators(client, tokens, secrets, wanted);
+        try {
+            int exitCode = apply(tokens, secrets, cluster);
+            if (manages(wanted, Section.applications)) {
+                new UnmatchedGrants(client, tokens, wanted, this::note).inCluster();
             }
+            return exitCode;
+        } finally {
+            print(
+                    Response.of(new Plan.Report(cluster, plan.entries(), plan.notCompared()))
+                            .document(),
+                    () -> "");
         }
+    }
+
+    private boolean manages(DesiredState wanted, Section section) {
+        return sections.contains(section) && wanted.has(section);
     }
 
     private void compare(AdminClient client, Tokens tokens, DesiredState wanted) throws CliException {
@@ -131,11 +186,10 @@ public final class ApplyCommand extends AdminCommand {
             Map<String, DesiredState.Key> keys =
                     DesiredState.orEmpty(token.getValue().keys());
             if (sections.contains(Section.keys) && !keys.isEmpty()) {
-                requireRole(Section.keys);
                 compareKeys(client, tokens, token.getKey(), keys);
             }
         }
-        if (sections.contains(Section.applications) && wanted.applications() != null) {
+        if (manages(wanted, Section.applications)) {
             compareApplications(client, tokens, wanted);
         }
         if (sections.contains(Section.backups) && wanted.backups() != null) {
@@ -145,13 +199,70 @@ public final class ApplyCommand extends AdminCommand {
 
     private void compareKeys(AdminClient client, Tokens tokens, String token, Map<String, DesiredState.Key> keys)
             throws CliException {
+        if (!dryRun) {
+            requireRole(Section.keys);
+        }
         Plan.Subject all = plan.subject(Section.keys, "keys in " + Tokens.name(token));
         if (!tokens.isAvailable(token, all)) {
             return;
         }
+        List<InventoryKey> inventory =
+                missingRoles.containsKey(Section.keys.permission.name()) ? inventory(client, tokens, token) : null;
         for (var key : keys.entrySet()) {
             step("Comparing key " + Wording.quote(key.getKey()) + "...");
-            new KeyPlanner(client, tokens, plan, token, key.getKey()).plan(key.getValue(), this::note);
+            KeyPlanner planner = new KeyPlanner(client, tokens, plan, token, key.getKey());
+            if (inventory == null) {
+                planner.plan(key.getValue(), this::note);
+            } else {
+                planner.planReadOnly(key.getValue(), inventory);
+            }
+        }
+    }
+
+    private static List<InventoryKey> inventory(AdminClient client, Tokens tokens, String token) throws CliException {
+        List<InventoryKey> keys = new ArrayList<>();
+        if (tokens.find(token).isEmpty()) {
+            return keys;
+        }
+        String cursor = null;
+        do {
+            var request = new InventoryApi.InventoryRequest(
+                    tokens.slot(token), null, null, null, cursor, INVENTORY_PAGE_KEYS);
+            InventoryPage page = AdminClient.whileLimited(() -> client.call(InventoryApi.LIST, request))
+                    .value();
+            if (!page.unavailableSlots().isEmpty()) {
+                throw new CliException(
+                        ExitCode.UNAVAILABLE,
+                        "the " + Tokens.name(token) + " does not answer; see 'craton-admin status'");
+            }
+            keys.addAll(page.keys());
+            cursor = page.next();
+        } while (cursor != null);
+        return keys;
+    }
+
+    /** Providers come before their roles, removals after both, and the approval rules after everything. */
+    private void compareOperators(AdminClient client, Tokens tokens, Secrets secrets, DesiredState wanted)
+            throws CliException {
+        List<DesiredState.Assignment> assignments = Objects.requireNonNullElse(wanted.roles(), List.of());
+        var providers = new ProviderPlanner(client, secrets, plan, DesiredState.orEmpty(wanted.providers()));
+        if (manages(wanted, Section.providers)) {
+            providers.plan();
+        }
+        if (manages(wanted, Section.roles)) {
+            RolePlanner roles = new RolePlanner(client, tokens, plan, assignments);
+            roles.grant(providers::change);
+            if (prune) {
+                roles.prune();
+            } else {
+                roles.warnOfWiderRoles(this::note);
+            }
+        }
+        if (prune && manages(wanted, Section.providers)) {
+            providers.prune(assignments);
+        }
+        if (sections.contains(Section.approvals) && wanted.approvals() != null) {
+            RulePlanner.plan(client, tokens, plan, wanted.approvals(), prune);
         }
     }
 
@@ -195,10 +306,16 @@ public final class ApplyCommand extends AdminCommand {
         }
     }
 
-    private int apply(Tokens tokens, String cluster) throws CliException {
+    private int apply(Tokens tokens, Secrets secrets, String cluster) throws CliException {
         List<Plan.Entry> changes = plan.entries();
         String matches = "The cluster " + cluster + " matches " + file
-                + (sections.size() < Section.values().length ? " in the selected sections." : ".");
+                + (sections.size() < Section.values().length ? " in the selected sections" : "")
+                + (plan.notCompared().isEmpty() ? "." : ", as far as your roles show.");
+        if (!plan.notCompared().isEmpty()) {
+            say("Not compared without the role " + missingRoles.get(Section.keys.permission.name()) + ":");
+            plan.notCompared().forEach(it -> say("  ? " + it));
+            say("");
+        }
         if (changes.isEmpty()) {
             say("No changes. " + matches);
             return ExitCode.OK;
@@ -218,7 +335,8 @@ public final class ApplyCommand extends AdminCommand {
             requireRole(change.section());
         }
         confirmation.require(() -> "This makes " + summary);
-        tokens.prepare();
+        secrets.readNeeded();
+        tokens.requireUnchanged();
         try {
             plan.execute(this::say);
         } catch (CliException e) {

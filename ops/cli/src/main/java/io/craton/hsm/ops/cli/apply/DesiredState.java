@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.KeyCondition;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.admin.ApprovalPreset;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.Credential;
@@ -13,12 +15,23 @@ import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.object.KeyTags;
+import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.ops.api.key.LimitRequest;
+import io.craton.hsm.ops.api.operator.ApprovalRuleApi.Rule;
+import io.craton.hsm.ops.api.operator.ApprovalRuleApi.RuleChange;
 import io.craton.hsm.ops.api.token.TokenApi;
+import io.craton.hsm.ops.cli.operator.ProviderRequest;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +44,24 @@ record DesiredState(
         @Nullable String cluster,
         @Nullable Map<String, Token> tokens,
         @Nullable Map<String, Application> applications,
-        @Nullable Backups backups) {
+        @Nullable Backups backups,
+        @Nullable Map<String, Provider> providers,
+        @Nullable List<Assignment> roles,
+        @Nullable Approvals approvals) {
     DesiredState {
         orEmpty(applications).keySet().forEach(ApplicationMachine::requireName);
+    }
+
+    boolean has(Section section) {
+        Object part = switch (section) {
+            case tokens, keys -> tokens;
+            case applications -> applications;
+            case backups -> backups;
+            case providers -> providers;
+            case roles -> roles;
+            case approvals -> approvals;
+        };
+        return part != null;
     }
 
     /** @param allow all exemptions of the token; the others are forbidden */
@@ -167,6 +195,104 @@ record DesiredState(
             @Nullable Period offset,
             @Nullable Integer keepCount,
             @Nullable Integer keepDays) {}
+
+    /**
+     * An LDAP directory or an OpenID provider.
+     *
+     * @param settings by the names of the options of {@code operator provider}
+     * @param authorities empty for those of the system
+     */
+    record Provider(
+            String kind,
+            Map<String, String> settings,
+            @Nullable List<X509Certificate> authorities) {
+        static final String TRUSTED_CA = "trusted-ca";
+
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        static Provider of(Map<String, String> entries) {
+            Map<String, String> settings = new LinkedHashMap<>(entries);
+            String kind = Objects.requireNonNullElse(settings.remove("kind"), "");
+            String pem = settings.remove(TRUSTED_CA);
+            require(
+                    settings.keySet().stream().noneMatch(it -> it.contains("secret") || it.contains("password")),
+                    "a secret cannot be in this file; put it into NAME.secret in the directory of --pin-directory");
+            require(
+                    pem == null
+                            || pem.isEmpty()
+                            || (pem.contains("-----BEGIN CERTIFICATE") && !pem.contains("PRIVATE KEY")),
+                    TRUSTED_CA + " must be the text of certificates in PEM, and nothing else");
+            var _ = ProviderRequest.of(kind, settings);
+            return new Provider(kind, settings, pem == null ? null : CertificatesPem.read(pem));
+        }
+    }
+
+    /** @param tokens null for the whole cluster */
+    record Assignment(
+            @Nullable String provider,
+            @Nullable String group,
+            @Nullable String name,
+            List<String> roles,
+            @Nullable List<String> tokens) {
+        Assignment {
+            require((group == null) != (name == null), "specify either group or name");
+            require(roles != null && !roles.isEmpty(), "roles must list at least one role");
+            require(
+                    tokens == null || !tokens.isEmpty(),
+                    "tokens must not be empty; leave it out for the whole cluster");
+        }
+
+        String providerName() {
+            return provider == null ? "certificate" : provider;
+        }
+    }
+
+    /**
+     * The approval rules of the cluster, or of one token.
+     *
+     * @param require numbers of approvals by effect, which replace those of the preset
+     */
+    record Approvals(
+            @Nullable String preset,
+            @Nullable Map<String, Integer> require,
+            @Nullable Map<String, Approvals> tokens) {
+        Approvals {
+            DesiredState.require(
+                    preset == null || ApprovalPreset.withLabel(preset).isPresent(),
+                    "preset must be two-person, standard or none");
+            for (String effect : orEmpty(require).keySet()) {
+                DesiredState.require(
+                        Effect.withLabel(effect).isPresent(),
+                        "an effect must be one of "
+                                + Stream.of(Effect.values()).map(Effect::label).collect(Collectors.joining(", ")));
+            }
+            for (Approvals token : orEmpty(tokens).values()) {
+                DesiredState.require(token.tokens() == null, "the rules of a token cannot have tokens");
+                for (String effect : orEmpty(token.require()).keySet()) {
+                    DesiredState.require(
+                            Effect.withLabel(effect).orElseThrow().occursInTokens(),
+                            "the effect " + effect + " cannot have a rule for one token");
+                }
+            }
+        }
+
+        /** Those of the cluster, and then those of the tokens. */
+        List<Rule> rules() {
+            List<Rule> rules = new ArrayList<>(rulesIn(null));
+            orEmpty(tokens).forEach((label, token) -> rules.addAll(token.rulesIn(label)));
+            return rules;
+        }
+
+        private Collection<Rule> rulesIn(@Nullable String token) {
+            Map<String, Rule> rules = new LinkedHashMap<>();
+            if (preset != null) {
+                RuleChange.of(ApprovalPreset.withLabel(preset).orElseThrow(), token)
+                        .rules()
+                        .forEach(it -> rules.put(it.effect(), it));
+            }
+            orEmpty(require).forEach((effect, approvers) -> rules.put(effect, new Rule(effect, token, approvers)));
+            return rules.values();
+        }
+    }
 
     record Period(int seconds) {
         @JsonCreator(mode = JsonCreator.Mode.DELEGATING)

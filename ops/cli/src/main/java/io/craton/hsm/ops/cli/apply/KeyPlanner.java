@@ -9,6 +9,7 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.object.TagNotation;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
 import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyDetails;
@@ -53,12 +54,8 @@ final class KeyPlanner {
             return;
         }
         KeyEntry present = details == null ? null : details.key();
-        if (present == null && !wanted.expectedOrigin().equals(Key.GENERATED)) {
-            subject.conflict("it does not exist, and only a key without an origin in the file is generated");
-            return;
-        }
         if (present == null) {
-            generate(wanted);
+            planMissing(wanted);
         } else if (matchesFixedProperties(present, wanted)) {
             tags(present.tags(), wanted.tags());
             String state = present.deletionAt() != null
@@ -68,14 +65,50 @@ final class KeyPlanner {
                 warnings.accept(
                         "Warning: key " + Wording.quote(name) + " in " + Tokens.name(token) + " is " + state + ".");
             }
+            if (wanted.limits() != null) {
+                limits(read(KeyApi.SHOW_LIMITS).limits(), wanted.limits());
+            }
+            if (wanted.rotation() != null) {
+                rotation(read(KeyApi.VERSIONS).schedule(), wanted.rotation());
+            }
+        }
+    }
+
+    /**
+     * For an operator who may not read keys: compares what every role sees in the inventory, and notes the rest.
+     *
+     * @param inventory all keys of the token
+     */
+    void planReadOnly(DesiredState.Key wanted, List<InventoryKey> inventory) {
+        List<InventoryKey> named =
+                inventory.stream().filter(it -> it.label().equals(name)).toList();
+        if (inventory.stream().anyMatch(InventoryKey::locked) && named.stream().noneMatch(it -> hasSecret(it.kind()))) {
+            subject.notCompared("whether it exists, because its token is attended");
+        } else if (named.isEmpty()) {
+            planMissing(wanted);
+        } else if (named.size() > 1) {
+            subject.notCompared("everything, because several keys have this name");
         } else {
+            InventoryKey key = named.getFirst();
+            if (isSame(fixedProperties(key.kind(), key.algorithm(), key.extractable(), key.usages(), wanted))) {
+                subject.notCompared("owner, origin"
+                        + (wanted.bound() == null ? "" : ", bound")
+                        + (wanted.tags() == null ? "" : ", tags")
+                        + (wanted.limits() == null ? "" : ", limits")
+                        + (wanted.rotation() == null ? "" : ", rotation"));
+            }
+        }
+    }
+
+    private void planMissing(DesiredState.Key wanted) {
+        if (!wanted.expectedOrigin().equals(Key.GENERATED)) {
+            subject.conflict("it does not exist, and only a key without an origin in the file is generated");
             return;
         }
-        if (wanted.limits() != null) {
-            limits(present == null ? List.of() : read(KeyApi.SHOW_LIMITS).limits(), wanted.limits());
-        }
+        generate(wanted);
+        limits(List.of(), DesiredState.orEmpty(wanted.limits()));
         if (wanted.rotation() != null) {
-            rotation(present == null ? null : read(KeyApi.VERSIONS).schedule(), wanted.rotation());
+            rotation(null, wanted.rotation());
         }
     }
 
@@ -146,24 +179,39 @@ final class KeyPlanner {
         return "generate " + KeySpec.named(type) + flags;
     }
 
+    /** @param kind as {@link KeyEntry} has it */
+    static boolean hasSecret(String kind) {
+        return List.of("key-pair", "private-key", "secret-key").contains(kind);
+    }
+
     private boolean matchesFixedProperties(KeyEntry present, DesiredState.Key wanted) throws CliException {
-        Differences fixed = new Differences();
-        boolean hasSecret = List.of("key-pair", "private-key", "secret-key").contains(present.kind());
+        Differences fixed =
+                fixedProperties(present.kind(), present.algorithm(), present.extractable(), present.usages(), wanted);
         fixed.of("name", present.name(), name);
-        fixed.of(
-                "type",
-                hasSecret ? present.algorithm() : present.kind(),
-                KeySpec.named(wanted.type()).toString());
-        fixed.of("extractable", present.extractable() != null, wanted.extractable());
         if (wanted.bound() != null) {
             fixed.of("bound", !read(KeyApi.SHOW).mechanisms().isEmpty(), wanted.bound());
         }
+        return isSame(fixed);
+    }
+
+    private static Differences fixedProperties(
+            String kind, String algorithm, @Nullable String extractable, List<String> usages, DesiredState.Key wanted) {
+        Differences fixed = new Differences();
+        fixed.of(
+                "type",
+                hasSecret(kind) ? algorithm : kind,
+                KeySpec.named(wanted.type()).toString());
+        fixed.of("extractable", extractable != null, wanted.extractable());
         if (wanted.usage() != null) {
             fixed.of(
                     "usage",
-                    KeyPurpose.words(KeyPurpose.ofUsages(present.usages())),
+                    KeyPurpose.words(KeyPurpose.ofUsages(usages)),
                     KeyPurpose.words(KeyPurpose.parse(wanted.usageText())));
         }
+        return fixed;
+    }
+
+    private boolean isSame(Differences fixed) {
         if (fixed.exist()) {
             subject.conflict(fixed + " needs a new key; give it another name in the file");
         }

@@ -34,7 +34,8 @@ final class Plan {
     /** A change as {@code -o json} shows it. */
     record Entry(Section section, String subject, Action action, String description, State state, String detail) {}
 
-    record Report(String cluster, List<Entry> changes) {}
+    /** @param notCompared what the operator's roles do not show */
+    record Report(String cluster, List<Entry> changes, List<String> notCompared) {}
 
     /** One request to the cluster. */
     static final class Change {
@@ -76,7 +77,7 @@ final class Plan {
         }
     }
 
-    /** A token, key, application or schedule, to which a planner adds changes. */
+    /** A token, key, application or other thing in a file, to which a planner adds changes. */
     final class Subject {
         private final Section section;
         private final String name;
@@ -108,6 +109,11 @@ final class Plan {
             warnings.add("  Warning: " + warning);
         }
 
+        /** Notes that the operator cannot see whether this part of it matches. */
+        void notCompared(String part) {
+            notCompared.add(name + ": " + part);
+        }
+
         void conflict(String description) {
             add(Action.conflict, description, () -> {
                 throw new IllegalStateException("a plan with a conflict is not executed");
@@ -116,14 +122,22 @@ final class Plan {
     }
 
     private final List<Change> changes = new ArrayList<>();
+    private final List<String> notCompared = new ArrayList<>();
 
     Subject subject(Section section, String name) {
         return new Subject(section, name);
     }
 
-    /** The changes that the section has so far. */
-    List<Change> changes(Section section) {
-        return changes.stream().filter(it -> it.subject.section == section).toList();
+    /** The changes that these sections have so far. */
+    List<Change> changes(Section... sections) {
+        List<Section> wanted = List.of(sections);
+        return changes.stream()
+                .filter(it -> wanted.contains(it.subject.section))
+                .toList();
+    }
+
+    List<String> notCompared() {
+        return List.copyOf(notCompared);
     }
 
     List<Entry> entries() {
@@ -136,14 +150,14 @@ final class Plan {
     /** The changes, grouped by their subjects. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        Subject previous = null;
+        String previous = null;
         for (Change change : changes) {
-            if (change.subject != previous) {
+            if (!change.subject.name.equals(previous)) {
                 lines.add(change.subject.name);
                 lines.addAll(change.subject.warnings);
             }
             lines.add("  " + change.action.sign + " " + change.description);
-            previous = change.subject;
+            previous = change.subject.name;
         }
         return lines;
     }

@@ -8,7 +8,10 @@ enum Section {
     tokens(AdminOperation.TOKEN_CREATE),
     keys(AdminOperation.KEY_GENERATE),
     applications(AdminOperation.APPLICATION_CREATE),
-    backups(AdminOperation.BACKUP_SCHEDULE_SET);
+    backups(AdminOperation.BACKUP_SCHEDULE_SET),
+    providers(AdminOperation.PROVIDER_SET),
+    roles(AdminOperation.ROLE_GRANT),
+    approvals(AdminOperation.APPROVAL_RULE_SET);
 
     /** Only to refuse a plan before its first change. The nodes check every request. */
     final Permission permission;

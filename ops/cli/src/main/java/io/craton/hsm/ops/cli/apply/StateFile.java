@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
@@ -67,12 +69,22 @@ final class StateFile {
         }
     }
 
+    /** Why a file with this part would be refused; empty if it is valid. */
+    static Optional<String> problemOf(JsonNode part, Class<?> type) {
+        try {
+            var _ = YAML.treeToValue(part, type);
+            return Optional.empty();
+        } catch (JsonProcessingException e) {
+            return Optional.of(e instanceof JsonMappingException invalid ? problem(invalid) : e.getOriginalMessage());
+        }
+    }
+
     /** Checks the syntax, and returns the line of each setting by its JSON pointer. */
     private static Map<String, Integer> scan(byte[] bytes) throws IOException {
         Map<String, Integer> lines = new HashMap<>();
         try (YAMLParser parser = YAML.getFactory().createParser(bytes)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
-                throw new JsonParseException(parser, "expected tokens, applications or backups");
+                throw new JsonParseException(parser, "expected tokens, applications or another section");
             }
             while (!parser.getParsingContext().inRoot()) {
                 JsonToken token = parser.nextToken();

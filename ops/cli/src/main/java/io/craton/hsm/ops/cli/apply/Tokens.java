@@ -9,13 +9,8 @@ import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.client.TokenTarget;
-import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.program.ExitCode;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,24 +22,21 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** The cluster's tokens by label, with their PINs. Closing wipes the PINs. */
-final class Tokens implements AutoCloseable {
+/** The cluster's tokens by label, and their PINs. */
+final class Tokens {
     private final AdminClient client;
-    private final @Nullable Path pinDirectory;
+    private final Secrets secrets;
     private final List<SlotView> slots;
     private final Map<String, Plan.Change> creations = new HashMap<>();
     private final Map<String, Integer> createdSlots = new HashMap<>();
-    private final Map<String, Pin> pins = new HashMap<>();
-    private final List<AdminClient.Attempt<Pin>> neededPins = new ArrayList<>();
 
     /** The tokens that are attended before or after the plan. */
     private final Set<String> attended = new HashSet<>();
 
-    Tokens(AdminClient client, @Nullable Path pinDirectory) throws CliException {
+    Tokens(AdminClient client, Secrets secrets) throws CliException {
         this.client = client;
-        this.pinDirectory = pinDirectory;
+        this.secrets = secrets;
         this.slots = read(client);
         slots.stream().filter(it -> !it.isUnattended()).forEach(it -> attended.add(it.label()));
     }
@@ -58,6 +50,10 @@ final class Tokens implements AutoCloseable {
                     ExitCode.UNAVAILABLE, "not all tokens answer, so nothing was changed; see 'craton-admin status'");
         }
         return slots.stream().filter(SlotView::hasToken).toList();
+    }
+
+    List<SlotView> all() {
+        return slots;
     }
 
     Optional<SlotView> find(String label) throws CliException {
@@ -132,7 +128,7 @@ final class Tokens implements AutoCloseable {
             attended.add(label);
         }
         if (unattended != null && present != null && unattended != present.unattended()) {
-            neededPins.add(() -> userPin(label));
+            secrets.need(() -> userPin(label));
             subject.add(
                     Plan.Action.change,
                     unattended
@@ -172,7 +168,8 @@ final class Tokens implements AutoCloseable {
         Integer length = settings.of("min-pin-length", null, wanted.minPinLength());
         String device = settings.of("device", null, wanted.device());
         Boolean unattended = settings.of("unattended", null, Boolean.FALSE.equals(wanted.unattended()) ? false : null);
-        neededPins.addAll(List.of(() -> soPin(label), () -> userPin(label)));
+        secrets.need(() -> soPin(label));
+        secrets.need(() -> userPin(label));
         Plan.Change creation = subject.add(Plan.Action.add, settings.after("create"), () -> {
             var request =
                     new TokenApi.CreateRequest(label, soPin(label), userPin(label), null, length, device, unattended);
@@ -187,11 +184,8 @@ final class Tokens implements AutoCloseable {
         subject.barrier();
     }
 
-    /** Before the first change: reads the PINs, and checks that no token was replaced while the operator read the plan. */
-    void prepare() throws CliException {
-        for (AdminClient.Attempt<Pin> pin : neededPins) {
-            pin.make();
-        }
+    /** Before the first change: checks that no token was replaced while the operator read the plan. */
+    void requireUnchanged() throws CliException {
         if (!identities(read(client)).containsAll(identities(slots))) {
             throw new CliException(
                     ExitCode.FAILED,
@@ -218,27 +212,8 @@ final class Tokens implements AutoCloseable {
         return pin(label, "SO");
     }
 
-    /** The file cannot name the source of a PIN, or its author could choose the PIN. */
     private Pin pin(String label, String kind) throws CliException {
-        String file = AdminCommand.encoded(label) + "." + kind.toLowerCase(Locale.ROOT) + ".pin";
-        Pin pin = pins.get(file);
-        if (pin == null) {
-            String from = pinDirectory == null
-                    ? null
-                    : pinDirectory.toAbsolutePath().resolve(file).toString();
-            String name = PlainText.of(kind + " PIN of " + name(label));
-            String option = "--pin-directory with a file " + file;
-            pin = new Pin(
-                    creations.containsKey(label)
-                            ? SecretSource.readNew(from, "The new " + name, option)
-                            : SecretSource.read(from, "The " + name, option));
-            pins.put(file, pin);
-        }
-        return pin;
-    }
-
-    @Override
-    public void close() {
-        pins.values().forEach(Pin::close);
+        String suffix = "." + kind.toLowerCase(Locale.ROOT) + ".pin";
+        return secrets.read(label, suffix, kind + " PIN of " + name(label), creations.containsKey(label));
     }
 }

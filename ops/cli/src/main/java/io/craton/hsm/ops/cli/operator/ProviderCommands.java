@@ -2,7 +2,6 @@ package io.craton.hsm.ops.cli.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.cli.client.AdminClient;
@@ -17,11 +16,10 @@ import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.ExitCode;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,22 +39,11 @@ import picocli.CommandLine.Parameters;
             ProviderCommands.Remove.class
         })
 final class ProviderCommands {
-    /** Leaves room for the other fields of a request. */
-    private static final int MAX_PEM_CHARS = 20_000;
-
     private ProviderCommands() {}
 
-    private static Optional<JsonNode> find(AdminClient client, String name) throws CliException {
-        return client.call(AdminOperation.PROVIDER_LIST)
-                .path("providers")
-                .valueStream()
-                .filter(provider -> provider.path("name").asText().equals(name))
-                .findFirst();
-    }
-
     /** Base class of the commands that add or change a provider. They test the connection before they save. */
-    private abstract static class Save extends AdminCommand {
-        final Map<String, Object> fields = new LinkedHashMap<>();
+    abstract static class Save extends AdminCommand {
+        final ProviderRequest request;
         private final String secretName;
 
         @Parameters(
@@ -86,7 +73,7 @@ final class ProviderCommands {
 
         Save(String kind, String secretName) {
             this.secretName = secretName;
-            fields.put("kind", kind);
+            this.request = new ProviderRequest(kind);
         }
 
         @Override
@@ -95,50 +82,33 @@ final class ProviderCommands {
                 throw new CliException(ExitCode.USAGE, "--dry-run and --no-test exclude each other");
             }
             if (authorities != null) {
-                fields.put("authorities", certificates(authorities));
+                request.trust(certificates(authorities));
             }
             AdminClient client = client();
-            char[] secret = secretFile != null || find(client, name).isEmpty()
-                    ? SecretSource.read(secretFile, secretName, "--secret-file")
-                    : new char[0];
+            char[] secret =
+                    secretFile != null || ProviderRequest.find(client, name).isEmpty()
+                            ? SecretSource.read(secretFile, secretName, "--secret-file")
+                            : new char[0];
             try {
                 if (!noTest) {
-                    JsonNode check = send(client, AdminOperation.PROVIDER_TEST_SETTINGS, secret);
+                    JsonNode check = request.send(client, AdminOperation.PROVIDER_TEST_SETTINGS, name, secret);
                     boolean works = check.path("ok").asBoolean();
                     if (dryRun || !works) {
                         done(check, name + ": " + check.path("words").asText() + " Nothing was saved.");
                         return works ? ExitCode.OK : ExitCode.FAILED;
                     }
                 }
-                JsonNode saved = send(client, AdminOperation.PROVIDER_SET, secret);
+                JsonNode saved = request.send(client, AdminOperation.PROVIDER_SET, name, secret);
                 return done(saved, saved.path("words").asText());
             } finally {
                 Arrays.fill(secret, '\0');
             }
         }
 
-        private JsonNode send(AdminClient client, AdminOperation operation, char[] secret) throws CliException {
-            try (RequestBody body = new RequestBody().put("provider", name)) {
-                fields.forEach((field, value) -> {
-                    if (value instanceof Integer number) {
-                        body.put(field, number);
-                    } else {
-                        body.put(field, value.toString());
-                    }
-                });
-                return client.send(operation, secret.length == 0 ? body : body.secret("secret", secret));
-            }
-        }
-
         /** Only the certificates are sent, even if the file also contains a private key. */
-        private static String certificates(Path file) throws CliException {
+        private static List<X509Certificate> certificates(Path file) throws CliException {
             try {
-                String pem = CertificatesPem.write(PemFiles.certificates(file));
-                if (pem.length() > MAX_PEM_CHARS) {
-                    throw new CliException(
-                            ExitCode.USAGE, file + " has too many certificates; give only the provider's CAs");
-                }
-                return pem;
+                return PemFiles.certificates(file);
             } catch (TlsFilesException e) {
                 throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
             }
@@ -164,22 +134,22 @@ final class ProviderCommands {
                 paramLabel = "HOST:PORT",
                 description = "1 to 8 servers in order of preference, separated by commas.")
         void servers(String value) {
-            fields.put("servers", value);
+            request.fields.put("servers", value);
         }
 
         @Option(names = "--security", paramLabel = "MODE", description = "ldaps (default) or start-tls.")
         void security(String value) {
-            fields.put("security", value);
+            request.fields.put("security", value);
         }
 
         @Option(names = "--account-dn", paramLabel = "DN", description = "The service account for searches.")
         void accountDn(String value) {
-            fields.put("accountDn", value);
+            request.fields.put("accountDn", value);
         }
 
         @Option(names = "--people-base", paramLabel = "DN", description = "The DN below which the people are.")
         void peopleBase(String value) {
-            fields.put("peopleBase", value);
+            request.fields.put("peopleBase", value);
         }
 
         @Option(
@@ -187,7 +157,7 @@ final class ProviderCommands {
                 paramLabel = "NAME",
                 description = "The attribute with the sign-in name (default: uid).")
         void nameAttribute(String value) {
-            fields.put("nameAttribute", value);
+            request.fields.put("nameAttribute", value);
         }
 
         @Option(
@@ -195,12 +165,12 @@ final class ProviderCommands {
                 paramLabel = "NAME",
                 description = "The object class of people (default: person).")
         void objectClass(String value) {
-            fields.put("objectClass", value);
+            request.fields.put("objectClass", value);
         }
 
         @Option(names = "--groups-base", paramLabel = "DN", description = "The DN below which the groups are.")
         void groupsBase(String value) {
-            fields.put("groupsBase", value);
+            request.fields.put("groupsBase", value);
         }
 
         @Option(
@@ -210,12 +180,12 @@ final class ProviderCommands {
                         "The attribute with the members of a group: member (default), uniqueMember, or memberUid for"
                                 + " posixGroup.")
         void memberAttribute(String value) {
-            fields.put("memberAttribute", value);
+            request.fields.put("memberAttribute", value);
         }
 
         @Option(names = "--max-depth", paramLabel = "N", description = "Levels of nested groups, 1 to 16 (default: 4).")
         void maxDepth(int value) {
-            fields.put("maxDepth", value);
+            request.fields.put("maxDepth", value);
         }
     }
 
@@ -234,17 +204,17 @@ final class ProviderCommands {
 
         @Option(names = "--issuer", paramLabel = "URL", description = "The issuer, exactly as the provider writes it.")
         void issuer(String value) {
-            fields.put("issuer", value);
+            request.fields.put("issuer", value);
         }
 
         @Option(names = "--client-id", paramLabel = "ID", description = "The client ID of the cluster.")
         void clientId(String value) {
-            fields.put("clientId", value);
+            request.fields.put("clientId", value);
         }
 
         @Option(names = "--redirect", paramLabel = "URL", description = "https://CONSOLE/sign-in/oidc/NAME/return.")
         void redirect(String value) {
-            fields.put("redirect", value);
+            request.fields.put("redirect", value);
         }
 
         @Option(
@@ -252,7 +222,7 @@ final class ProviderCommands {
                 paramLabel = "CLAIM",
                 description = "The claim with the operator's name (default: sub).")
         void nameClaim(String value) {
-            fields.put("nameClaim", value);
+            request.fields.put("nameClaim", value);
         }
 
         @Option(
@@ -260,17 +230,17 @@ final class ProviderCommands {
                 paramLabel = "CLAIM",
                 description = "The claim with the groups (default: groups).")
         void groupsClaim(String value) {
-            fields.put("groupsClaim", value);
+            request.fields.put("groupsClaim", value);
         }
 
         @Option(names = "--scopes", paramLabel = "SCOPES", description = "Scopes besides openid, separated by commas.")
         void scopes(String value) {
-            fields.put("scopes", value);
+            request.fields.put("scopes", value);
         }
 
         @Option(names = "--answer-seconds", paramLabel = "N", description = "Time limit for an answer (default: 5).")
         void answerSeconds(int value) {
-            fields.put("answerSeconds", value);
+            request.fields.put("answerSeconds", value);
         }
 
         @Option(
@@ -278,7 +248,7 @@ final class ProviderCommands {
                 paramLabel = "N",
                 description = "Allowed difference between the clocks (default: 30).")
         void clockSkewSeconds(int value) {
-            fields.put("clockSkewSeconds", value);
+            request.fields.put("clockSkewSeconds", value);
         }
 
         @Option(
@@ -286,7 +256,7 @@ final class ProviderCommands {
                 paramLabel = "N",
                 description = "How long the provider's keys are used (default: 300).")
         void keyAgeSeconds(int value) {
-            fields.put("keyAgeSeconds", value);
+            request.fields.put("keyAgeSeconds", value);
         }
 
         @Option(
@@ -294,7 +264,7 @@ final class ProviderCommands {
                 paramLabel = "N",
                 description = "How much longer, while the provider is down (default: 240).")
         void outageMinutes(int value) {
-            fields.put("outageMinutes", value);
+            request.fields.put("outageMinutes", value);
         }
     }
 
@@ -305,17 +275,11 @@ final class ProviderCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode provider = find(client(), name)
+            JsonNode provider = ProviderRequest.find(client(), name)
                     .orElseThrow(() -> new CliException(ExitCode.FAILED, "there is no provider named " + name));
             TextTable table = new TextTable("SETTING", "VALUE");
             table.row("kind", provider.path("kind").asText());
-            provider.path("settings")
-                    .forEach(setting -> table.row(
-                            setting.path("name")
-                                    .asText()
-                                    .replaceAll("([A-Z])", "-$1")
-                                    .toLowerCase(Locale.ROOT),
-                            setting.path("value").asText()));
+            ProviderRequest.settings(provider).forEach((setting, value) -> table.row(setting, value));
             provider.path("facts")
                     .valueStream()
                     .filter(fact -> provider.path("settings").isEmpty()
@@ -344,10 +308,8 @@ final class ProviderCommands {
         public Integer call() throws CliException {
             confirmation.require(() -> "This deletes the settings, the secret and the role assignments of " + name
                     + ", and signs out its operators.");
-            try (RequestBody body = new RequestBody().put("provider", name)) {
-                JsonNode done = send(body);
-                return done(done, done.path("words").asText());
-            }
+            JsonNode done = ProviderRequest.remove(client(), name);
+            return done(done, done.path("words").asText());
         }
     }
 

@@ -46,6 +46,18 @@ class StateFileTest {
         applications: {web: {interfaces: [all]}} | an interface is one of
         applications: {web: {interfaces: []}} | must not be empty
         applications: {"a b": {}} | a name has 1 to 64
+        providers: {a: {issuer: x}} | kind must be ldap or oidc
+        providers: {a: {kind: ldap, issuer: x}} | unknown setting "issuer"; expected kind, trusted-ca, account-dn,
+        providers: {a: {kind: ldap, max-depth: deep}} | must be a whole number
+        providers: {a: {kind: oidc, secret: x}} | a secret cannot be in this file
+        providers: {a: {kind: oidc, secret-file: /etc/shadow}} | a secret cannot be in this file
+        providers: {a: {kind: oidc, trusted-ca: ca.pem}} | the text of certificates
+        roles: [{group: a, name: b, roles: [viewer]}] | either group or name
+        roles: [{group: a}] | at least one role
+        roles: [{group: a, roles: [viewer], tokens: []}] | must not be empty
+        approvals: {preset: strict} | preset must be
+        approvals: {require: {key.destroy: 1}} | an effect must be one of
+        approvals: {tokens: {a: {require: {cluster: 1}}}} | cannot have a rule for one token
         backups: {keep-days: 010} | begin with 0
         backups: {keep-days: 0.5} | expected a whole number
         backups: {keep-days: ""} | expected a whole number
