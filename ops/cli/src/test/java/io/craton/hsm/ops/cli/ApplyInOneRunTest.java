@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ApplyInOneRunTest {
     private static final String KEY = """
         {"name": "tls", "label": "tls", "kind": "key-pair", "algorithm": "EC P-256", "usages": ["sign"],
-         "tags": {"team": "007"}, "availability": {"level": "enabled"}}
+         "tags": {"team": "007"}, "availability": {"level": "enabled", "reasons": []}}
         """;
 
     private static final String EVERYTHING = """
