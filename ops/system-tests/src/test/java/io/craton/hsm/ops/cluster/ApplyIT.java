@@ -99,7 +99,7 @@ class ApplyIT {
     @Test
     void showsTheDifferenceBeforeItChangesAnything() {
         assertThat(ended(ExitCode.DIFFERENT, dryRun))
-                .contains("+ create", "+ generate AES 256", "+ register", "+ grant crypto-officer", "every 0s -> 6h");
+                .contains("+ create", "+ generate AES 256", "+ register", "+ grant auditor", "every 0s -> 6h");
         assertThat(ended(ExitCode.USAGE, unconfirmed)).contains("+ generate AES 256", "--yes");
         assertThat(ended(ExitCode.USAGE, withoutPin)).contains("shop.so.pin");
         assertThat(tokensBefore).doesNotContain(" shop ");

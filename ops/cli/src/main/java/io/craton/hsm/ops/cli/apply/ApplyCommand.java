@@ -61,7 +61,7 @@ import picocli.CommandLine.Parameters;
             "      interfaces: [pkcs11]",
             "      credentials: [\"user:www-data\"]",
             "      grants: [{token: shop, key: tls, allow: [sign]}]",
-            "  roles: [{group: ou=shop, roles: [crypto-officer], tokens: [shop]}]",
+            "  roles: [{group: ou=shop, roles: [auditor], tokens: [shop]}]",
             "  approvals: {preset: standard}",
             "  backups: {every: 6h, keep-days: 30}"
         })
