@@ -525,7 +525,8 @@ public enum AdminOperation {
             MANAGE_OBJECTS,
             "List the keys in a token's device",
             NONE,
-            Trait.LOGIN),
+            Trait.LOGIN,
+            Trait.ALL_TOKENS),
     DEVICE_ADOPT(
             "device.adopt",
             POST,
@@ -533,7 +534,8 @@ public enum AdminOperation {
             MANAGE_OBJECTS,
             "Make an existing key of a device usable through a token",
             Set.of(OVERRIDE),
-            Trait.LOGIN),
+            Trait.LOGIN,
+            Trait.ALL_TOKENS),
 
     // Registered applications
     APPLICATION_LIST_REGISTERED(
@@ -1312,6 +1314,8 @@ public enum AdminOperation {
     private enum Trait {
         /** Although the path names no token, a role that is limited to tokens is enough. The route keeps to them. */
         TEAMS,
+        /** Although the path names one token, the operation reaches what belongs to others. */
+        ALL_TOKENS,
         /** The request can contain a PIN, a password or a sign-in token. */
         SECRET,
         /** The request logs in to its token, which takes the user PIN if the token is attended. */
@@ -1333,6 +1337,7 @@ public enum AdminOperation {
     private final String title;
     private final Set<Effect> effects;
     private final boolean isForTeams;
+    private final boolean concernsAllTokens;
     private final boolean carriesSecret;
     private final boolean returnsSecret;
     private final boolean logsIn;
@@ -1352,6 +1357,7 @@ public enum AdminOperation {
         this.title = title;
         this.effects = effects;
         this.isForTeams = Arrays.asList(traits).contains(Trait.TEAMS);
+        this.concernsAllTokens = Arrays.asList(traits).contains(Trait.ALL_TOKENS);
         this.carriesSecret = Arrays.asList(traits).contains(Trait.SECRET);
         this.logsIn = Arrays.asList(traits).contains(Trait.LOGIN);
         this.returnsSecret = Arrays.asList(traits).contains(Trait.RETURNS_SECRET);
@@ -1445,7 +1451,12 @@ public enum AdminOperation {
 
     /** Whether a role that is limited to tokens can be enough. Otherwise the role must cover the whole cluster. */
     public boolean isForTeams() {
-        return isForTeams || namesToken();
+        return isForTeams || staysInToken();
+    }
+
+    /** Whether the operation concerns only the token that its path names. */
+    public boolean staysInToken() {
+        return namesToken() && !concernsAllTokens;
     }
 
     public boolean carriesSecret() {

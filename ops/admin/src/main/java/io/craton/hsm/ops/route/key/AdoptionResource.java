@@ -16,7 +16,6 @@ import io.craton.hsm.crypto.custody.DeviceCustodian.FoundKey;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.ops.api.token.DeviceApi;
 import io.craton.hsm.ops.api.token.DeviceApi.ExistingKey;
-import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.Route;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -36,13 +35,8 @@ final class AdoptionResource {
 
     List<Route<?, ?>> routes() {
         return List.of(
-                inAllTokens(routes.direct(DeviceApi.KEYS, call -> new DeviceApi.ExistingKeys(existing(call)))),
-                inAllTokens(routes.planned(DeviceApi.ADOPT, this::adopt)));
-    }
-
-    /** A device also holds the keys of other tokens. */
-    private static Route<?, ?> inAllTokens(Route<?, ?> route) {
-        return route.assessedBy(_ -> Impact.of(route.operation()));
+                routes.direct(DeviceApi.KEYS, call -> new DeviceApi.ExistingKeys(existing(call))),
+                routes.planned(DeviceApi.ADOPT, this::adopt));
     }
 
     private static DeviceBinding device(KeyCall<?> call) {

@@ -88,7 +88,7 @@ public final class ApprovalGate {
         AdminOperation operation = route.operation();
         Impact impact = route.assessor() instanceof Function<ApiCall<Q>, Impact> assessor
                 ? assessor.apply(call)
-                : Impact.of(operation, operation.namesToken() ? SlotSet.of(Parameters.slot(call)) : SlotSet.ALL);
+                : Impact.of(operation, operation.staysInToken() ? SlotSet.of(Parameters.slot(call)) : SlotSet.ALL);
         impact.requireAllowed(call.caller());
         return impact;
     }
