@@ -25,7 +25,7 @@ public final class OperatorClient {
     /**
      * Calls an operation once.
      *
-     * @param fields of the request: strings, integers, and secrets as {@code char[]}
+     * @param fields of the request: strings, lists of strings, integers, booleans, and secrets as {@code char[]}
      * @return the response; empty if the change now waits for approval
      */
     public Optional<JsonNode> call(AdminOperation operation, Map<String, ?> fields, Object... pathValues)
@@ -36,7 +36,11 @@ public final class OperatorClient {
                 switch (value) {
                     case Integer number -> body.put(name, number.longValue());
                     case char[] secret -> body.secret(name, secret);
-                    default -> body.put(name, value.toString());
+                    case Boolean flag -> body.put(name, flag.booleanValue());
+                    case String text -> body.put(name, text);
+                    case List<?> texts ->
+                        body.put(name, texts.stream().map(String.class::cast).toList());
+                    default -> throw new IllegalArgumentException("the field " + name + " has an unsupported type");
                 }
             });
             return Optional.of(client.send(operation, body, pathValues));
