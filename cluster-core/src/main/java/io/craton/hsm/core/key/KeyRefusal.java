@@ -93,8 +93,8 @@ public enum KeyRefusal implements Reason.WithFault {
     NOT_RECOVERABLE("The deletion was scheduled through another interface. Cancel it there."),
     RESTRICTION_LOST(
             "The key is disabled, suspended, deactivated or compromised, or has dates, permitted operations, usage"
-                + " limits or a scheduled deletion. An import would undo that. Lift the restriction, or schedule the"
-                + " deletion of the key.");
+                    + " limits or a scheduled deletion. An import would undo that. Lift the restriction, or schedule the"
+                    + " deletion of the key.");
 
     private final Fault fault;
     private final String text;

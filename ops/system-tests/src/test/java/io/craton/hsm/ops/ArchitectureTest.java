@@ -214,8 +214,8 @@ class ArchitectureTest {
     @Test
     void makesOutboundCallsOnlyUnderADeadline() {
         String connects = "java.net.Socket.(connect\\(|<init>\\(java.(lang.String|net.InetAddress)).*"
-            + "|javax.net.(ssl.SSLSocket.connect\\(|(ssl.SSL)?SocketFactory.createSocket\\(java.(lang.String|net.InetAddress)).*"
-            + "|java.net.(URL.open\\w+|http.HttpClient.new\\w+)\\(.*|java.lang.(ProcessBuilder.start|Runtime.exec)\\(.*";
+                + "|javax.net.(ssl.SSLSocket.connect\\(|(ssl.SSL)?SocketFactory.createSocket\\(java.(lang.String|net.InetAddress)).*"
+                + "|java.net.(URL.open\\w+|http.HttpClient.new\\w+)\\(.*|java.lang.(ProcessBuilder.start|Runtime.exec)\\(.*";
         String allowed = "Deadline|BoundedHttp"
                 // They pass the connection or the process to a Deadline or a ProgramResult.
                 + "|ApiTransport|TpmTools|Systemd|CleanBuild"
@@ -236,9 +236,9 @@ class ArchitectureTest {
     @Test
     void letsANodeReadTheClockOfItsMachineOnlyInTheListedClasses() {
         String reads = "java.lang.System.currentTimeMillis\\(\\)|java.time.\\w+.now\\((java.time.ZoneId)?\\)"
-            + "|java.time.(Clock|InstantSource).(system|tick[A-Z])\\w*\\(.*|java.util.(Date|GregorianCalendar).<init>\\(\\)"
-            + "|java.util.Calendar.getInstance\\(.*|java.security.cert.X509Certificate.checkValidity\\(\\)"
-            + "|javax.net.ssl.TrustManagerFactory.getInstance\\(.*";
+                + "|java.time.(Clock|InstantSource).(system|tick[A-Z])\\w*\\(.*|java.util.(Date|GregorianCalendar).<init>\\(\\)"
+                + "|java.util.Calendar.getInstance\\(.*|java.security.cert.X509Certificate.checkValidity\\(\\)"
+                + "|javax.net.ssl.TrustManagerFactory.getInstance\\(.*";
         String allowed = "TimeOfDay|DatedTrust|TrustedTls"
                 // They pass the clock to the vote, or compare it with the result.
                 + "|ServingParts|ClockCheck|ClockMetrics"
@@ -374,8 +374,8 @@ class ArchitectureTest {
         String internal = "adapter|backend|encoding|engine|integrity|key|libcrypto|memory|selftest|stateful";
         String exported =
                 "UsableKey|PartialOperation|SignedFile|SigningKey|GeneratedKeyPair|KeyImport|KeyPairParameters"
-                    + "|LibcryptoSettings|SecretMemory|SecretMemoryException|BackendStatus|KnownAnswers?|SelfTestResult"
-                    + "|PemBlock|KeyTemplates|SignatureScheme|EcdsaSignature|PssSalt|CryptoStartException";
+                        + "|LibcryptoSettings|SecretMemory|SecretMemoryException|BackendStatus|KnownAnswers?|SelfTestResult"
+                        + "|PemBlock|KeyTemplates|SignatureScheme|EcdsaSignature|PssSalt|CryptoStartException";
         noClasses()
                 // Key files are converted with the module's encodings.
                 .that(not(resideInAnyPackage(ROOT + "crypto..", ROOT + "keys.file..")))
@@ -538,7 +538,7 @@ class ArchitectureTest {
                                 .getFullName()
                                 .matches(
                                         ".*\\.(Principal\\.operator\\(.*|Principal\\$Operator\\.<init>.*|AccessPolicy\\.(UNRESTRICTED|OPERATOR)"
-                                            + "|AccessPolicy\\.unrestricted\\(.*|Grant\\.everything\\(.*)")))
+                                                + "|AccessPolicy\\.unrestricted\\(.*|Grant\\.everything\\(.*)")))
                 .check(classes);
         noClasses()
                 .that(resideInAnyPackage(ROOT + "gateway..", ROOT + "auth..", ROOT + "ops.console..", ROOT + "kms.."))

@@ -200,10 +200,6 @@ class ConsoleTasksIT {
         button(page, "Actions for certificate").click();
         leave(page, button(page, "Test connection"));
         seen(page.getByText("The provider works."));
-        follow(page, "Rules");
-        button(page, "Require approval").click();
-        field(page, "Change").selectOption("token.destroy");
-        submit(page);
 
         follow(page, "Tokens");
         button(page, "Create token").click();
@@ -245,8 +241,9 @@ class ConsoleTasksIT {
     private void suspendTheSelectedKeysWithApproval(Page officer, Page page) {
         follow(officer, "Operators");
         follow(officer, "Rules");
-        button(officer, "Require approval").click();
-        field(officer, "Change").selectOption("key.suspend");
+        button(officer, "Actions for stop").click();
+        button(officer, "Change rule for stop").click();
+        field(officer, "Approvals").selectOption("1");
         submit(officer);
 
         ConsoleBrowser.openKeys(page, cluster.token());

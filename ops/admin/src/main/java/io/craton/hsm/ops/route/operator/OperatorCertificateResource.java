@@ -183,7 +183,7 @@ public final class OperatorCertificateResource {
             throw new Refusal(
                     ProblemKind.NOT_ALLOWED,
                     "Under your own name, you can only renew the certificate that you signed in with, with the same"
-                        + " groups. Run 'craton-admin operator certificate renew', or ask another security officer.");
+                            + " groups. Run 'craton-admin operator certificate renew', or ask another security officer.");
         }
         if (duties.rolesOf(certificate).isEmpty()) {
             throw Refusal.conflict("The certificate would have no roles. Give it a group that has roles at the provider"
