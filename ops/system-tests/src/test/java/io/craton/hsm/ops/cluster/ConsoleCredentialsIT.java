@@ -299,8 +299,9 @@ class ConsoleCredentialsIT {
     private static void aSecondApiTokenWaitsForApproval(Page page, Page approver) {
         follow(page, "Operators");
         follow(page, "Rules");
-        button(page, "Require approval").click();
-        field(page, "Change").selectOption("api-token.create");
+        button(page, "Actions for access").click();
+        button(page, "Change rule for access").click();
+        field(page, "Approvals").selectOption("1");
         submit(page);
         follow(page, "Applications");
         follow(page, "shop");
