@@ -25,7 +25,7 @@
       <h2 id="facts">Token</h2>
       <dl class="facts">
         @template.ui.fact(name = "State", content = @`@template.ui.badge(text = row.state().text(), tone = row.state().tone())`)
-        @template.ui.fact(name = "Slot", value = row.slot())
+        @template.ui.fact(name = "PKCS#11 slot", value = row.slot())
         @template.ui.fact(name = "Serial number", content = @`@template.ui.code(value = row.serial(), what = "serial number")`)
         @template.ui.fact(name = "Contents", value = token.contentsInWords())
         @template.ui.fact(name = "Keys kept in", value = token.device() == null ? "the cluster (software)" : "device " + token.device().name())

@@ -8,7 +8,7 @@
 @param Listing<TokenRow> tokens
 @param Long empty
 @param List<String> places
-@template.layout(frame = frame, lead = empty == 0 ? "No empty slot is available." : "A new token takes the first empty slot.", actions = @`
+@template.layout(frame = frame, lead = empty == 0 && frame.may(AdminOperation.TOKEN_CREATE) ? "The cluster has no room for another token." : "", actions = @`
   @if(empty > 0 && frame.may(AdminOperation.TOKEN_CREATE))
     @template.ui.dialog(frame = frame, label = "Create token", action = "/slots/create", style = "primary", submit = "Create", cli = "craton-admin token create --label LABEL" + (places.size() > 2 ? " --device " + places.get(2) : ""), content = @`
       @template.ui.field(label = "Label", name = "label", required = true, hint = "Applications find the token by its label. At most 32 bytes.")

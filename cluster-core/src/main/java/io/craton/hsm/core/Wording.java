@@ -23,11 +23,6 @@ public final class Wording {
         return label.isBlank() ? "the token in slot " + slot : "token " + quote(label.strip());
     }
 
-    /** For approvals and evidence, which must tell two tokens with one label apart: {@code token "payments" (slot 1)}. */
-    public static String tokenAndSlot(String label, int slot) {
-        return token(label, slot) + (label.isBlank() ? "" : " (slot " + slot + ")");
-    }
-
     /**
      * What follows a noun such as "the key": {@code "web"}, else {@code with ID 0a1b}, else {@code with handle 54}.
      *

@@ -17,7 +17,6 @@ class WordingTest {
     @Test
     void namesATokenByItsLabelIfThatIsKnown() {
         assertThat(Wording.token("payments", 1)).isEqualTo("token \"payments\"");
-        assertThat(Wording.tokenAndSlot("payments", 1)).isEqualTo("token \"payments\" (slot 1)");
         assertThat(Wording.token("", 1)).isEqualTo("the token in slot 1");
     }
 

@@ -64,7 +64,7 @@ public record Grant(SlotSet slots, List<KeyCondition> keys, Set<Right> rights) {
     }
 
     /**
-     * For example {@code Use keys with label "web" in token "payments" (slot 0)}.
+     * For example {@code Use keys with label "web" in token "payments"}.
      *
      * @param tokens names the token in a slot; it is asked only for the first few
      */

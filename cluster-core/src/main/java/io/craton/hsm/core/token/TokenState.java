@@ -161,9 +161,9 @@ public record TokenState(
         return Optional.ofNullable(applications.get(id));
     }
 
-    /** Names the token in a log message, for example {@code token "payments" (slot 1)}. */
+    /** Names the token in a log message, for example {@code token "payments"}. */
     public String name() {
-        return Wording.tokenAndSlot(identity().map(Identity::label).orElse(""), slot.value());
+        return Wording.token(identity().map(Identity::label).orElse(""), slot.value());
     }
 
     public Optional<StoredObject> object(ObjectHandle handle) {

@@ -205,9 +205,9 @@ class CommandLineIT {
     @Test
     void aPinMayComeOverADescriptorOrStandardInput() {
         assertThat(shell("craton-admin key list --slot 0 --pin-file fd:7 7<\"$CRATON_USER_PIN_FILE\""))
-                .contains("HANDLE");
+                .contains("LABEL");
         assertThat(shell("craton-admin key list --slot 0 --pin-file - <\"$CRATON_USER_PIN_FILE\""))
-                .contains("HANDLE");
+                .contains("LABEL");
         assertThat(shell("{ craton-admin status --endpoint https://127.0.0.1:1 2>&1 || echo ended with $?; }"))
                 .contains("ended with 4");
     }

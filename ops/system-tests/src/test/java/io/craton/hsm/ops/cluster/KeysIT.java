@@ -45,7 +45,8 @@ class KeysIT {
         }
 
         awaitUses(cluster, admin, 3);
-        assertThat(admin.done("key busiest --limit 100")).containsPattern(cluster.token() + " +\\d+ ");
+        assertThat(admin.done("key busiest --limit 100"))
+                .containsPattern(cluster.token() + " +(counted|with handle \\d+) ");
         AdminProgram.Ended unconfirmed = admin.run("key destroy counted" + login(cluster));
         assertThat(unconfirmed.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(unconfirmed.err())

@@ -52,7 +52,7 @@ final class ApplicationEntries {
                 generated(SecretKind.ACCESS_KEY, application),
                 rules(application.blocked()),
                 grants.stream()
-                        .map(it -> new Rule(it.text(), tokens.describeBriefly(it)))
+                        .map(it -> new Rule(it.text(), tokens.describe(it)))
                         .toList(),
                 new Limits(
                         rates.signaturesPerSecond(),

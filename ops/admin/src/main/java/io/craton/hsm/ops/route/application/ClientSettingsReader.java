@@ -175,8 +175,8 @@ final class ClientSettingsReader {
         for (Token token : tokens) {
             String name = Wording.token(token.label(), token.slot());
             if (!token.isUnattended()) {
-                hints.add("Only PKCS#11 reaches " + name + " until you run 'craton-admin token unattended on --slot "
-                        + token.slot() + "'.");
+                hints.add("Only PKCS#11 reaches " + name
+                        + ", because it is attended. See 'craton-admin token unattended on'.");
             } else if (tokens.size() > 1 && !DNS_LABEL.matcher(token.label()).matches()) {
                 hints.add("The label of " + name
                         + " is not a valid AWS region or Azure vault name. Use an application that has only"

@@ -55,8 +55,7 @@ final class GrantHint {
                 .findFirst()
                 .map(token -> "All interfaces but PKCS#11 work only with unattended tokens, and "
                         + Wording.token(token.label(), token.slot().value())
-                        + " is not. Run 'craton-admin token unattended on --slot "
-                        + token.slot().value() + "'.");
+                        + " is not. See 'craton-admin token unattended on'.");
     }
 
     private static Optional<String> of(NodeAccess node, AdminService admin, ApiCall<?> call, Grant grant) {

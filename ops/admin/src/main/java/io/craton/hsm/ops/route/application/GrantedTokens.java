@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -66,21 +65,15 @@ record GrantedTokens(Map<Integer, TokenView> bySlot) {
                 : Optional.empty();
     }
 
-    /** For lists. */
-    String describeBriefly(Grant grant) {
-        return grant.describe(slot -> name(slot, Wording::token));
-    }
-
-    /** For approvers. */
     String describe(Grant grant) {
-        return grant.describe(slot -> name(slot, Wording::tokenAndSlot));
+        return grant.describe(this::name);
     }
 
-    private String name(int slot, BiFunction<String, Integer, String> wording) {
+    private String name(int slot) {
         TokenView token = bySlot.get(slot);
         return token != null && !token.initialized()
                 ? "the empty slot " + slot
-                : wording.apply(token == null ? "" : token.label(), slot);
+                : Wording.token(token == null ? "" : token.label(), slot);
     }
 
     /** The serial numbers of the tokens that a grant names; empty unless all of them have answered. */

@@ -55,7 +55,8 @@ public final class TokenResource {
                         TokenApi.CREATE,
                         this::emptySlot,
                         this::create,
-                        (token, request) -> "Create token " + quote(request.label()) + " in slot " + token.slot()
+                        (token, request) -> "Create token " + quote(request.label())
+                                + (request.slot() == null ? "" : " in slot " + token.slot())
                                 + inDevice(request) + (request.wantsUnattended() ? "" : ", attended")
                                 + (request.minPinLength() == null
                                         ? ""
@@ -186,7 +187,7 @@ public final class TokenResource {
         return new TokenChanged(
                 slot.slot(),
                 request.label(),
-                "Token " + quote(request.label()) + " created in slot " + slot.slot() + inDevice(request)
+                "Token " + quote(request.label()) + " created" + inDevice(request)
                         + TokenWords.clause("existing grants give access to", permitted(slot))
                         + (request.wantsUnattended() ? "." : ". It is attended: its keys need the user PIN."));
     }

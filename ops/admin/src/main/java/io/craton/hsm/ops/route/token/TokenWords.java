@@ -61,9 +61,9 @@ public record TokenWords(int slot, SlotView.Token token) {
         return Objects.requireNonNullElse(token.label(), "");
     }
 
-    /** For example {@code token "payments" (slot 1)}. */
+    /** For example {@code token "payments"}. */
     public String name() {
-        return token.initialized() ? Wording.tokenAndSlot(label(), slot) : "the empty slot " + slot;
+        return token.initialized() ? Wording.token(label(), slot) : "the empty slot " + slot;
     }
 
     /** What is lost with the token. */

@@ -81,7 +81,7 @@ class ClientSettingsTest {
                 .contains("\nexport AWS_REGION=payments\n", "\n# or: export AWS_REGION=ca\n");
         assertThat(text(settings, ClientInterface.AZURE)).contains("https://payments.a.example:2");
         assertThat(settings.hints().toString())
-                .contains("unattended on --slot 0", "\" is not a valid AWS region")
+                .contains("token unattended on", "\" is not a valid AWS region")
                 .doesNotContain("slot 1");
     }
 

@@ -60,7 +60,7 @@ class GrantHintTest {
         for (String grant : List.of("slot=0 keys=all", "slot=all keys=all")) {
             assertThat(await().atMost(PATIENCE)
                             .until(() -> warning(ApplicationInterface.VAULT, grant), Optional::isPresent))
-                    .hasValueSatisfying(it -> assertThat(it).contains("token unattended on --slot 0"));
+                    .hasValueSatisfying(it -> assertThat(it).contains("token unattended on"));
         }
         assertThat(warning(ApplicationInterface.PKCS11, "slot=all keys=all")).isEmpty();
 

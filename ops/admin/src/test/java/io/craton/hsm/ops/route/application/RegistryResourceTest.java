@@ -217,7 +217,7 @@ class RegistryResourceTest {
         assertThat(ofEmptySlot.words()).endsWith(" in the empty slot 1");
         fixture.node.initialize(new SlotId(1), "payments");
 
-        assertThat(summary(add).words()).endsWith(" in token \"payments\" (slot 1)");
+        assertThat(summary(add).words()).endsWith(" in token \"payments\"");
         assertThat(summary(add).basis()).isNotEqualTo(ofEmptySlot.basis());
         assertThat(summary(remove).basis()).isEqualTo(removal.basis());
         await().atMost(PATIENCE)
@@ -447,7 +447,7 @@ class RegistryResourceTest {
         ChangeSummary approved = summary(grant);
         assertThat(approved.words())
                 .isEqualTo("Grant application \"twice\" (certificate with common name twice; for pkcs11): Use keys with"
-                        + " label \"root\" in token \"demo\" (slot 0)");
+                        + " label \"root\" in token \"demo\"");
 
         changed(AdminOperation.APPLICATION_REVOKE, new Nothing(), "twice");
         create("twice", "slot=0 label=twice");

@@ -162,7 +162,7 @@ class TokenManagementTest {
         assertThat(token().policy().words()).isEqualTo("strict");
         var loosen = new TokenApi.PolicyRequest("compatible", List.of("weak-rsa", "sha1-signing"), null);
         assertThat(describe(AdminOperation.TOKEN_SET_POLICY, loosen))
-                .isEqualTo("Change the policy of token \"payments\" (slot 0): use the compatible key policy;"
+                .isEqualTo("Change the policy of token \"payments\": use the compatible key policy;"
                         + " allow verifying with RSA keys below 2048 bits; allow signatures with SHA-1");
 
         value(setPolicy(loosen), TokenChanged.class);
@@ -195,7 +195,7 @@ class TokenManagementTest {
         generate("aes");
         generate("ec");
         assertThat(describe(AdminOperation.TOKEN_INIT, new InitRequest("payments", pin(SO_PIN))))
-                .isEqualTo("Initialise token \"payments\" (slot 0): destroys 2 keys and 1 other object");
+                .isEqualTo("Initialise token \"payments\": destroys 2 keys and 1 other object");
         assertRefused(forceInit(serial, "another-pin"), 409, "SESSION_EXISTS");
         login.close();
         assertRefused(forceInit("ff00", "another-pin"), 422, "ARGUMENTS_BAD");

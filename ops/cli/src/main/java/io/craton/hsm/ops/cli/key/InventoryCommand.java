@@ -146,7 +146,6 @@ final class InventoryCommand extends AdminCommand {
     private static String keys(InventoryPage report) {
         TextTable table = new TextTable(
                 "TOKEN",
-                "HANDLE",
                 "LABEL",
                 "KIND",
                 "ALGORITHM",
@@ -160,8 +159,7 @@ final class InventoryCommand extends AdminCommand {
         report.keys()
                 .forEach(key -> table.row(KeyText.cells(
                         key.token(),
-                        key.key(),
-                        key.locked() ? Wording.SEALED_NAME : key.label(),
+                        KeyText.label(key.locked() ? null : key.label(), key.key()),
                         key.kind(),
                         key.algorithm(),
                         key.size(),

@@ -27,7 +27,7 @@ final class KeySelection {
     @Option(
             names = "--handle",
             paramLabel = "HANDLE",
-            description = "Select the key by the handle that 'key list' shows.")
+            description = "Select a key without a unique name by its PKCS#11 handle.")
     private @Nullable String handle;
 
     /** Call before asking for a PIN. */

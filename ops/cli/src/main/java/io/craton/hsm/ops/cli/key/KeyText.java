@@ -29,7 +29,6 @@ final class KeyText {
         boolean showsTags = list.keys().stream().anyMatch(it -> !it.tags().isEmpty());
         TextTable table = new TextTable(Stream.concat(
                         Stream.of(
-                                "HANDLE",
                                 "LABEL",
                                 "KIND",
                                 "ALGORITHM",
@@ -43,8 +42,7 @@ final class KeyText {
                 .toArray(String[]::new));
         for (KeyEntry it : list.keys()) {
             String[] fixed = cells(
-                    it.key(),
-                    it.label(),
+                    label(it.label(), it.key()),
                     it.kind(),
                     it.algorithm(),
                     it.usages(),
@@ -58,6 +56,11 @@ final class KeyText {
                             .toArray(String[]::new));
         }
         return table.toString();
+    }
+
+    /** The label, or the handle by which the key must be selected instead. A null label is one that only a PIN opens. */
+    static String label(@Nullable String label, String handle) {
+        return label == null || label.isEmpty() ? Wording.key("", "", handle, label == null) : label;
     }
 
     static String objects(ObjectList list) {
@@ -171,15 +174,10 @@ final class KeyText {
     }
 
     static String busiest(UsageView usage) {
-        TextTable keys = new TextTable("TOKEN", "HANDLE", "KEY", "USES", "LAST USED", "BY");
+        TextTable keys = new TextTable("TOKEN", "KEY", "USES", "LAST USED", "BY");
         usage.keys()
                 .forEach(it -> keys.row(cells(
-                        it.token(),
-                        it.key(),
-                        Objects.toString(it.label(), Wording.SEALED_NAME),
-                        it.uses(),
-                        it.lastUsedAt(),
-                        user(it.lastUsedBy()))));
+                        it.token(), label(it.label(), it.key()), it.uses(), it.lastUsedAt(), user(it.lastUsedBy()))));
         TextTable users = new TextTable("USER", "KIND", "USES");
         usage.applications().forEach(it -> users.row(cells(it.name(), it.kind(), it.uses())));
         return usage.applications().isEmpty()
@@ -188,8 +186,8 @@ final class KeyText {
     }
 
     static String matches(InventoryApi.KeyMatches found) {
-        TextTable table = new TextTable("TOKEN", "KEY", "TYPE", "HANDLE");
-        found.keys().forEach(it -> table.row(cells(it.token(), it.label(), it.algorithm(), it.key())));
+        TextTable table = new TextTable("TOKEN", "KEY", "TYPE");
+        found.keys().forEach(it -> table.row(cells(it.token(), it.label(), it.algorithm())));
         return found.keys().isEmpty() ? "No key was found.%n".formatted() : table.toString();
     }
 

@@ -64,7 +64,7 @@ final class KeyUsageText {
         String labels = key.labels().stream().map(label -> '"' + label + '"').collect(Collectors.joining(", "));
         String id = key.id();
         return "Key:    " + (labels.isEmpty() ? "no label" : labels) + " in "
-                + Wording.tokenAndSlot(key.token(), key.slot()) + (id.isEmpty() ? "" : ", ID " + id)
+                + Wording.token(key.token(), key.slot()) + (id.isEmpty() ? "" : ", ID " + id)
                 + (key.destroyed() ? ", destroyed" : "");
     }
 

@@ -151,12 +151,11 @@ final class RotationCommands {
         }
 
         private static String text(VersionList found) {
-            TextTable table = new TextTable(
-                    "VERSION", "HANDLE", "LABEL", "ID", "STAGE", "STATE", "CREATED", "ACTIVE UNTIL", "LAST USED");
+            TextTable table =
+                    new TextTable("VERSION", "LABEL", "ID", "STAGE", "STATE", "CREATED", "ACTIVE UNTIL", "LAST USED");
             found.versions()
                     .forEach(it -> table.row(KeyText.cells(
                             it.version(),
-                            it.key(),
                             it.label(),
                             it.id(),
                             it.stage(),

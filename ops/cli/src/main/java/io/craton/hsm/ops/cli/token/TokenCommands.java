@@ -191,7 +191,7 @@ public final class TokenCommands {
     @Command(
             name = "delete",
             description = {
-                "Delete a token with all its keys, and remove its slot from the grants of applications. No PIN is required,"
+                "Delete a token with all its keys, and remove it from the grants of applications. No PIN is required,"
                         + " but another operator must approve it.",
                 "The keys of a device token are destroyed in the device too, except for adopted ones.",
                 "",
@@ -221,7 +221,7 @@ public final class TokenCommands {
             String where = describe(client);
             return report(
                     client.call(TokenApi.DESTROY, new BlankRequest(confirmed), slot),
-                    _ -> "Deleted " + where + " and the grants for its slot.");
+                    _ -> "Deleted " + where + " and the grants for it.");
         }
     }
 }

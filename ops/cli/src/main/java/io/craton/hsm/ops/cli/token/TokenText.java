@@ -14,33 +14,23 @@ final class TokenText {
 
     static String table(Slots slots) {
         TextTable table = new TextTable(
-                "SLOT",
-                "LABEL",
-                "SERIAL",
-                "STATE",
-                "OBJECTS",
-                "APPLICATIONS",
-                "SESSIONS",
-                "LOGINS",
-                "USER PIN",
-                "SO PIN");
+                "LABEL", "SERIAL", "STATE", "OBJECTS", "APPLICATIONS", "SESSIONS", "LOGINS", "USER PIN", "SO PIN");
         for (SlotView slot : slots.slots()) {
             SlotView.Token token = slot.token();
             if (token == null) {
-                table.row(String.valueOf(slot.slot()), "", "", state(slot), "", "", "", "", "", "");
-                continue;
+                table.row("(slot " + slot.slot() + ")", "", state(slot), "", "", "", "", "", "");
+            } else if (token.initialized()) {
+                table.row(
+                        slot.label(),
+                        Objects.requireNonNullElse(token.serial(), ""),
+                        state(slot),
+                        String.valueOf(token.objects()),
+                        String.valueOf(token.applications()),
+                        String.valueOf(token.sessions()),
+                        String.valueOf(token.logins()),
+                        pin(token.userPin()),
+                        pin(token.soPin()));
             }
-            table.row(
-                    String.valueOf(slot.slot()),
-                    slot.label(),
-                    Objects.requireNonNullElse(token.serial(), ""),
-                    state(slot),
-                    String.valueOf(token.objects()),
-                    String.valueOf(token.applications()),
-                    String.valueOf(token.sessions()),
-                    String.valueOf(token.logins()),
-                    pin(token.userPin()),
-                    pin(token.soPin()));
         }
         return table.toString();
     }
@@ -62,10 +52,11 @@ final class TokenText {
     /** @param slot one that answers */
     static String details(SlotView slot) {
         SlotView.Token token = Objects.requireNonNull(slot.token());
-        TextTable facts = new TextTable("SLOT", String.valueOf(slot.slot())).row("state", state(slot));
+        TextTable facts = new TextTable("TOKEN", slot.label())
+                .row("state", state(slot))
+                .row("PKCS#11 slot", String.valueOf(slot.slot()));
         if (token.initialized()) {
-            facts.row("label", slot.label())
-                    .row("serial", Objects.requireNonNull(token.serial()))
+            facts.row("serial", Objects.requireNonNull(token.serial()))
                     .row("contents", token.contentsInWords())
                     .row(
                             "mode",
@@ -86,8 +77,8 @@ final class TokenText {
             }
         }
         facts.row("minimum PIN length", String.valueOf(token.minPinLength()))
-                .row("grants for this slot", String.join(" ", token.grants().named()))
-                .row("grants for all slots", String.join(" ", token.grants().allSlots()));
+                .row("grants for this token", String.join(" ", token.grants().named()))
+                .row("grants for all tokens", String.join(" ", token.grants().allSlots()));
         if (token.userPin().owners().isEmpty() && token.soPin().owners().isEmpty()) {
             return facts.toString();
         }
@@ -108,9 +99,9 @@ final class TokenText {
                 owner.attemptsLeft() == 0 ? "after 'token unlock'" : next);
     }
 
-    /** For example: {@code Token "payments" (slot 1) has 41 keys.} */
+    /** For example: {@code Token "payments" has 41 keys.} */
     static String holds(SlotView slot) {
-        return "Token \"" + slot.label() + "\" (slot " + slot.slot() + ") has "
+        return "Token \"" + slot.label() + "\" has "
                 + Objects.requireNonNull(slot.token()).contentsInWords() + ".";
     }
 

@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
         name = "setup",
         description = {
             "Create a new cluster, with this machine as its first node.",
-            "Creates the CAs, the cluster key and the configuration, starts the node, initialises a token in slot 0,"
+            "Creates the CAs, the cluster key and the configuration, starts the node, creates a token,"
                     + " and prints a join token for the next node. If it is interrupted, run it again."
         },
         footer = {
@@ -140,7 +140,7 @@ public final class SetupCommand extends GuidedCommand {
     private void finish(Installation installation, LocalNode node) throws InterruptedException {
         Retry retry = new Retry(options.timeout(), this::progress);
         retry.until(Retry.LOCAL, node::untilServing);
-        progress("Initialising the token in slot 0...");
+        progress("Creating the token...");
         FirstToken token = new FirstToken(installation);
         String chosen = label == null ? SafeFiles.readText(unfinished(installation)) : label;
         retry.until(Retry.REMOTE, () -> token.initialise(chosen));

@@ -25,7 +25,7 @@ final class Summary {
           Operators:  sudo craton-admin --profile NAME ...
                       (%18$s)
           Console:    %17$s
-          User PIN:   %s (token in slot 0)
+          User PIN:   %s
           SO PIN:     %s
           KMS:        %15$s (gRPC, REST and the Vault API; see docs/operate/kms.md)
           KMIP:       %16$s (see docs/integrate/kmip.md)

@@ -261,8 +261,7 @@ public final class UsageBudget {
 
     private String name(Call call, SlotId slot) {
         TokenReply reply = tokens.ask(slot, call.deadlineNanos(), to -> new TokenMessage.View(Optional.empty(), to));
-        return Wording.tokenAndSlot(
-                reply instanceof TokenReply.Viewed it ? it.view().label() : "", slot.value());
+        return Wording.token(reply instanceof TokenReply.Viewed it ? it.view().label() : "", slot.value());
     }
 
     /**
