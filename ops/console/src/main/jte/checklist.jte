@@ -21,7 +21,7 @@
           @template.ui.needs(frame = frame, operation = AdminOperation.BACKUP_SCHEDULE_SET, content = @`@template.backup-schedule(frame = frame, schedule = checklist.backups().path("schedule"))`)
         @endif
       `)
-      @template.ui.step(title = "Add a second approver", done = checklist.hasSecondApprover(), text = "Some changes always need two security officers. Run this on the first node, and let both sign in once.", content = @`
+      @template.ui.step(title = "Add a second approver", done = checklist.hasSecondApprover(), text = "Some changes always need two security officers. Nobody can approve the first approver, so create that certificate on the first node. Then let both sign in once.", content = @`
         @template.ui.code(value = "sudo craton-hsm operator-certificate --roles security-officer,approver --pkcs12 NAME", what = "the command that creates an approver")
       `)
     </ol>

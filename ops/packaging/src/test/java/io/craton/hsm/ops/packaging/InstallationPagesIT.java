@@ -68,7 +68,11 @@ class InstallationPagesIT {
         run(machine, select("tool=|\\$tool", commands("README.md")) + "test -s hello.sig; rm hello.sig");
         run(machine, select("tool=|\\$tool", summary).replace("--id 01", "--id 02") + "test -s hello.sig");
 
-        assertThat(summary).contains("https://192.0.2.11:7104", "operator-certificate --pkcs12 security-officer");
+        assertThat(summary).contains("https://192.0.2.11:7104");
+        run(
+                machine,
+                "echo a long password | " + select("--pkcs12-file", summary).strip() + " --password-file -");
+        run(machine, "test -s console.p12; sudo craton-admin --profile security-officer token list");
         assertThat(run(machine, "sudo craton-admin profile list"))
                 .contains("cluster-admin.pem", "security-officer.pem", "crypto-officer.pem", "auditor.pem");
     }

@@ -24,7 +24,7 @@ class GoClientCertificateIT {
         AdminProgram admin = AdminProgram.demo(cluster, directory);
         Path files = directory.resolve("files");
         admin.done("token unattended on --yes --token " + cluster.token() + " --pin-file " + cluster.pinFile());
-        admin.done("application onboard go-program --for kmip --token " + cluster.token() + " --out " + files);
+        admin.done("application onboard go-program --for kmip,native --token " + cluster.token() + " --out " + files);
 
         String keys = cluster.run(
                 Map.of(),

@@ -26,7 +26,7 @@ class KeyStatesIT {
         assertThat(output)
                 .contains(
                         "\" is suspended on all nodes.",
-                        "\" is active on all nodes.",
+                        "\" was activated on all nodes.",
                         "destroyed; set to compromised",
                         "by demo: Incident 42");
     }

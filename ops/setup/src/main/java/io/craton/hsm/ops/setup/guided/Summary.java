@@ -31,8 +31,10 @@ final class Summary {
           KMIP:       %16$s (see docs/integrate/kmip.md)
           Guides:     %13$s
         %14$s
-        To open the console, run "sudo craton-hsm operator-certificate --pkcs12 security-officer".
-        Import the file that it writes into your browser, and %19$s as an authority.
+        To open the console, import the file from this command into your browser, and also
+        %19$s as an authority:
+
+          sudo craton-admin --profile security-officer operator certificate renew --pkcs12-file console.p12
 
         Create a key and sign with it (needs the packages craton-hsm-client and opensc):
 
