@@ -165,7 +165,7 @@ class AuthorityTest {
                                 new Attacker(
                                         ApprovalPreset.NONE,
                                         SlotSet.ALL,
-                                        List.of(World.FOREIGN),
+                                        List.of(World.HOME, World.FOREIGN),
                                         AuthorityTest::intrusion),
                                 1)))
                 .contains(
@@ -272,11 +272,12 @@ class AuthorityTest {
 
     /** A new world in which the attacker has made some calls. */
     private static final class Attempt {
-        final World world = new World(cluster);
+        final World world;
         final Operator operator;
         final Facts facts;
 
         Attempt(Attacker attacker, List<Step> made) throws Exception {
+            world = new World(cluster, attacker.targets());
             operator = world.operator("mallory", attacker.tokens());
             world.require(attacker.rules());
             made.forEach(step -> world.make(operator, step.call(), step.target()));

@@ -48,8 +48,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * All routes of a node in one process, with the real tokens, registry and operator settings. Two teams each have a token,
- * keys, a secret, an application and a member. There is no service for approvals, so a call that needs one is refused where it would be stored. A new world starts from the same state as the last one.
+ * All routes of a node in one process, with the real tokens, registry and operator settings. Each team has a token,
+ * keys, a secret, an application and a member. There is no service for approvals, so a call that needs one is refused
+ * where it would be stored. A new world starts from the same state as the last one.
  */
 final class World {
     static final Team HOME = new Team("home", 0);
@@ -86,7 +87,7 @@ final class World {
     private final Map<AdminOperation, Route<?, ?>> routes;
     private final Map<Team, Map<String, String>> words = new HashMap<>();
 
-    World(Cluster cluster) throws Exception {
+    World(Cluster cluster, List<Team> teams) throws Exception {
         this.cluster = cluster;
         Files.deleteIfExists(cluster.configuration().node().dataDirectory().resolve("operator-settings"));
         settings = new OperatorSettingsService(cluster.configuration(), key, trail.operators());
@@ -110,9 +111,7 @@ final class World {
                 HOME,
                 AdminOperation.PROVIDER_SET,
                 "{'kind':'ldap','servers':'127.0.0.1:1','accountDn':'cn=hsm','peopleBase':'dc=example','groupsBase':'dc=example','authorities':'$CERTIFICATE','secret':'x'}");
-        for (Team team : List.of(HOME, FOREIGN)) {
-            furnish(team);
-        }
+        teams.forEach(this::furnish);
     }
 
     private void furnish(Team team) {
