@@ -1,4 +1,5 @@
 /* C_InitToken on a token that has been used. */
+#include <stdio.h>
 #include <string.h>
 
 #include "conformance.h"
@@ -83,4 +84,8 @@ void test_reinitialization(void) {
     keeps_only_the_keys_created_afterwards("conformance again");
     keeps_only_the_keys_created_afterwards("conformance, caf\xc3\xa9");
     handles_labels_that_are_not_utf8();
+    /* Several runs can share a cluster, in which labels should be unique. */
+    char own[33];
+    snprintf(own, sizeof own, "conformance in slot %lu", (unsigned long)slot);
+    OK(C_InitToken, slot, SO_PIN, SO_PIN_SIZE, padded(own));
 }

@@ -58,8 +58,11 @@ public record Operator(OperatorId id, Roles held, SecondFactorUse secondFactor, 
     /** The message for an operator whose call is not allowed. It does not say whether another team's token exists. */
     public String denial(AdminOperation operation) {
         Permission permission = operation.permission().orElseThrow();
-        return held.tokensWith(permission).isEmpty()
-                ? PermissionTable.denial(permission)
-                : "Permission denied: your role is limited to other tokens. 'craton-admin token list' shows yours.";
+        if (held.tokensWith(permission).isEmpty()) {
+            return PermissionTable.denial(permission);
+        }
+        return operation.isForTeams()
+                ? "Permission denied: this reaches beyond your tokens, which 'craton-admin token list' shows."
+                : "Permission denied: your role is limited to tokens, and this needs a role for the whole cluster.";
     }
 }

@@ -3,7 +3,6 @@ package io.craton.hsm.auth.application;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +54,7 @@ public final class AdmissionControl {
     private volatile long confirmedNanos = System.nanoTime() - VALIDITY_NANOS;
     private volatile long requestedNanos = System.nanoTime() - IN_USE_NANOS;
     private volatile @Nullable Gateway gateway;
-    private volatile BiConsumer<String, String> rejections = (_, _) -> {};
+    private volatile Consumer<RefusedClient> rejections = _ -> {};
 
     /**
      * Starts with an unconfirmed list.
@@ -162,13 +161,14 @@ public final class AdmissionControl {
         refused.accept(application);
     }
 
-    /** @param audit gets the origin and the reason of each client that the gateway rejects; must not block */
-    public void recordRejectionsWith(BiConsumer<String, String> audit) {
+    /** @param audit gets each client that the gateway rejects; must not block */
+    public void recordRejectionsWith(Consumer<RefusedClient> audit) {
         rejections = audit;
     }
 
-    public void rejected(String origin, String reason) {
-        rejections.accept(origin, reason);
+    public void rejected(RefusedClient client) {
+        refused(client.application().orElse(AllowList.UNKNOWN_APPLICATION));
+        rejections.accept(client);
     }
 
     public void connected() {

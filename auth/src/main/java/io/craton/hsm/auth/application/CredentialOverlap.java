@@ -1,6 +1,8 @@
 package io.craton.hsm.auth.application;
 
 import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.JwtIssuer;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,11 +12,11 @@ import java.util.Optional;
 public final class CredentialOverlap {
     private CredentialOverlap() {}
 
-    public static boolean isPossible(Credential one, Credential other) {
-        return includes(one, other) || includes(other, one);
+    public static boolean isPossible(Credential one, Credential other, List<JwtIssuer> issuers) {
+        return includes(one, other, issuers) || includes(other, one, issuers);
     }
 
-    private static boolean includes(Credential wide, Credential other) {
+    private static boolean includes(Credential wide, Credential other, List<JwtIssuer> issuers) {
         return switch (wide) {
             case Credential.CommonName(String name)
             when other instanceof Credential.Subject(String subject) ->
@@ -22,15 +24,25 @@ public final class CredentialOverlap {
             // Only the node's system knows the members of a group, and the numbers of users.
             case Credential.UnixGroup _, Credential.UnixUser _ ->
                 other instanceof Credential.UnixGroup || other instanceof Credential.UnixUser;
+            // Any other claim can be a list with both values. The subject is one string (RFC 7519, section 4.1.2).
             case Credential.Jwt jwt ->
                 other instanceof Credential.Jwt second
-                        && jwt.issuer().equals(second.issuer())
-                        && jwt.claims().entrySet().stream()
-                                .allMatch(claim ->
-                                        agree(claim.getValue(), second.claims().getOrDefault(claim.getKey(), "*")));
+                        && signer(jwt, issuers).equals(signer(second, issuers))
+                        && agree(
+                                jwt.claims().getOrDefault("sub", "*"),
+                                second.claims().getOrDefault("sub", "*"));
             case Credential.CommonName _, Credential.Subject _, Credential.Enrolled _, Credential.Generated _ ->
                 wide.equals(other);
         };
+    }
+
+    /** Several issuers can have the same claim {@code iss}, and one JWT can be for all their audiences. */
+    private static String signer(Credential.Jwt jwt, List<JwtIssuer> issuers) {
+        return issuers.stream()
+                .filter(it -> it.name().equals(jwt.issuer()))
+                .map(JwtIssuer::issuer)
+                .findFirst()
+                .orElse(jwt.issuer());
     }
 
     /** Either value may end in {@code *} for a prefix. */

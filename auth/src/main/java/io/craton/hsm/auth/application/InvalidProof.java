@@ -1,5 +1,7 @@
 package io.craton.hsm.auth.application;
 
+import java.util.Optional;
+
 /** Why a proof is refused. The message is for the audit log, and has no part of a secret. */
 sealed class InvalidProof extends Exception {
     private static final long serialVersionUID = 1;
@@ -17,31 +19,41 @@ sealed class InvalidProof extends Exception {
     static final class OtherInterface extends InvalidProof {
         private static final long serialVersionUID = 1;
 
-        private OtherInterface(String application, String reason) {
+        private OtherInterface(Optional<String> application, String reason) {
             super(application, reason);
         }
     }
 
-    private final String application;
+    private final transient Optional<String> application;
+    private String credential = "";
 
     InvalidProof(String reason) {
-        this(AllowList.UNKNOWN_APPLICATION, reason);
-    }
-
-    static InvalidProof of(AllowList.Rejection rejection) {
-        String application = rejection.application().orElse(AllowList.UNKNOWN_APPLICATION);
-        return rejection.isOtherInterface()
-                ? new OtherInterface(application, rejection.reason())
-                : new InvalidProof(application, rejection.reason());
+        this(Optional.empty(), reason);
     }
 
     /** @param application the one that the proof belonged to */
     InvalidProof(String application, String reason) {
+        this(Optional.of(application), reason);
+    }
+
+    private InvalidProof(Optional<String> application, String reason) {
         super(reason, null, false, false);
         this.application = application;
     }
 
-    String application() {
-        return application;
+    static InvalidProof of(AllowList.Rejection rejection) {
+        return rejection.isOtherInterface()
+                ? new OtherInterface(rejection.application(), rejection.reason())
+                : new InvalidProof(rejection.application(), rejection.reason());
+    }
+
+    /** Adds what the audit log calls the credential, such as {@code token:ID}. */
+    InvalidProof with(String shown) {
+        credential = shown;
+        return this;
+    }
+
+    RefusedClient from(String address) {
+        return new RefusedClient(address, application, credential, String.valueOf(getMessage()));
     }
 }

@@ -14,7 +14,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.X509TrustManager;
@@ -35,12 +34,12 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
     private final CheckedChains chains;
     private final JwtVerifier jwts;
     private final FailureThrottle throttle;
-    private final BiConsumer<String, String> failures;
+    private final Consumer<RefusedClient> failures;
     private final ClusterTime clock;
 
     /**
      * @param clients has the current CAs and revocation lists of the listener
-     * @param failures gets the address and the reason of each failure; must not block
+     * @param failures must not block
      * @param warnings for the node's log
      */
     public RegistryAuthenticator(
@@ -48,7 +47,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
             SignInTokens signInTokens,
             AccessKeys accessKeys,
             X509TrustManager clients,
-            BiConsumer<String, String> failures,
+            Consumer<RefusedClient> failures,
             Consumer<String> warnings,
             ClusterTime clock) {
         this.admission = admission;
@@ -113,8 +112,9 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
     }
 
     private Refusal refused(InvalidProof invalid, String address) {
-        admission.refused(invalid.application());
-        failures.accept(address, String.valueOf(invalid.getMessage()));
+        RefusedClient client = invalid.from(address);
+        admission.refused(client.application().orElse(AllowList.UNKNOWN_APPLICATION));
+        failures.accept(client);
         if (throttle.failed(address)) {
             return FailureThrottle.refusal();
         }
@@ -142,7 +142,12 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
     private Proven ofGenerated(
             SecretKind kind, String id, BearerCredentials.SecretCheck check, ApplicationInterface used, String address)
             throws InvalidProof {
-        Held held = list().bearers().ofGenerated(kind, id, check, clock.instant());
+        Held held;
+        try {
+            held = list().bearers().ofGenerated(kind, id, check, clock.instant());
+        } catch (InvalidProof invalid) {
+            throw kind.isId(id) ? invalid.with(kind.prefix() + id) : invalid;
+        }
         Instant expires = Instant.ofEpochMilli(((Credential.Generated) held.credential()).expiresMillis());
         return proven(held, "", used, address, expires, expires);
     }
@@ -204,18 +209,20 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
             Instant expires,
             Instant signInExpires)
             throws InvalidProof {
-        Admission admitted = admitted(AllowList.admit(held.application(), held.credential(), address, used));
         String credential = held.credential() instanceof Credential.Jwt jwt
                 ? "jwt:" + jwt.issuer()
                 : held.credential().text();
+        Admission admitted =
+                admitted(AllowList.admit(held.application(), held.credential(), address, used), credential);
         return new Proven(
                 authenticated(admitted, expires, credential, subject),
                 new SignInTokens.Content(signInExpires, held.binding(), subject, List.of()));
     }
 
-    private static Admission admitted(AllowList.Verdict verdict) throws InvalidProof {
+    private static Admission admitted(AllowList.Verdict verdict, String credential) throws InvalidProof {
         return switch (verdict) {
-            case AllowList.Rejection rejection -> throw InvalidProof.of(rejection);
+            case AllowList.Rejection rejection ->
+                throw InvalidProof.of(rejection).with(credential);
             case Admission admitted -> admitted;
         };
     }
@@ -237,7 +244,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         if (identity instanceof ClientIdentity.Remote) {
             chains.check(chain, now);
         }
-        Admission admitted = admitted(list().admit(identity, used));
+        Admission admitted = admitted(list().admit(identity, used), identity.credential());
         RegisteredApplication application = admitted.application();
         // Like that of a bearer credential, it is never valid again once the certificate has been removed.
         Octets binding = BearerCredentials.digest(

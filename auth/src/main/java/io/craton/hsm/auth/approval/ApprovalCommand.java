@@ -1,6 +1,7 @@
 package io.craton.hsm.auth.approval;
 
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.core.id.SlotId;
 
 /**
  * A command for the replicated approval state. The caller supplies the time ({@code atMillis}, since the epoch) and the
@@ -23,6 +24,9 @@ public sealed interface ApprovalCommand {
 
     /** @param done false if the change was refused and had no effect; the approvals then remain valid */
     record Finish(long atMillis, String id, String run, boolean done) implements ApprovalCommand {}
+
+    /** A token is deleted. Its requests then concern the whole cluster, so the next team in its slot does not see them. */
+    record Disown(SlotId token) implements ApprovalCommand {}
 
     /** Sent periodically. Marks expired requests and deletes old ones. */
     record Sweep(long atMillis) implements ApprovalCommand {}

@@ -2,6 +2,8 @@ package io.craton.hsm.auth.approval;
 
 import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +35,7 @@ public final class ApprovalMachine {
                                 ? to(it.id(), new Progress.Begun(it.run(), it.atMillis()))
                                 : ApprovalDecision.refused(Fault.NOT_APPROVED));
             case ApprovalCommand.Finish it -> finish(state, it);
+            case ApprovalCommand.Disown it -> disown(state, it.token());
             case ApprovalCommand.Sweep it -> sweep(state, it.atMillis());
         };
     }
@@ -118,6 +121,18 @@ public final class ApprovalMachine {
             return ApprovalDecision.accepted();
         }
         return to(it.id(), it.done() ? new Progress.CarriedOut(it.run(), it.atMillis()) : Progress.Open.OPEN);
+    }
+
+    private static ApprovalDecision disown(ChangeRequests state, SlotId token) {
+        List<ApprovalEvent> events = new ArrayList<>();
+        state.all().forEach((id, request) -> {
+            ChangeText text = ChangeText.parse(request.text());
+            if (text.tokens().has(token) && !text.tokens().isAll()) {
+                ChangeText wider = new ChangeText(text.request(), text.description(), text.basis(), SlotSet.ALL);
+                events.add(new ApprovalEvent.ApprovalRequested(id, request.with(wider)));
+            }
+        });
+        return new ApprovalDecision.Accepted(events);
     }
 
     private static ApprovalDecision sweep(ChangeRequests state, long atMillis) {

@@ -88,6 +88,10 @@ public record ChangeRequest(
                 requester, operation, text, whole, needed, askedMillis, approvals.plus(operator, atMillis), progress);
     }
 
+    ChangeRequest with(ChangeText next) {
+        return new ChangeRequest(requester, operation, next.joined(), whole, needed, askedMillis, approvals, progress);
+    }
+
     ChangeRequest with(Progress next) {
         return new ChangeRequest(requester, operation, text, whole, needed, askedMillis, approvals, next);
     }

@@ -73,7 +73,7 @@ final class TestRegistry implements X509TrustManager {
                 tokens,
                 accessKeys,
                 this,
-                (_, reason) -> failures.add(reason),
+                client -> failures.add(client.reason()),
                 warnings::add,
                 ClusterTime.of(() -> now));
     }

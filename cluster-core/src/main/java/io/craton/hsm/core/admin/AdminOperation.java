@@ -331,7 +331,8 @@ public enum AdminOperation {
             "/api/v1/tokens/{token}/label",
             MANAGE_TOKENS,
             "Change the label of a token",
-            Set.of(ACCESS)),
+            Set.of(ACCESS),
+            Trait.ALL_TOKENS),
     TOKEN_INIT(
             "token.init",
             POST,

@@ -86,8 +86,12 @@ public enum SecretKind {
                 .filter(it -> it.kind() == this);
     }
 
+    public boolean isId(String text) {
+        return text.matches(idPattern);
+    }
+
     void requireId(String id) {
-        if (!id.matches(idPattern)) {
+        if (!isId(id)) {
             throw new IllegalArgumentException(
                     "this is not the ID of an " + noun + "; see 'craton-admin application " + command() + " list'");
         }

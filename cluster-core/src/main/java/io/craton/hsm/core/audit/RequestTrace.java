@@ -5,6 +5,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -47,6 +48,7 @@ public final class RequestTrace {
     private String call = "";
     private @Nullable SlotId slot;
     private boolean hasSeveralTokens;
+    private String missingToken = "";
     private String key = "";
     private boolean isKeyFound;
     private String failure = "";
@@ -80,6 +82,18 @@ public final class RequestTrace {
             it.hasSeveralTokens |= it.slot != null && !it.slot.equals(slot);
             it.slot = slot;
         });
+    }
+
+    /** Notes nothing for the whole cluster. */
+    public static void noteTokens(SlotSet tokens) {
+        if (!tokens.isAll()) {
+            tokens.numbers().forEach(number -> noteToken(new SlotId(number)));
+        }
+    }
+
+    /** Notes the label of a token that does not exist, or that the caller may not see. */
+    public static void noteMissingToken(String label) {
+        current().ifPresent(it -> it.missingToken = label);
     }
 
     /** The first key that is found counts, or else the first one that is asked for. */
@@ -136,6 +150,11 @@ public final class RequestTrace {
     /** Empty unless the request concerns exactly one token. */
     public Optional<SlotId> slot() {
         return hasSeveralTokens ? Optional.empty() : Optional.ofNullable(slot);
+    }
+
+    /** Empty unless the request names a token that was not found. */
+    public String missingToken() {
+        return missingToken;
     }
 
     /** Empty if the request names no key. */

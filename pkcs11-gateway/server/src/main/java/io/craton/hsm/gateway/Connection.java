@@ -4,6 +4,7 @@ import io.craton.hsm.auth.application.Admission;
 import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.auth.application.ClientIdentity;
 import io.craton.hsm.auth.application.Quota;
+import io.craton.hsm.auth.application.RefusedClient;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.hsm.Call;
@@ -174,9 +175,10 @@ final class Connection implements Runnable {
         AllowList list = service.settings().admission().list();
         return switch (list.admit(identity, ApplicationInterface.PKCS11)) {
             case AllowList.Rejection(Optional<String> name, String reason, boolean _) -> {
-                service.settings().admission().refused(name.orElse(AllowList.UNKNOWN_APPLICATION));
                 service.refusals().log(client.description(), reason);
-                service.settings().admission().rejected(client.origin(), identity.credential() + ": " + reason);
+                service.settings()
+                        .admission()
+                        .rejected(new RefusedClient(client.origin(), name, identity.credential(), reason));
                 yield new HandshakeHandler.Result.Refusal(Ckr.ACTION_PROHIBITED);
             }
             case Admission _

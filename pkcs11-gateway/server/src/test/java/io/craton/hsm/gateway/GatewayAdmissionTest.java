@@ -81,7 +81,7 @@ class GatewayAdmissionTest {
     @Test
     void givesTheCredentialOfARejectedClientToTheAuditLog() throws IOException {
         List<String> reasons = new CopyOnWriteArrayList<>();
-        admission.recordRejectionsWith((_, reason) -> reasons.add(reason));
+        admission.recordRejectionsWith(client -> reasons.add(client.credential() + ": " + client.reason()));
         admission.replace(Registered.NOBODY.list());
 
         assertThat(handshake(Identity.NONE)).isEqualTo(Ckr.ACTION_PROHIBITED);

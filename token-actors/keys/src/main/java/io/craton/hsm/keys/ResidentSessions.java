@@ -3,6 +3,7 @@ package io.craton.hsm.keys;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -217,11 +218,13 @@ public final class ResidentSessions {
         if (tokens.size() > 1) {
             throw new Refusal(ProblemKind.AMBIGUOUS_NAME, "Several tokens have the label " + quoted + ".");
         }
-        return tokens.stream()
-                .findFirst()
-                .orElseThrow(() -> Refusal.of(
-                        Fault.SLOT_ID_INVALID,
-                        "There is no token " + quoted + " for this application. Check the label and the grants."));
+        if (tokens.isEmpty()) {
+            RequestTrace.noteMissingToken(Printable.shortened(label));
+            throw Refusal.of(
+                    Fault.SLOT_ID_INVALID,
+                    "There is no token " + quoted + " for this application. Check the label and the grants.");
+        }
+        return tokens.getFirst();
     }
 
     private void close(Name name, ResidentSession session) {

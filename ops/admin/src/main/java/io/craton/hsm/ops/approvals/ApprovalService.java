@@ -13,6 +13,7 @@ import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.ops.audit.OperatorTrail;
@@ -222,6 +223,11 @@ public final class ApprovalService implements AutoCloseable {
 
     public ApprovalDecision deny(String id, OperatorId by) {
         return state.submit(new ApprovalCommand.Deny(clock.millis(), id, by));
+    }
+
+    /** Call this before a token is deleted; see {@link ApprovalCommand.Disown}. */
+    public ApprovalDecision disown(SlotId token) {
+        return state.submit(new ApprovalCommand.Disown(token));
     }
 
     /** All open and recently ended requests. */

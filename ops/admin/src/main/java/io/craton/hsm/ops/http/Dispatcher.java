@@ -8,6 +8,7 @@ import io.craton.hsm.core.hsm.IndicatorMark;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.random.RandomFailureException;
 import io.craton.hsm.ops.api.NotCached;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.route.Access;
 import io.craton.hsm.ops.route.ApiCall;
@@ -141,11 +142,23 @@ final class Dispatcher {
                         if (operator.may(route.operation())) {
                             yield permitted.apply(operator);
                         }
-                        audit.denied(route, operator, request.source(), request.pathParameters(), id);
+                        audit.refused(route, unread(request, id, operator), ProblemKind.NOT_ALLOWED);
                         yield problem(Problem.of(ProblemKind.NOT_ALLOWED, operator.denial(route.operation())), id);
                     }
                 };
         };
+    }
+
+    /** What is known of a request without its query and its body. */
+    private static ApiCall<Nothing> unread(ApiRequest request, String id, Operator operator) {
+        return new ApiCall<>(
+                id,
+                request.source(),
+                request.chain(),
+                Optional.of(operator),
+                request.pathParameters(),
+                new Nothing(),
+                System.nanoTime());
     }
 
     private void logRefusal(Route<?, ?> route, ApiRequest request, String id, String reason, String detail) {
@@ -246,6 +259,9 @@ final class Dispatcher {
                     .map(it -> response.with(IndicatorMark.HEADER, it))
                     .orElse(response);
         } catch (ApiJson.MalformedException e) {
+            if (route.method().changes()) {
+                operator.ifPresent(it -> audit.refused(route, unread(request, id, it), ProblemKind.MALFORMED_REQUEST));
+            }
             return problem(Problem.of(ProblemKind.MALFORMED_REQUEST, e.getMessage() + "."), id);
         }
     }

@@ -67,7 +67,7 @@ public record ApiCall<Q>(
                 requestId, source, chain, operator, parameters, request, newDeadlineNanos, clearance, login);
     }
 
-    ApiCall<Q> withParameters(Map<String, String> resolved) {
+    public ApiCall<Q> withParameters(Map<String, String> resolved) {
         return new ApiCall<>(requestId, source, chain, operator, resolved, request, deadlineNanos, clearance, login);
     }
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route;
 
+import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
@@ -34,7 +35,8 @@ public record PendingApproval(String approval, String description, int needed, i
                 until,
                 "Request " + stored.id() + ": " + ApprovalEntry.description(request) + ". "
                         + ApprovalEntry.describe(request) + " It expires at " + until + ". "
-                        + "Approvers need the role approver and a role that allows the change. "
+                        + "Approvers need the roles approver and "
+                        + PermissionTable.rolesWith(operation.permission().orElseThrow()) + ". "
                         + (operation.executesOnApproval()
                                 ? "The last approval executes it."
                                 : "After the last approval, repeat exactly the same request, or complete it under Approvals in the console.")

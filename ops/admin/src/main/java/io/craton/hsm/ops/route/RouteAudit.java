@@ -1,11 +1,9 @@
 package io.craton.hsm.ops.route;
 
-import io.craton.hsm.auth.Operator;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
-import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.ops.api.OnRecord;
@@ -56,14 +54,22 @@ public final class RouteAudit {
             var _ = recordedIfNeeded(route, call, ProblemKind.DEFECT.name(), trace);
             throw e;
         }
-        // A read of another team's token is denied only after the route has found out which token it is.
         if (trace.events().isEmpty()
                 && answer instanceof RouteResult.Refused<R>(Problem problem)
-                && problem.kind().equals(ProblemKind.NOT_ALLOWED.name())
-                && call.operator().isPresent()) {
-            trail.refused(person(call), withToken(act(route, call), call), problem.kind(), call.requestId());
+                && isDenial(route, call, problem)) {
+            refused(route, call, ProblemKind.valueOf(problem.kind()));
         }
         return recordedIfNeeded(route, call, result(answer), trace) ? answer : notWritable("Use another node.");
+    }
+
+    /** A team is told that the things of other teams do not exist. */
+    private static boolean isDenial(Route<?, ?> route, ApiCall<?> call, Problem problem) {
+        return call.operator()
+                .filter(operator -> problem.kind().equals(ProblemKind.NOT_ALLOWED.name())
+                        || (problem.kind().equals(ProblemKind.NOT_FOUND.name())
+                                && !operator.tokensFor(route.operation()).isAll()
+                                && !call.parameters().containsKey(Parameters.SLOT)))
+                .isPresent();
     }
 
     /** A read needs a record if it has used a key or read a secret. */
@@ -117,13 +123,9 @@ public final class RouteAudit {
                         + " is too long for the audit log. Shorten it, or split the change into several.");
     }
 
-    /** Records that an operator was denied permission for a route. */
-    public void denied(Route<?, ?> route, Operator operator, String source, Map<String, ?> details, String id) {
-        trail.refused(
-                new Actor.Person(operator.id().toString(), source, Authentication.through(through.text())),
-                Act.of(route.operation().id()).with(details(details)),
-                ProblemKind.NOT_ALLOWED.name(),
-                id);
+    /** Records a request of a known operator that is refused before it reaches its route's handler. */
+    public void refused(Route<?, ?> route, ApiCall<? extends Record> call, ProblemKind kind) {
+        trail.refused(person(call), withToken(act(route, call), call), kind.name(), call.requestId());
     }
 
     /**

@@ -157,6 +157,14 @@ class DispatcherTest {
     }
 
     @Test
+    void auditsAMalformedChangeWithoutItsBody() {
+        post("{\"name\":\"4711-secret\"}");
+
+        assertThat(trail.entries).extracting(AuditEntry::result).containsExactly("MALFORMED_REQUEST");
+        assertThat(trail.entries.getFirst().act()).isEqualTo(Act.of("token.init", Act.detail("id", "7")));
+    }
+
+    @Test
     void answersAndAuditsAThrownRefusalLikeAReturnedOne() throws IOException {
         assertProblem(post("{\"name\":\"thrown\",\"pin\":\"1234\"}"), 423, "pin-locked");
 

@@ -7,6 +7,7 @@ import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.audit.Step;
+import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.SlotId;
 import java.time.Clock;
 import java.time.Duration;
@@ -109,6 +110,26 @@ public final class OperatorTrail {
      * @return whether it got a record; if not, it should not be logged either
      */
     public boolean refusedAnonymous(String source, Act act, String reason, String detail, String request) {
+        return limited(new Actor.Person("", source, currentInterface()), source, act, reason, detail, request);
+    }
+
+    /**
+     * Records a refused credential of an application, with the limits of {@link #refusedAnonymous}.
+     *
+     * @param application empty unless the client has proved that it belongs, or belonged, to one
+     * @param credential empty if it is not known
+     */
+    public boolean refusedApplication(String source, Optional<String> application, String credential, String detail) {
+        Authentication shown =
+                new Authentication(currentInterface().interfaceName(), Printable.shortened(credential), "");
+        Actor actor = application.isPresent()
+                ? new Actor.Application(
+                        NameTracker.NO_APPLICATION, Caller.application(application.get(), source), shown)
+                : new Actor.Person("", source, shown);
+        return limited(actor, source, Act.of("AuthenticateApplication"), "INVALID_CREDENTIAL", detail, "");
+    }
+
+    private boolean limited(Actor actor, String source, Act act, String reason, String detail, String request) {
         Instant now = clock.instant();
         if (ofAddress.admit(source, reason, now).isEmpty()
                 || ofAllAddresses.admit("", reason, now).isEmpty()) {
@@ -116,7 +137,7 @@ public final class OperatorTrail {
             return false;
         }
         Act explained = act.with(List.of(Act.detail("detail", Printable.shortened(detail))));
-        refused(new Actor.Person("", source, currentInterface()), explained, reason, request);
+        var _ = trail.writeSoon(new AuditEntry(now, actor, explained, reason, request));
         return true;
     }
 

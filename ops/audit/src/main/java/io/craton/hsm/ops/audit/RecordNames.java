@@ -50,12 +50,16 @@ public record RecordNames(Function<SlotId, String> tokens, boolean withKeyLabels
      */
     Act completed(Act act, RequestTrace trace, String key) {
         List<Detail> more = new ArrayList<>();
-        if (act.value("slot").isEmpty()) {
-            trace.slot().ifPresent(slot -> {
+        trace.slot().ifPresent(slot -> {
+            String number = Integer.toString(slot.value());
+            if (act.value("slot").isEmpty()) {
                 more.add(Act.detail("slot", slot.value()));
-                add(more, "token", act.value("token").isEmpty() ? tokens.apply(slot) : "");
-            });
-        }
+            }
+            if (act.value("token").isEmpty()
+                    && act.value("slot").map(Object::toString).orElse(number).equals(number)) {
+                add(more, "token", tokens.apply(slot));
+            }
+        });
         if (withKeyLabels && labelIn(act).isEmpty()) {
             add(more, AuditRecord.KEY_NAME, Printable.shortened(key));
         }

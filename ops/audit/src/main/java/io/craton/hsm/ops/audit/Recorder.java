@@ -222,9 +222,13 @@ public final class Recorder implements RequestTrace.Log {
                 isOnlyStep ? List.of() : steps);
     }
 
-    /** A token answers in the same way whether a key is missing or hidden by the grants. */
+    /** The listener gets the same answer whether a token or a key is missing or hidden by the grants. */
     private static Act refused(RequestTrace trace) {
-        return trace.lacksKey() ? Act.of(REQUEST, Act.detail(REASON, "not-found-or-not-granted")) : Act.of(REQUEST);
+        Act.Detail hidden = Act.detail(REASON, "not-found-or-not-granted");
+        if (trace.slot().isEmpty() && !trace.missingToken().isEmpty()) {
+            return Act.of(REQUEST, hidden, Act.detail("token", trace.missingToken()));
+        }
+        return trace.lacksKey() ? Act.of(REQUEST, hidden) : Act.of(REQUEST);
     }
 
     /**

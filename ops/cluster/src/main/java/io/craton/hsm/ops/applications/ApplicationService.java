@@ -14,6 +14,7 @@ import io.craton.hsm.auth.application.AdmissionControl;
 import io.craton.hsm.auth.application.ApiTokens;
 import io.craton.hsm.auth.application.ApplicationAuthenticator;
 import io.craton.hsm.auth.application.IssuedSecret;
+import io.craton.hsm.auth.application.RefusedClient;
 import io.craton.hsm.auth.application.RegistryAuthenticator;
 import io.craton.hsm.auth.application.SignInTokens;
 import io.craton.hsm.core.Octets;
@@ -30,7 +31,6 @@ import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
 import io.craton.hsm.core.application.SecretKind;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.Attributes;
@@ -200,7 +200,7 @@ public final class ApplicationService implements AutoCloseable {
                         (message, tag) -> key.verify(Purpose.APPLICATION_SIGN_IN, message, tag)),
                 accessKeys,
                 clients,
-                (address, reason) -> refused(trail, address, reason),
+                client -> refused(trail, client),
                 LOG::warn,
                 TimeOfDay.CLOCK);
     }
@@ -208,12 +208,12 @@ public final class ApplicationService implements AutoCloseable {
     /** Has the clients that the gateway rejects recorded, like the refused credentials of other listeners. */
     public void recordRejectionsIn(OperatorTrail trail) {
         admission()
-                .recordRejectionsWith((origin, reason) -> new RequestTrace(ApplicationInterface.PKCS11.text())
-                        .during(() -> refused(trail, origin, reason)));
+                .recordRejectionsWith(client ->
+                        new RequestTrace(ApplicationInterface.PKCS11.text()).during(() -> refused(trail, client)));
     }
 
-    private static boolean refused(OperatorTrail trail, String source, String reason) {
-        return trail.refusedAnonymous(source, Act.of("AuthenticateApplication"), "INVALID_CREDENTIAL", reason, "");
+    private static boolean refused(OperatorTrail trail, RefusedClient client) {
+        return trail.refusedApplication(client.origin(), client.application(), client.credential(), client.reason());
     }
 
     /** The registry that is in effect on this node. Does not block. */

@@ -303,8 +303,7 @@ class ApplyIT {
                 + application("store-b", "cn:store-b2", "guarded", "encrypt");
         assertThat(apply(wanted, "--dry-run").out()).contains("its old credential ends first");
         cluster.craton("operator-certificate", "--roles", "approver,security-officer,crypto-officer", "checker");
-        List<String> rules = List.of("creation");
-        rules.forEach(it -> admin.doneApproved(cluster, "approval require " + it + " 1"));
+        admin.doneApproved(cluster, "approval require creation 1 --token shop");
         try {
             Ended run = apply(wanted, "--yes -o json");
             ended(ExitCode.APPROVAL_PENDING, run);
@@ -322,7 +321,7 @@ class ApplyIT {
             }
             ended(ExitCode.OK, run);
         } finally {
-            rules.forEach(it -> admin.runApproved(cluster, "approval require " + it + " 0"));
+            admin.doneApproved(cluster, "approval require creation 0 --token shop");
         }
         assertThat(access("store-b")).containsExactly("cn:store-b2", "label=guarded allow=encrypt");
         assertThat(converge(wanted)).startsWith("No changes");

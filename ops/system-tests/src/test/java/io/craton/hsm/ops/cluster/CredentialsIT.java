@@ -151,6 +151,9 @@ class CredentialsIT {
                 .until(() -> admin.run("audit search --operation AuthenticateApplication -o json")
                         .out()
                         .contains("no application matches the JWT of system:serviceaccount:shop:other"));
+        await().atMost(PATIENCE)
+                .until(() -> admin.done("audit search --operation AuthenticateApplication -o json")
+                        .contains("token:" + idOf(next.token())));
         assertNotInAnyLog(next.token().substring(next.token().lastIndexOf('_') + 1));
     }
 

@@ -1,11 +1,13 @@
 package io.craton.hsm.ops.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import io.craton.hsm.ops.cluster.AdminProgram.Ended;
 import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,11 +43,11 @@ class TeamsIT {
             cluster.makeOperator("wanda", "web");
 
             aTeamSeesOnlyItsOwn();
+            aTeamTakesNoNameOfAnother();
             onlyATeamMateApproves();
             theConsoleShowsATeamItsOwn();
 
-            admin.doneApproved(cluster, "token delete --yes --token web");
-            assertThat(admin.done("operator roles")).contains("ou=payments").doesNotContain("ou=web");
+            theNextTeamInASlotInheritsNothing(pin);
         }
     }
 
@@ -57,8 +59,43 @@ class TeamsIT {
         assertThat(admin.done("token list" + as("wanda"))).contains("web").doesNotContain("payments");
         assertThat(admin.done("application list" + as("peter"))).contains("checkout");
         assertThat(admin.done("application list" + as("wanda"))).doesNotContain("checkout");
-        assertThat(admin.done("audit search" + as("peter"))).contains("key.generate");
+        assertThat(admin.done("audit search" + as("peter")))
+                .contains("token.create", "role.grant", "key.generate", "application.grant", "api-token.create");
         assertThat(admin.done("audit search" + as("wanda"))).doesNotContain("receipts", "paula");
+    }
+
+    private void aTeamTakesNoNameOfAnother() throws IOException {
+        String options = " --for vault --token web --all-keys --out " + directory.resolve("planted") + as("wanda");
+        assertThat(admin.run("token rename --token web --label billing" + as("wanda"))
+                        .err())
+                .contains("whole cluster");
+        assertThat(admin.run("application onboard checkout" + options).err()).contains("Another team");
+        assertThat(admin.run("key list --token payments" + as("wanda")).exitCode())
+                .isNotZero();
+        await().until(() ->
+                admin.done("audit search --operator wanda --result NOT_FOUND").contains("payments"));
+
+        admin.done("application onboard refunds" + options);
+        Path file = Files.writeString(
+                directory.resolve("hsm.yaml"), "applications: {refunds: {grants: [{token: payments, key: receipts}]}}");
+        Ended applied = admin.run("apply --yes " + file);
+        assertThat(applied.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(applied.out()).contains("last changed by wanda");
+    }
+
+    private void theNextTeamInASlotInheritsNothing(Path pin) {
+        Ended waiting = admin.run("application grant refunds --token web --all-keys --allow destroy" + as("wanda"));
+        assertThat(waiting.exitCode()).as(waiting.err()).isEqualTo(ExitCode.APPROVAL_PENDING);
+        admin.doneApproved(cluster, "token delete --yes --token web");
+        assertThat(admin.done("operator roles")).contains("ou=payments").doesNotContain("ou=web");
+
+        admin.done("token create --label next --so-pin-file " + pin + " --pin-file " + pin);
+        admin.doneApproved(cluster, "operator grant security-officer,approver --group ou=payments --token next");
+
+        assertThat(admin.done("approval list" + as("peter")))
+                .contains("checkout")
+                .doesNotContain("web", "refunds");
+        assertThat(admin.done("audit search --token next" + as("peter"))).doesNotContain("web", "wanda");
     }
 
     private void onlyATeamMateApproves() {

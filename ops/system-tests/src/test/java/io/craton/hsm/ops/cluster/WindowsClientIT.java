@@ -114,6 +114,9 @@ class WindowsClientIT {
     void theLibraryConformsToTheStandard() throws IOException {
         int slot = cluster.takeSlot();
         cluster.onboardRemote("windows-conformance", "--slot " + slot, "use,export,create,destroy,lifecycle,so");
+        // It renames its token, which needs a grant for all tokens.
+        AdminProgram.demo(cluster, directory)
+                .done("application grant windows-conformance --grant \"slot=all keys=all allow=so\"");
         copyFilesOf("windows-conformance");
         NativeProgram.compileForWindows("conformance", directory);
 

@@ -284,7 +284,7 @@ class CredentialMatrixTest {
                     new AccessKeys(
                             (secret, _) -> Octets.wrap(secret), (stored, _) -> Optional.of(stored.toByteArray())),
                     trust,
-                    (_, reason) -> failures.add(reason),
+                    client -> failures.add(client.reason()),
                     failures::add,
                     time);
             adapters = Protocols.of(

@@ -114,7 +114,7 @@ public final class CredentialFuzz {
                 new SignInTokens(_ -> new byte[32], (_, _) -> true),
                 new AccessKeys((_, _) -> Octets.EMPTY, (_, _) -> Optional.empty()),
                 CLIENTS,
-                (_, _) -> {},
+                _ -> {},
                 _ -> {},
                 ClusterTime.of(CLOCK));
         try {

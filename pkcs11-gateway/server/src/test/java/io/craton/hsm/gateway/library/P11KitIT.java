@@ -3,7 +3,10 @@ package io.craton.hsm.gateway.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.craton.hsm.auth.application.AdmissionControl;
+import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.gateway.GatewayServer;
+import io.craton.hsm.gateway.GatewaySettings;
 import io.craton.hsm.gateway.InterceptedHsm;
 import io.craton.hsm.gateway.Registered;
 import io.craton.hsm.gateway.library.NativeTests.Outcome;
@@ -43,8 +46,12 @@ final class P11KitIT {
 
     @Test
     void showsTheTokenToProgramsWithoutAnyVariable() throws Exception {
-        try (GatewayServer _ =
-                GatewayServer.start(Registered.openGateway(home.resolve("gateway")), InterceptedHsm.withDemoToken())) {
+        AllowList users = Registered.NOBODY
+                .with("local", "all", Registered.ME, "user:65534")
+                .list();
+        GatewaySettings settings =
+                Registered.openGateway(home.resolve("gateway")).withAdmission(AdmissionControl.fixed(users));
+        try (GatewayServer _ = GatewayServer.start(settings, InterceptedHsm.withDemoToken())) {
             assertThat(asUser("p11-kit", "list-modules")).contains("craton-hsm: " + home, "token: demo");
             assertThat(asUser("p11tool", "--list-tokens")).contains("token=demo");
         }

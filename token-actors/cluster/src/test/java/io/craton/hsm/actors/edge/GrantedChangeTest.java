@@ -197,6 +197,18 @@ class GrantedChangeTest {
     }
 
     @Test
+    void anApplicationOfOneTokenInitialisesItOnlyUnderItsLabel() {
+        TestApplication client = app.client;
+        app.grant("keys=all allow=so");
+        String label = done(app.ask(new HsmRequest.GetToken(app.slot))).label();
+
+        prohibited(new HsmRequest.InitToken(app.slot, client.pin(TestApplication.SO_PIN), "x"), Denial.SO_NOT_GRANTED);
+        assertRefused(
+                app.ask(new HsmRequest.InitToken(app.slot, client.pin(TestApplication.SO_PIN), label)),
+                Fault.SESSION_EXISTS);
+    }
+
+    @Test
     void needsTheOfficersGrantForTheTokenAndItsPins() {
         TestApplication client = app.client;
         app.grant("keys=all allow=use,create,destroy");

@@ -33,6 +33,11 @@ record ApplicationAuthority(Operator operator, AdminOperation operation) {
     Impact impact(ApplicationRegistry registry, ApplicationCommand command) {
         return switch (command) {
             case ApplicationCommand.Create(String name, Settings settings) -> {
+                if (registry.find(name).filter(it -> !covers(it)).isPresent()) {
+                    throw new Refusal(
+                            ProblemKind.NOT_ALLOWED,
+                            "Another team has an application with this name. Choose another name.");
+                }
                 requireOwnClients(registry, settings);
                 // A new application replaces a revoked one of its name.
                 yield registry.find(name).isPresent()
@@ -64,11 +69,12 @@ record ApplicationAuthority(Operator operator, AdminOperation operation) {
                         Stream.concat(application.credentials().stream(), application.blocked().stream()))
                 .toList();
         for (Credential added : settings.addedCredentials()) {
-            if (foreign.stream().anyMatch(other -> CredentialOverlap.isPossible(added, other))) {
+            if (foreign.stream().anyMatch(other -> CredentialOverlap.isPossible(added, other, registry.issuers()))) {
                 throw new Refusal(
                         ProblemKind.NOT_ALLOWED,
                         "The credential " + added.text()
-                                + " could match a client of another team. Choose a narrower one, or ask a security"
+                                + " could match a client of another team. Choose a narrower one (for a JWT, with"
+                                + " the claim sub), or ask a security"
                                 + " officer of the whole cluster.");
             }
         }

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.route.key;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.TokenObject;
@@ -55,6 +56,7 @@ final class TransferResource {
 
     private static Plan<Transfers.TransportKey> prepare(KeyCall<Transfers.Prepare> call) {
         String label = call.request().label();
+        NameRules.check(label);
         return new Plan<>(
                 token -> "Generate the transport key " + Wording.quote(label) + " in " + token,
                 "",
@@ -63,6 +65,7 @@ final class TransferResource {
 
     private static Plan<Transfers.TransportKey> trust(KeyCall<Transfers.Trust> call) {
         Transfers.Trust request = call.request();
+        NameRules.check(request.label());
         Octets key = TransportKeys.confirmed(request.publicKey(), request.fingerprint());
         return new Plan<>(
                 token -> "Trust the transport key " + TransportKeys.fingerprint(key) + " as "

@@ -7,6 +7,7 @@ import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
 import io.craton.hsm.auth.approval.ApprovalLimits;
 import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotSet;
@@ -90,6 +91,7 @@ public final class ApprovalGate {
                 ? assessor.apply(call)
                 : Impact.of(operation, operation.staysInToken() ? SlotSet.of(Parameters.slot(call)) : SlotSet.ALL);
         impact.requireAllowed(call.caller());
+        RequestTrace.noteTokens(impact.tokens());
         return impact;
     }
 
@@ -97,7 +99,8 @@ public final class ApprovalGate {
         RequestText text = RequestText.of(route, call.parameters(), call.request());
         ChangeSummary summary = route.describe(call);
         String described = text.with(summary, impact.tokens()).joined();
-        if (described.length() > ApprovalLimits.MAX_TEXT_CHARS) {
+        // If its token is deleted, the request comes to concern all tokens, which takes the most room.
+        if (text.with(summary, SlotSet.ALL).joined().length() > ApprovalLimits.MAX_TEXT_CHARS) {
             throw new Refusal(
                     ProblemKind.TOO_LARGE,
                     "A request that requires approval must not exceed " + ApprovalLimits.MAX_TEXT_CHARS
@@ -161,17 +164,11 @@ public final class ApprovalGate {
             if (requester.isEmpty()) {
                 Map<String, String> details = new TreeMap<>(original.parameters());
                 details.put("approval", stored.id());
-                audit.denied(route, original.caller(), original.source(), details, original.requestId());
+                audit.refused(route, original.withParameters(details), ProblemKind.NOT_ALLOWED);
                 throw new Refusal(
                         ProblemKind.NOT_ALLOWED,
                         "The requester is signed out or locked, their certificate is no longer valid, or they no"
                                 + " longer have the permission.");
-            }
-            Impact impact = allowed(route, original.by(requester.get()));
-            if (impact.approvals(node.approvalRules(), requester.get())
-                            > stored.request().needed()
-                    || !tokensOf(stored).hasAll(impact.tokens())) {
-                throw outdated("The change now needs more or other approvals. Request it again.");
             }
             return audit.handle(
                     route.handledBy(call -> claimAndExecute(route, call, unchanged(route, call, stored), stored)),
@@ -187,8 +184,13 @@ public final class ApprovalGate {
     }
 
     /** Refuses a change that would now do something other than what its approvers were told. */
-    private static <Q extends Record> ChangeSummary unchanged(
-            Route<Q, ?> route, ApiCall<Q> call, StoredRequest stored) {
+    private <Q extends Record> ChangeSummary unchanged(Route<Q, ?> route, ApiCall<Q> call, StoredRequest stored) {
+        Impact impact = allowed(route, call);
+        if (impact.approvals(node.approvalRules(), call.caller())
+                        > stored.request().needed()
+                || !tokensOf(stored).hasAll(impact.tokens())) {
+            throw outdated("The change now needs more or other approvals. Request it again.");
+        }
         ChangeSummary summary = route.describe(call);
         ChangeText now =
                 RequestText.of(route, call.parameters(), call.request()).with(summary, tokensOf(stored));

@@ -7,6 +7,7 @@ import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
 import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
@@ -64,6 +65,7 @@ public final class ApprovalResource {
                         ApprovalEntry.class,
                         call -> OptionalServices.ofApprovals(node, approvals -> {
                             StoredRequest stored = visible(approvals, call);
+                            RequestTrace.noteTokens(ApprovalGate.tokensOf(stored));
                             if (operation == AdminOperation.APPROVAL_APPROVE && concerns(stored, call.caller())) {
                                 throw new Refusal(
                                         ProblemKind.NOT_ALLOWED,

@@ -206,7 +206,10 @@ public final class OperatorCertificateResource {
     private static String terms(CertificateDuties duties, EnrolledCertificate certificate) {
         return "operator " + quote(certificate.name()) + " as "
                 + String.join(", ", SettingsRoutes.labels(duties.rolesOf(certificate))) + " until "
-                + LocalDate.ofInstant(Instant.ofEpochMilli(certificate.notAfterMillis()), ZoneOffset.UTC);
+                + LocalDate.ofInstant(Instant.ofEpochMilli(certificate.notAfterMillis()), ZoneOffset.UTC)
+                + (certificate.units().isEmpty()
+                        ? ""
+                        : ", as a member of " + String.join(" and ", certificate.units()));
     }
 
     /** The caller may hold the private key, and so gets the roles of the certificate, or can pass for someone else. */

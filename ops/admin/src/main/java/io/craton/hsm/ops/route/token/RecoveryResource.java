@@ -79,9 +79,12 @@ public final class RecoveryResource {
             throw refused(Fault.SESSION_EXISTS);
         }
         new SlotReader(access).expect(slot, call, now -> !serial.equals(now.serial()));
-        // Grants and roles go first: after a crash in between, they must not remain for the next token.
+        // Grants, roles and requests go first: after a crash in between, they must not remain for the next token.
         new TokenApplications(access).withdraw(slot, call);
         changeSettings(now -> now.withoutRolesIn(slot));
+        if (access.approvals().isPresent()) {
+            var _ = OptionalServices.ofApprovals(access, approvals -> approvals.disown(slot));
+        }
         try {
             require(ServingNode.admin(access).blankToken(slot, serial, request(access, call), call.deadlineNanos()));
         } catch (Refusal e) {

@@ -24,6 +24,7 @@ import io.craton.hsm.ops.api.token.TokenApi.Slots;
 import io.craton.hsm.ops.api.token.TokenApi.SoPinRequest;
 import io.craton.hsm.ops.api.token.TokenApi.UserPinRequest;
 import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Parameters;
@@ -47,6 +48,7 @@ public final class SlotResource {
                 Route.of(TokenApi.LIST, this::list).keptToOwnTokens(),
                 Route.of(TokenApi.SHOW, call -> slots.one(Parameters.slot(call), call)),
                 Route.of(TokenApi.INIT, this::init)
+                        .assessedBy(this::initImpact)
                         .describedBy(call -> TokenWords.describe(
                                 access,
                                 call,
@@ -70,6 +72,14 @@ public final class SlotResource {
         return new Slots(slots.all(call).stream()
                 .filter(view -> visible.has(new SlotId(view.slot())))
                 .toList());
+    }
+
+    /** Labels are names in the whole cluster, so a team cannot choose another one. */
+    private Impact initImpact(ApiCall<InitRequest> call) {
+        SlotId slot = Parameters.slot(call);
+        boolean keepsLabel = call.caller().may(AdminOperation.TOKEN_INIT, SlotSet.of(slot))
+                && call.request().label().equals(slots.token(slot, call).label());
+        return Impact.of(AdminOperation.TOKEN_INIT, keepsLabel ? SlotSet.of(slot) : SlotSet.ALL);
     }
 
     private static String describeInit(TokenWords token, String label) {

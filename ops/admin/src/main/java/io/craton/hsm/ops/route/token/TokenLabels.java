@@ -36,8 +36,7 @@ public final class TokenLabels {
             if (slot.slot() != own
                     && slot.token() != null
                     && label.equals(slot.token().label())) {
-                throw Refusal.conflict(
-                        "The token in slot " + slot.slot() + " already has the label " + Wording.quote(label) + ".");
+                throw Refusal.conflict("Another token already has the label " + Wording.quote(label) + ".");
             }
         }
     }

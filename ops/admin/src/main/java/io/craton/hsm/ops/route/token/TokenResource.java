@@ -4,6 +4,7 @@ import static io.craton.hsm.core.Wording.quote;
 
 import io.craton.hsm.actors.admin.NewToken;
 import io.craton.hsm.actors.admin.TokenManager;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -184,6 +185,7 @@ public final class TokenResource {
                 request.userPin(),
                 request.wantsUnattended(),
                 device(request));
+        RequestTrace.noteToken(slot.id());
         return new TokenChanged(
                 slot.slot(),
                 request.label(),

@@ -234,6 +234,12 @@ public class TransferTest {
                 .isTrue();
     }
 
+    @Test
+    void aTransportKeyCannotTakeTheLabelOfAVersion() {
+        assertThat(refusal(target.call(AdminOperation.TRANSFER_PREPARE, "", Map.of("label", "root.v2"))))
+                .contains("label of a version");
+    }
+
     /** Returns the target's transport key, which the source trusts as "target". */
     public static JsonNode connect(KeyFixture from, KeyFixture to) {
         JsonNode key = done(to.call(AdminOperation.TRANSFER_PREPARE, "", Map.of("label", "transport")));

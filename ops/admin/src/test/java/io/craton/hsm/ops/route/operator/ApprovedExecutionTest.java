@@ -47,6 +47,7 @@ import io.craton.hsm.ops.route.ApprovalEntry;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.FakeNode;
 import io.craton.hsm.ops.route.Fixture;
+import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.LocalOperators;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
@@ -85,6 +86,8 @@ class ApprovedExecutionTest {
     private final LocalOperators operators = new LocalOperators();
     private final InMemoryApprovalState approvals = new InMemoryApprovalState();
     private final List<String> executed = new CopyOnWriteArrayList<>();
+
+    private final List<Long> assessedUntil = new CopyOnWriteArrayList<>();
 
     private volatile Optional<String> certificateGroup = Optional.of("operators");
     private volatile UnaryOperator<String> storedText = UnaryOperator.identity();
@@ -131,6 +134,17 @@ class ApprovedExecutionTest {
                             Act.detail("approval", id),
                             Act.detail("approvedBy", List.of(BOB.id(), CAROL.id()))));
         });
+    }
+
+    /** Finding the tokens of a request takes time, and the deadline of the request itself has long passed. */
+    @Test
+    void assessesTheApprovedChangeWithANewDeadline() {
+        String id = n1.submit(ANNE);
+        long approved = System.nanoTime();
+
+        approveOnN2(id);
+
+        assertThat(assessedUntil.getLast() - approved).isPositive();
     }
 
     @Test
@@ -473,7 +487,11 @@ class ApprovedExecutionTest {
                                 });
                                 return new Drained(name);
                             })
-                            .describedBy(_ -> summary));
+                            .describedBy(_ -> summary)
+                            .assessedBy(call -> {
+                                assessedUntil.add(call.deadlineNanos());
+                                return Impact.of(AdminOperation.NODE_DRAIN);
+                            }));
         }
 
         RouteResult<?> drain(Operator operator, String node) {

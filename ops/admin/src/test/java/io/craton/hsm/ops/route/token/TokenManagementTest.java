@@ -89,7 +89,7 @@ class TokenManagementTest {
 
     @Test
     void refusesLabelsThatAreTakenInvalidOrCannotBeChecked() {
-        assertThat(reason(create("payments", null))).contains("slot 0 already has the label");
+        assertThat(reason(create("payments", null))).contains("Another token already has the label");
         assertRefused(
                 call(AdminOperation.TOKEN_INIT, new InitRequest("payments", pin(SO_PIN)), "slot", "1"), 409, null);
         for (String label : List.of("", "payments ", "a\nb", "x".repeat(33))) {

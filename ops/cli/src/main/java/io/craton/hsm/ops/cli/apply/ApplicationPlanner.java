@@ -3,6 +3,8 @@ package io.craton.hsm.ops.cli.apply;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
@@ -57,20 +59,55 @@ final class ApplicationPlanner {
         });
     }
 
-    /** @param isUnmatched whether the file suggests that a grant matches no key */
-    void plan(DesiredState.Application wanted, Predicate<Access> isUnmatched) throws CliException {
+    /**
+     * @param operator who applies the file, as {@code provider:name}
+     * @param isUnmatched whether the file suggests that a grant matches no key
+     */
+    void plan(DesiredState.Application wanted, String operator, Predicate<Access> isUnmatched) throws CliException {
         Optional<ApplicationEntry> present =
                 registered.stream().filter(it -> it.name().equals(name)).findFirst();
-        if (present.isPresent()) {
-            change(present.get(), wanted);
-        } else {
+        if (present.isEmpty()) {
             create(wanted);
+        } else if (isStrangers(present.get(), wanted, operator)) {
+            subject.conflict(
+                    "it was last changed by " + Wording.operator(present.get().changedBy())
+                            + ", and has none of the file's tokens; use another name, or check it with 'craton-admin"
+                            + " application show' and add its first grant with 'craton-admin application grant'");
+        } else {
+            change(present.get(), wanted);
         }
         for (Access access : granted) {
             if (isUnmatched.test(access)) {
                 subject.warn("no key of the file matches the grant: " + described(access) + ".");
             }
         }
+    }
+
+    /** Another team may have registered the name, and would get the file's grants through a credential that it keeps. */
+    private boolean isStrangers(ApplicationEntry present, DesiredState.Application wanted, String operator)
+            throws CliException {
+        List<Access> grants = Objects.requireNonNullElse(wanted.grants(), List.of());
+        if (grants.isEmpty()
+                || present.changedBy().equals(operator)
+                || present.state().equals("revoked")) {
+            return false;
+        }
+        SlotSet held = texts(present.grants()).stream()
+                .map(it -> Grant.parse(it).slots())
+                .reduce(SlotSet.NONE, SlotSet::or);
+        for (Access access : grants) {
+            if (tokens.find(access.token())
+                    .filter(it -> held.has(new SlotId(it.slot())))
+                    .isPresent()) {
+                return false;
+            }
+        }
+        // An earlier run may have registered it, with the credentials of the file.
+        return !held.isEmpty()
+                || !present.apiTokens().isEmpty()
+                || !present.accessKeys().isEmpty()
+                || !Objects.requireNonNullElse(wanted.credentials(), List.<String>of())
+                        .containsAll(texts(present.credentials()));
     }
 
     private void create(DesiredState.Application wanted) throws CliException {

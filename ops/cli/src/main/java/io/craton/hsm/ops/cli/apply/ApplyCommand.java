@@ -158,7 +158,11 @@ public final class ApplyCommand extends AdminCommand {
                     missing.path("permission").asText(), missing.path("roles").asText());
         }
         Tokens tokens = new Tokens(client, secrets);
-        compare(client, tokens, wanted);
+        compare(
+                client,
+                tokens,
+                wanted,
+                operator.path("provider").asText() + ":" + operator.path("name").asText());
         compareOperators(client, tokens, secrets, wanted);
         try {
             int exitCode = apply(tokens, secrets, cluster);
@@ -178,7 +182,7 @@ public final class ApplyCommand extends AdminCommand {
         return sections.contains(section) && wanted.has(section);
     }
 
-    private void compare(AdminClient client, Tokens tokens, DesiredState wanted) throws CliException {
+    private void compare(AdminClient client, Tokens tokens, DesiredState wanted, String operator) throws CliException {
         for (var token : DesiredState.orEmpty(wanted.tokens()).entrySet()) {
             if (sections.contains(Section.tokens)) {
                 tokens.plan(plan, token.getKey(), token.getValue());
@@ -190,7 +194,7 @@ public final class ApplyCommand extends AdminCommand {
             }
         }
         if (manages(wanted, Section.applications)) {
-            compareApplications(client, tokens, wanted);
+            compareApplications(client, tokens, wanted, operator);
         }
         if (sections.contains(Section.backups) && wanted.backups() != null) {
             compareBackups(client, wanted.backups());
@@ -266,7 +270,8 @@ public final class ApplyCommand extends AdminCommand {
         }
     }
 
-    private void compareApplications(AdminClient client, Tokens tokens, DesiredState file) throws CliException {
+    private void compareApplications(AdminClient client, Tokens tokens, DesiredState file, String operator)
+            throws CliException {
         Map<String, DesiredState.Application> wanted = DesiredState.orEmpty(file.applications());
         List<ApplicationEntry> present = AdminClient.whileLimited(
                         () -> client.call(ApplicationApi.LIST, new ApplicationApi.KeyFilter(null, null, null)))
@@ -274,7 +279,7 @@ public final class ApplyCommand extends AdminCommand {
                 .applications();
         for (var application : wanted.entrySet()) {
             new ApplicationPlanner(client, tokens, plan, present, application.getKey())
-                    .plan(application.getValue(), it -> UnmatchedGrants.isMissingIn(file, it));
+                    .plan(application.getValue(), operator, it -> UnmatchedGrants.isMissingIn(file, it));
         }
         List<Plan.Change> replacements = plan.changes(Section.applications);
         for (ApplicationEntry entry : present) {

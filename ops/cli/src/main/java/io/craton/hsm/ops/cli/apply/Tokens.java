@@ -93,10 +93,11 @@ final class Tokens {
     }
 
     String name(int slot) {
-        return slots.stream()
-                .filter(it -> it.slot() == slot)
+        return Stream.concat(
+                        slots.stream().filter(it -> it.slot() == slot).map(SlotView::label),
+                        createdSlots.keySet().stream().filter(it -> createdSlots.get(it) == slot))
                 .findFirst()
-                .map(it -> name(it.label()))
+                .map(Tokens::name)
                 .orElse("slot " + slot);
     }
 

@@ -146,9 +146,20 @@ public final class SessionService {
         if (!registry.isKnownSlot(slot)) {
             return Outcome.refused(Fault.SLOT_ID_INVALID);
         }
-        return newPins.seal(slot, soPin)
+        return mayChooseLabel(call, slot, label)
+                .flatMap(_ -> newPins.seal(slot, soPin))
                 .flatMap(pin -> change(
                         call, slot, replyTo -> new TokenMessage.InitializeToken(cause(call), pin, label, replyTo)));
+    }
+
+    /** Labels are names in the whole cluster, so an application that has only some tokens cannot rename one. */
+    private Outcome<Outcome.Unit> mayChooseLabel(Call call, SlotId slot, String label) {
+        return call.policy().slots().isAll()
+                ? Outcome.OK
+                : view(call, slot)
+                        .flatMap(token -> !token.initialized() || token.label().equals(label)
+                                ? Outcome.OK
+                                : Outcome.refused(Fault.ACTION_PROHIBITED, Denial.SO_NOT_GRANTED));
     }
 
     public Outcome<Outcome.Unit> initPin(Call call, SessionHandle session, Secret pin) {
