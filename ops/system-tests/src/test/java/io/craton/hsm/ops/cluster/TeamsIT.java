@@ -70,8 +70,9 @@ class TeamsIT {
                         .err())
                 .contains("whole cluster");
         assertThat(admin.run("application onboard checkout" + options).err()).contains("Another team");
-        assertThat(admin.run("key list --token payments" + as("wanda")).exitCode())
-                .isNotZero();
+        try (ApiClient wanda = ApiClient.operator(cluster.home(), "n1", "wanda")) {
+            assertThat(wanda.get("/api/v1/tokens/payments").status()).isEqualTo(404);
+        }
         await().until(() ->
                 admin.done("audit search --operator wanda --result NOT_FOUND").contains("payments"));
 
