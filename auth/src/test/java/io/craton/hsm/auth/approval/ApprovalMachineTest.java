@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +46,21 @@ final class ApprovalMachineTest {
         accepted(begin("a"));
         accepted(finish("a", true));
         assertThat(progress()).isEqualTo(new Progress.CarriedOut("a", now));
+    }
+
+    @Test
+    void givesTheRequestsOfADeletedTokenToTheWholeCluster() {
+        for (int slot : List.of(1, 2)) {
+            String text = new ChangeText("request", "words", "", SlotSet.of(new SlotId(slot))).joined();
+            accepted(new ApprovalCommand.Ask(
+                    "0" + slot, ChangeRequest.asked(ALICE, "key.destroy", text, ApprovalSamples.WHOLE, 1, now)));
+        }
+
+        accepted(new ApprovalCommand.Disown(new SlotId(1)));
+
+        assertThat(state.current().all().values())
+                .extracting(it -> ChangeText.parse(it.text()).tokens())
+                .containsExactly(SlotSet.ALL, SlotSet.of(new SlotId(2)));
     }
 
     @Test
@@ -211,7 +228,7 @@ final class ApprovalMachineTest {
                         ended.add(it.id());
                     }
                 }
-                case ApprovalCommand.Sweep _ -> {}
+                case ApprovalCommand.Sweep _, ApprovalCommand.Disown _ -> {}
             }
         }
     }
