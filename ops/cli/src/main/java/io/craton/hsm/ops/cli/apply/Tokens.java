@@ -95,7 +95,9 @@ final class Tokens {
     String name(int slot) {
         return Stream.concat(
                         slots.stream().filter(it -> it.slot() == slot).map(SlotView::label),
-                        createdSlots.keySet().stream().filter(it -> createdSlots.get(it) == slot))
+                        createdSlots.entrySet().stream()
+                                .filter(it -> it.getValue() == slot)
+                                .map(Map.Entry::getKey))
                 .findFirst()
                 .map(Tokens::name)
                 .orElse("slot " + slot);
