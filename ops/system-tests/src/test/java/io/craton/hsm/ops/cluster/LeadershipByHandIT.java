@@ -79,7 +79,8 @@ class LeadershipByHandIT {
                 .filter(CommandLineIT::movesLeadership)
                 .toList();
         assertThat(commands).hasSizeGreaterThan(2);
-        commands.forEach(admin::done);
+        // A node that an earlier test has had deposed gets no votes for a few seconds.
+        commands.forEach(admin::doneWhenAvailable);
     }
 
     @Test
