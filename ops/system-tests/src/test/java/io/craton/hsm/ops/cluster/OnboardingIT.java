@@ -214,9 +214,9 @@ class OnboardingIT {
         assertThat(client("fetching").locate("kept")).isEmpty();
         for (String list : new String[] {"key list", "key inventory"}) {
             assertThat(admin.done(list + login))
-                    .containsPattern(" fetched .* plain")
-                    .contains(" kept ")
-                    .doesNotContainPattern(" kept .* (plain|wrapped)");
+                    .containsPattern("\\bfetched .* plain")
+                    .containsPattern("\\bkept ")
+                    .doesNotContainPattern("\\bkept .* (plain|wrapped)");
         }
         assertThat(admin.done("key show fetched" + login))
                 .contains(fetched.text(), "exported in plain text")
