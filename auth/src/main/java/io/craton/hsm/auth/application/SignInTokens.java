@@ -74,7 +74,10 @@ public record SignInTokens(UnaryOperator<byte[]> mac, BiPredicate<byte[], byte[]
                     || !isMac.test(Arrays.copyOf(bytes, end), Arrays.copyOfRange(bytes, end, bytes.length))) {
                 throw new InvalidProof("the sign-in token is not from this cluster");
             }
-            int chainOffset = SUBJECT_OFFSET + ByteBuffer.wrap(bytes).getShort(SUBJECT_OFFSET - Short.BYTES);
+            int chainOffset = SUBJECT_OFFSET + ByteBuffer.wrap(bytes).getChar(SUBJECT_OFFSET - Short.BYTES);
+            if (chainOffset > end) {
+                throw new IllegalArgumentException("the subject is longer than the token");
+            }
             return new Content(
                     Instant.ofEpochMilli(ByteBuffer.wrap(bytes).getLong()),
                     Octets.copyOf(bytes, Long.BYTES, DIGEST_BYTES),

@@ -16,6 +16,7 @@ class ApplicationSetupTest {
     private static final String WEB = """
                 "name": "web", "description": "", "profile": "none", "state": "active", "limits": {}, "grants": [],
                 "credentials": [{"text": "cn:web"}], "blockedCredentials": [], "interfaces": ["pkcs11"],
+                "changedBy": "certificate:anne", "apiTokens": [], "accessKeys": [],
         "keys": {"found": [], "complete": true, "unmatchedGrants": ["slot=0 label=tsl allow=sign"]},
                 "settings": {"hints": [], "silentNodes": ["n3"],
                   "interfaces": [{"name": "pkcs11", "text": "ca.pem client.pem client.key"}]}
@@ -29,8 +30,8 @@ class ApplicationSetupTest {
         """;
 
     private static final String LIMITED_GRANT =
-            "applications: {web: {interfaces: [pkcs11], signatures-per-second: 5, grants: [{token: shop, key: tls,"
-                    + " allow: [sign]}]}}";
+            "applications: {web: {credentials: ['cn:web'], signatures-per-second: 5,"
+                    + " grants: [{token: shop, key: tls, allow: [sign]}]}}";
 
     private final List<String> changes = new CopyOnWriteArrayList<>();
 
@@ -55,9 +56,18 @@ class ApplicationSetupTest {
     }
 
     @Test
+    void givesNoFirstGrantToAnothersApplicationWithACredentialThatTheFileLacks() throws Exception {
+        assertThat(run(200, ExitCode.FAILED, apply("applications: {web: {grants: [{token: shop, key: tls}]}}")))
+                .contains("last changed by anne");
+
+        assertThat(changes).isEmpty();
+    }
+
+    @Test
     void warnsOfAGrantThatMatchesNoKeyOfTheFileOrOfTheCluster() throws Exception {
         String file = "tokens: {shop: {keys: {tls: {type: ed25519}}}}\n"
-                + "applications: {web: {grants: [{token: shop, key: tsl}, {token: shop, key: 'tl*'}]}}";
+                + "applications: {web: {credentials: ['cn:web'],"
+                + " grants: [{token: shop, key: tsl}, {token: shop, key: 'tl*'}]}}";
 
         assertThat(run(200, ExitCode.OK, apply(file) + " --only applications"))
                 .containsOnlyOnce("no key of the file matches the grant: Use keys with label \"tsl\"")

@@ -180,7 +180,8 @@ class ApplyInOneRunTest {
         answer(AdminOperation.APPLICATION_LIST_REGISTERED, """
             {"applications": [{"name": "web", "description": "", "state": "active", "interfaces": ["pkcs11"],
               "credentials": [{"text": "cn:web"}, {"text": "token:0123456789abcdef"}], "limits": {"sessions": 7},
-              "blockedCredentials": [], "grants": [{"text": "slot=0 keys=all allow=verify"},
+              "changedBy": "certificate:anne", "blockedCredentials": [],
+              "grants": [{"text": "slot=0 keys=all allow=verify"},
                 {"text": "slot=0 label=t* id=0010 key-type=ec owner=* allow=use,export"}]}]}\
             """);
         documents.put(AdminOperation.APPLICATION_SHOW.pathWith("web"), "{}");
