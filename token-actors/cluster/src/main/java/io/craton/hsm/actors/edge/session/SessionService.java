@@ -154,12 +154,12 @@ public final class SessionService {
 
     /** Labels are names in the whole cluster, so an application that has only some tokens cannot rename one. */
     private Outcome<Outcome.Unit> mayChooseLabel(Call call, SlotId slot, String label) {
-        return call.policy().slots().isAll()
-                ? Outcome.OK
-                : view(call, slot)
-                        .flatMap(token -> !token.initialized() || token.label().equals(label)
-                                ? Outcome.OK
-                                : Outcome.refused(Fault.ACTION_PROHIBITED, Denial.SO_NOT_GRANTED));
+        if (call.policy().slots().isAll()) {
+            return Outcome.OK;
+        }
+        Outcome<Boolean> renames = view(call, slot)
+                .map(token -> token.initialized() && !token.label().equals(label));
+        return renames.flatMap(it -> it ? Outcome.refused(Fault.ACTION_PROHIBITED, Denial.SO_NOT_GRANTED) : Outcome.OK);
     }
 
     public Outcome<Outcome.Unit> initPin(Call call, SessionHandle session, Secret pin) {
