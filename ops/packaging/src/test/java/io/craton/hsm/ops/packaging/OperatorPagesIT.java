@@ -73,7 +73,8 @@ class OperatorPagesIT extends PackagedPages {
         String certificates = without("login|--serial|craton-hsm ", examples(page("operator-certificates")))
                 .replace("--pkcs12", "")
                 .replace("certificate revoke", "certificate revoke --yes");
-        String roles = without("corp|sso|second-factor|require|login|--name alice", examples(page("operators")));
+        String roles = without("corp|sso|second-factor|require|login|--name alice", examples(page("operators")))
+                .replace("--token payments", "--token $CRATON_TOKEN");
 
         // The page renews the operator's own certificate, which the other pages need.
         String ownCopy = "cp $CRATON_ADMIN_CERTIFICATE own.pem; export CRATON_ADMIN_CERTIFICATE=$PWD/own.pem\n";
