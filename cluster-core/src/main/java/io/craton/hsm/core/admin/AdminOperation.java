@@ -31,7 +31,6 @@ import static io.craton.hsm.core.admin.Permission.VIEW_STATUS;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -1403,17 +1402,26 @@ public enum AdminOperation {
      * @throws IllegalArgumentException if there is not exactly one value for each variable
      */
     public String pathWith(Object... values) {
-        if (values.length != variables().size()) {
-            throw new IllegalArgumentException(id + " takes the path variables " + variables());
+        Map<String, String> parameters = parametersOf(values);
+        return VARIABLE.matcher(path)
+                .replaceAll(variable -> percentEncode(parameters.getOrDefault(variable.group(1), "")));
+    }
+
+    /** The values that {@link #pathWith} puts into the path, by the names of their variables. */
+    public Map<String, String> parametersOf(Object... values) {
+        List<String> names = variables();
+        if (values.length != names.size()) {
+            throw new IllegalArgumentException(id + " takes the path variables " + names);
         }
-        Iterator<Object> next = List.of(values).iterator();
-        return VARIABLE.matcher(path).replaceAll(variable -> {
-            Object value = next.next();
-            return percentEncode(
-                    variable.group(1).equals(TOKEN) && value instanceof Integer slot
+        Map<String, String> parameters = new HashMap<>();
+        for (int i = 0; i < values.length; i++) {
+            parameters.put(
+                    names.get(i),
+                    names.get(i).equals(TOKEN) && values[i] instanceof Integer slot
                             ? new TokenSelector.InSlot(slot).text()
-                            : value.toString());
-        });
+                            : values[i].toString());
+        }
+        return parameters;
     }
 
     /** Encodes every byte except the unreserved characters of RFC 3986, section 2.3. */

@@ -227,14 +227,12 @@ final class OnboardingForms {
         public <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q body, Object... path)
                 throws Stopped {
             AdminOperation operation = endpoint.operation();
-            Map<String, String> variables =
-                    path.length == 0 ? Map.of() : Map.of(operation.variables().getFirst(), path[0].toString());
             return Change.read(
                     endpoint,
                     answer(api.ask(
                             request.caller(),
                             operation,
-                            variables,
+                            operation.parametersOf(path),
                             Map.of(),
                             operation.method().hasBody() ? Change.json(body) : new byte[0])));
         }

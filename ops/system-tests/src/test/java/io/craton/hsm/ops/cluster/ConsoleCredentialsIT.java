@@ -65,6 +65,8 @@ class ConsoleCredentialsIT {
         addAJwtCredential(officer);
         anAuditorSeesThemAndIsOfferedNoChange(token);
 
+        // A credential needs an approval only if it gives access to something.
+        AdminProgram.demo(cluster, downloads).done("application grant shop --key orders --token " + cluster.token());
         Page approver = signInOfficer("alex");
         aSecondApiTokenWaitsForApproval(officer, approver);
         theSameRuleGuardsAnAccessKeyThatIsShownOnce(officer, approver);
