@@ -228,6 +228,7 @@ class ConsoleMaintenanceIT {
         field(page, "Reason").fill("test");
         approve(submit(page), "the key \"invoices\" in token \"" + cluster.token() + "\"");
         seen(page.getByText("No open requests"));
+        admin.doneApproved(cluster, "approval require stop 0");
     }
 
     private void replaceTheBreakGlassPassword() throws IOException {
