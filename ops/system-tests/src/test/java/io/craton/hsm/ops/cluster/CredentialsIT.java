@@ -128,6 +128,7 @@ class CredentialsIT {
         ECKey key = new ECKeyGenerator(Curve.P_256).generate();
         Files.writeString(directory.resolve("jwks.json"), new JWKSet(key).toString());
         runDocumentedCommands();
+        admin.done("application set shop --for vault,native");
         Client next = Client.withToken(Files.readString(directory.resolve("shop-next.token")));
         Client nextSignIn = next.signIn("n1");
         Client pod = Client.withToken(jwt(key, "system:serviceaccount:shop:web"));
