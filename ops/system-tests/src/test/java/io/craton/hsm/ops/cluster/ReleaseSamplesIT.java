@@ -145,6 +145,7 @@ class ReleaseSamplesIT {
                             sample + "/data/audit",
                             sample + "/cluster.backup");
         })) {
+            cluster.craton("operator-certificate", "--roles=cluster-admin,security-officer,approver", "second-officer");
             AdminProgram.demo(cluster, sample).doneApproved(cluster, "audit renew n1 --yes");
             new SampleContent(cluster, sample).checkCluster();
         }
