@@ -63,7 +63,7 @@ class RestoredRevocationsIT {
             admin.doneWhenAvailable("token list");
             assertThat(admin.done("token show --token " + cluster.token())).contains("strict, allows weak-rsa");
 
-            assertThat(said).contains("key.compromise", "DestroyKey", "application.revoke", "role.revoke");
+            assertThat(said).contains("key.compromise", "key.destroy", "application.revoke", "role.revoke");
             admin.doneWhenAvailable("key list" + token);
             assertThat(admin.done("key show leaked" + token)).containsIgnoringCase("compromised");
             assertThat(admin.done("key show destroyed" + token)).containsIgnoringCase("suspended");
