@@ -48,7 +48,7 @@ final class GuideGrants {
         return commands.stream().map(this::named).toList();
     }
 
-    private String named(String command) {
+    String named(String command) {
         return command.replaceFirst(" www\\b", " " + application);
     }
 

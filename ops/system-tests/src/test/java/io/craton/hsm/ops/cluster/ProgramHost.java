@@ -135,6 +135,9 @@ final class ProgramHost {
             grants.add(command);
             return "";
         }
+        if (command.startsWith("application set ")) {
+            return AdminProgram.demo(cluster, root).done(grants.named(command));
+        }
         String[] parts = command.split(" >", 2);
         String output = AdminProgram.demo(cluster, root).done(parts[0] + " --pin-file " + cluster.pinFile());
         if (parts.length > 1) {
