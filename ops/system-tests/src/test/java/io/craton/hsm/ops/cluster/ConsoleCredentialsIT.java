@@ -65,8 +65,10 @@ class ConsoleCredentialsIT {
         addAJwtCredential(officer);
         anAuditorSeesThemAndIsOfferedNoChange(token);
 
+        AdminProgram admin = AdminProgram.demo(cluster, downloads);
+        admin.done("application set shop --for vault,aws");
         // A credential needs an approval only if it gives access to something.
-        AdminProgram.demo(cluster, downloads).done("application grant shop --key orders --token " + cluster.token());
+        admin.done("application grant shop --key orders --token " + cluster.token());
         Page approver = signInOfficer("alex");
         aSecondApiTokenWaitsForApproval(officer, approver);
         theSameRuleGuardsAnAccessKeyThatIsShownOnce(officer, approver);
