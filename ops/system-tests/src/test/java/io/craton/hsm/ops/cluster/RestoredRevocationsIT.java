@@ -26,7 +26,7 @@ class RestoredRevocationsIT {
             admin.done("key generate --type aes --label destroyed" + token);
             admin.done("application onboard stolen --for pkcs11 --credential cn:stolen");
             admin.done("application onboard renewed --for pkcs11 --credential cn:renewed");
-            admin.done("application onboard rotated --for native --credential none");
+            admin.done("application onboard rotated --for native,aws --credential none");
             String leaked = admin.json("application api-token create rotated")
                     .path("id")
                     .asText();
