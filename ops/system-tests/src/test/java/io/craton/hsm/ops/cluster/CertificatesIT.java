@@ -96,7 +96,10 @@ class CertificatesIT {
         Path key = cluster.home().resolve("n2/node.key");
         Path kept = Files.copy(key, cluster.home().resolve("n2/kept.key"));
         Files.copy(cluster.home().resolve("n1/node.key"), key, StandardCopyOption.REPLACE_EXISTING);
-        Awaitility.await().atMost(RELOAD).until(() -> certificates().anyMatch(it -> it.has("refused")));
+        // The three uses of the files check them at different moments.
+        Awaitility.await()
+                .atMost(RELOAD)
+                .until(() -> certificates().filter(it -> it.has("refused")).count() == 3);
         assertThat(certificates().map(it -> it.at("/refused/reason").asText()).filter(it -> !it.isEmpty()))
                 .isNotEmpty()
                 .allMatch(reason -> reason.contains(key.toString()));
