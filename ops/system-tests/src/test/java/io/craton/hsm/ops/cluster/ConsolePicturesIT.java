@@ -114,7 +114,8 @@ class ConsolePicturesIT {
 
         var _ = checks.crawl(page, ADMINISTRATOR, kind -> picture(page, NAMES.getOrDefault(kind, "")));
         inspectKeys(page);
-        AdminProgram.demo(cluster, cluster.home()).doneApproved(cluster, "approval require stop 0");
+        AdminProgram.demo(cluster, cluster.home())
+                .doneApproved(cluster, "approval require stop 0" + AdminProgram.as(cluster, "maria"));
         operateNodes(page);
         inspectAFailure(page);
         assertThat(checks.problems()).isEmpty();
