@@ -18,21 +18,21 @@
   </licenses>
 
   <modules>
-    <module>cluster-core</module>
+    <module>cluster-core/domain</module>
     <module>pkcs11-gateway/client</module>
     <module>raft</module>
     <module>crypto-backend/cryptoki</module>
     <module>crypto-backend/module</module>
-    <module>ops/formats</module>
+    <module>cluster-core/formats</module>
     <module>auth</module>
     <module>token-actors/cluster</module>
     <module>token-actors/keys</module>
     <module>pkcs11-gateway/server</module>
     <module>ops/api</module>
-    <module>ops/audit</module>
+    <module>token-actors/audit</module>
     <module>ops/cli</module>
     <module>ops/cluster</module>
-    <module>ops/listener</module>
+    <module>cluster-core/listener</module>
     <module>pkcs11-gateway/kms</module>
     <module>pkcs11-gateway/kubernetes</module>
     <module>ops/admin</module>
@@ -110,7 +110,7 @@
     <dependencies>
       <dependency>
         <groupId>io.craton.hsm</groupId>
-        <artifactId>cluster-core</artifactId>
+        <artifactId>cluster-core-domain</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -120,17 +120,17 @@
       </dependency>
       <dependency>
         <groupId>io.craton.hsm</groupId>
-        <artifactId>crypto-backend</artifactId>
+        <artifactId>crypto-backend-module</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.craton.hsm</groupId>
-        <artifactId>token-actors</artifactId>
+        <artifactId>token-actors-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.craton.hsm</groupId>
-        <artifactId>pkcs11-gateway</artifactId>
+        <artifactId>pkcs11-gateway-server</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -140,23 +140,23 @@
       </dependency>
       <dependency>
         <groupId>io.craton.hsm</groupId>
-        <artifactId>pkcs11-client</artifactId>
+        <artifactId>pkcs11-gateway-client</artifactId>
         <version>${project.version}</version>
         <type>pom</type>
       </dependency>
       <dependency>
         <groupId>io.craton.hsm</groupId>
-        <artifactId>cryptoki</artifactId>
+        <artifactId>crypto-backend-cryptoki</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.craton.hsm</groupId>
-        <artifactId>token-keys</artifactId>
+        <artifactId>token-actors-keys</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.craton.hsm</groupId>
-        <artifactId>ops-formats</artifactId>
+        <artifactId>cluster-core-formats</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -166,17 +166,17 @@
       </dependency>
       <dependency>
         <groupId>io.craton.hsm</groupId>
-        <artifactId>ops-listener</artifactId>
+        <artifactId>cluster-core-listener</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.craton.hsm</groupId>
-        <artifactId>gateway-kms</artifactId>
+        <artifactId>pkcs11-gateway-kms</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.craton.hsm</groupId>
-        <artifactId>gateway-kubernetes</artifactId>
+        <artifactId>pkcs11-gateway-kubernetes</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -186,7 +186,7 @@
       </dependency>
       <dependency>
         <groupId>io.craton.hsm</groupId>
-        <artifactId>ops-audit</artifactId>
+        <artifactId>token-actors-audit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

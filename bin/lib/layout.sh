@@ -89,10 +89,10 @@ build_sources() {
 # before it would be searched for them.
 class_path() {
     local target=${2:-$repo}/ops/$1/target name=ops-$1 jars version picocli
-    [ "$1" != kubernetes ] || target=${2:-$repo}/pkcs11-gateway/$1/target name=gateway-$1
+    [ "$1" != kubernetes ] || target=${2:-$repo}/pkcs11-gateway/$1/target name=pkcs11-gateway-$1
     # target/ keeps the jars of earlier versions, so all names come from the list that the last build wrote.
     jars=$(<"$target/classpath") || return
-    version=${jars#*lib/cluster-core-}
+    version=${jars#*lib/cluster-core-domain-}
     picocli=${jars#*lib/picocli-}
     jars=$name-${version%%:*}:lib/picocli-${picocli%%:*}:$jars
     echo "$target/${jars//:/:"$target"/}"

@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>crypto-backend</artifactId>
+  <artifactId>crypto-backend-module</artifactId>
   <name>Craton HSM :: crypto-backend :: module</name>
   <description>Cryptography: the backend port, secret memory, sealing, and one isolated adapter per provider.</description>
 
@@ -21,11 +21,11 @@
   <dependencies>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>cluster-core</artifactId>
+      <artifactId>cluster-core-domain</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>cryptoki</artifactId>
+      <artifactId>crypto-backend-cryptoki</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -157,7 +157,7 @@
       <dependencies>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>cluster-core</artifactId>
+          <artifactId>cluster-core-domain</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>ops-audit</artifactId>
+      <artifactId>token-actors-audit</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
@@ -29,7 +29,7 @@
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>token-keys</artifactId>
+      <artifactId>token-actors-keys</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
@@ -37,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>ops-listener</artifactId>
+      <artifactId>cluster-core-listener</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -83,21 +83,21 @@
       <dependencies>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>cluster-core</artifactId>
+          <artifactId>cluster-core-domain</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>crypto-backend</artifactId>
+          <artifactId>crypto-backend-module</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>token-actors</artifactId>
+          <artifactId>token-actors-cluster</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
@@ -111,7 +111,7 @@
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>ops-audit</artifactId>
+          <artifactId>token-actors-audit</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
@@ -125,14 +125,14 @@
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>ops-formats</artifactId>
+          <artifactId>cluster-core-formats</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>token-keys</artifactId>
+          <artifactId>token-actors-keys</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

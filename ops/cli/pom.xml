@@ -21,19 +21,19 @@
   <dependencies>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>cluster-core</artifactId>
+      <artifactId>cluster-core-domain</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>crypto-backend</artifactId>
+      <artifactId>crypto-backend-module</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>cryptoki</artifactId>
+      <artifactId>crypto-backend-cryptoki</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>ops-formats</artifactId>
+      <artifactId>cluster-core-formats</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
@@ -65,7 +65,7 @@
       <dependencies>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>cluster-core</artifactId>
+          <artifactId>cluster-core-domain</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>cluster-core</artifactId>
+      <artifactId>cluster-core-domain</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
@@ -29,11 +29,11 @@
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>crypto-backend</artifactId>
+      <artifactId>crypto-backend-module</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>token-actors</artifactId>
+      <artifactId>token-actors-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
@@ -41,11 +41,11 @@
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>ops-audit</artifactId>
+      <artifactId>token-actors-audit</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>cryptoki</artifactId>
+      <artifactId>crypto-backend-cryptoki</artifactId>
     </dependency>
     <dependency>
       <groupId>com.typesafe</groupId>
@@ -82,14 +82,14 @@
       <dependencies>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>cluster-core</artifactId>
+          <artifactId>cluster-core-domain</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>crypto-backend</artifactId>
+          <artifactId>crypto-backend-module</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

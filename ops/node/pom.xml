@@ -37,11 +37,11 @@
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>gateway-kms</artifactId>
+      <artifactId>pkcs11-gateway-kms</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>pkcs11-gateway</artifactId>
+      <artifactId>pkcs11-gateway-server</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -50,7 +50,7 @@
     <dependency>
       <!-- Only so that the client library is built first. -->
       <groupId>io.craton.hsm</groupId>
-      <artifactId>pkcs11-client</artifactId>
+      <artifactId>pkcs11-gateway-client</artifactId>
       <type>pom</type>
       <scope>provided</scope>
     </dependency>
@@ -68,21 +68,21 @@
       <dependencies>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>cluster-core</artifactId>
+          <artifactId>cluster-core-domain</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>crypto-backend</artifactId>
+          <artifactId>crypto-backend-module</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>token-actors</artifactId>
+          <artifactId>token-actors-cluster</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
@@ -96,7 +96,7 @@
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>ops-audit</artifactId>
+          <artifactId>token-actors-audit</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
@@ -117,7 +117,7 @@
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>ops-formats</artifactId>
+          <artifactId>cluster-core-formats</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

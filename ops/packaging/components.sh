@@ -44,7 +44,7 @@ jar_component() {
 provider_component() {
     local url
     require_packages unzip || exit 1
-    url=$(unzip -p "$(dirname "$1")"/../../lib/crypto-backend-*.jar META-INF/MANIFEST.MF | sed -z 's/\r//g; s/\n //g' |
+    url=$(unzip -p "$(dirname "$1")"/../../lib/crypto-backend-module-*.jar META-INF/MANIFEST.MF | sed -z 's/\r//g; s/\n //g' |
         sed -n "s/^Provider-$(basename "$(dirname "$1")"): //p")
     [ -n "$url" ] || die "the origin of $1 is unknown"
     url=${url/\?classifier=/-}

@@ -31,7 +31,7 @@
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>gateway-kubernetes</artifactId>
+      <artifactId>pkcs11-gateway-kubernetes</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -135,21 +135,21 @@
       <dependencies>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>cluster-core</artifactId>
+          <artifactId>cluster-core-domain</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>crypto-backend</artifactId>
+          <artifactId>crypto-backend-module</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>token-actors</artifactId>
+          <artifactId>token-actors-cluster</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
@@ -163,14 +163,14 @@
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>ops-formats</artifactId>
+          <artifactId>cluster-core-formats</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>ops-audit</artifactId>
+          <artifactId>token-actors-audit</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
@@ -205,7 +205,7 @@
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>gateway-kms</artifactId>
+          <artifactId>pkcs11-gateway-kms</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

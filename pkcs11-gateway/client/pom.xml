@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>pkcs11-client</artifactId>
+  <artifactId>pkcs11-gateway-client</artifactId>
   <packaging>pom</packaging>
   <name>Craton HSM :: pkcs11-gateway :: client</name>
   <description>libcraton_hsm.so and its tools, in C.</description>

@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>gateway-kms</artifactId>
+  <artifactId>pkcs11-gateway-kms</artifactId>
   <name>Craton HSM :: pkcs11-gateway :: kms</name>
   <description>The listener for applications, with the native API and the Vault API.</description>
 
@@ -25,11 +25,11 @@
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>token-keys</artifactId>
+      <artifactId>token-actors-keys</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>ops-listener</artifactId>
+      <artifactId>cluster-core-listener</artifactId>
     </dependency>
     <dependency>
       <!-- For google/api/annotations.proto. -->
@@ -50,12 +50,12 @@
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>token-actors</artifactId>
+      <artifactId>token-actors-cluster</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>ops-audit</artifactId>
+      <artifactId>token-actors-audit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -82,21 +82,21 @@
       <dependencies>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>cluster-core</artifactId>
+          <artifactId>cluster-core-domain</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>crypto-backend</artifactId>
+          <artifactId>crypto-backend-module</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>token-actors</artifactId>
+          <artifactId>token-actors-cluster</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
@@ -110,21 +110,21 @@
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>ops-audit</artifactId>
+          <artifactId>token-actors-audit</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>ops-formats</artifactId>
+          <artifactId>cluster-core-formats</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>token-keys</artifactId>
+          <artifactId>token-actors-keys</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>gateway-kubernetes</artifactId>
+  <artifactId>pkcs11-gateway-kubernetes</artifactId>
   <name>Craton HSM :: pkcs11-gateway :: kubernetes</name>
   <description>craton-kubernetes: the KMS plugin, the token signer and the CSI provider.</description>
 
@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>cluster-core</artifactId>
+      <artifactId>cluster-core-domain</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -45,17 +45,17 @@
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>gateway-kms</artifactId>
+      <artifactId>pkcs11-gateway-kms</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>token-actors</artifactId>
+      <artifactId>token-actors-cluster</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>ops-audit</artifactId>
+      <artifactId>token-actors-audit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -77,28 +77,28 @@
       <dependencies>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>cluster-core</artifactId>
+          <artifactId>cluster-core-domain</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>crypto-backend</artifactId>
+          <artifactId>crypto-backend-module</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>token-actors</artifactId>
+          <artifactId>token-actors-cluster</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>gateway-kms</artifactId>
+          <artifactId>pkcs11-gateway-kms</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>pkcs11-gateway</artifactId>
+  <artifactId>pkcs11-gateway-server</artifactId>
   <name>Craton HSM :: pkcs11-gateway :: server</name>
   <description>The gateway that answers the PKCS#11 client library, and the tests of both.</description>
 
@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>cluster-core</artifactId>
+      <artifactId>cluster-core-domain</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
@@ -43,13 +43,13 @@
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>token-actors</artifactId>
+      <artifactId>token-actors-cluster</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <!-- Only so that the client library is built first. -->
       <groupId>io.craton.hsm</groupId>
-      <artifactId>pkcs11-client</artifactId>
+      <artifactId>pkcs11-gateway-client</artifactId>
       <type>pom</type>
       <scope>provided</scope>
     </dependency>
@@ -96,21 +96,21 @@
       <dependencies>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>cluster-core</artifactId>
+          <artifactId>cluster-core-domain</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>crypto-backend</artifactId>
+          <artifactId>crypto-backend-module</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>token-actors</artifactId>
+          <artifactId>token-actors-cluster</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

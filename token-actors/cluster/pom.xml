@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>token-actors</artifactId>
+  <artifactId>token-actors-cluster</artifactId>
   <name>Craton HSM :: token-actors :: cluster</name>
   <description>The actors: shard guardians, tokens, sessions, key leases, and the bounded crypto dispatcher.</description>
 
@@ -23,11 +23,11 @@
   <dependencies>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>cluster-core</artifactId>
+      <artifactId>cluster-core-domain</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>crypto-backend</artifactId>
+      <artifactId>crypto-backend-module</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
@@ -77,7 +77,7 @@
       <dependencies>
         <dependency>
           <groupId>io.craton.hsm</groupId>
-          <artifactId>cluster-core</artifactId>
+          <artifactId>cluster-core-domain</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

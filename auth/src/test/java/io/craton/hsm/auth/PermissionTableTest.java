@@ -22,7 +22,7 @@ final class PermissionTableTest {
                 + ":-:|".repeat(Role.values().length) + "\n";
         String rows =
                 Arrays.stream(Permission.values()).map(PermissionTableTest::row).collect(Collectors.joining());
-        Path page = Path.of("../docs/operate/sign-in.md");
+        Path page = Repository.resolve("docs/operate/sign-in.md");
         if (Boolean.getBoolean("craton.golden.update")) {
             Files.writeString(
                     page,

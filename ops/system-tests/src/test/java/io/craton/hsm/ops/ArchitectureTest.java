@@ -96,15 +96,15 @@ class ArchitectureTest {
     private static final Module CRYPTOKI = new Module("crypto-backend/cryptoki", "cryptoki..", CORE);
     private static final Module CRYPTO = new Module("crypto-backend/module", "crypto..", CRYPTOKI);
     private static final Module AUTH = new Module("auth", "auth..", CORE);
-    private static final Module FORMATS = new Module("ops/formats", "formats..", CORE);
+    private static final Module FORMATS = new Module("cluster-core/formats", "formats..", CORE);
     private static final Module API = new Module("ops/api", "ops.api..", CORE);
-    private static final Module LISTENER = new Module("ops/listener", "ops.listener..", CORE);
+    private static final Module LISTENER = new Module("cluster-core/listener", "ops.listener..", CORE);
     private static final Module ACTORS = new Module("token-actors/cluster", "actors..", CRYPTO);
     private static final Module KEYS = new Module("token-actors/keys", "keys..", CRYPTO, FORMATS);
     private static final Module GATEWAY = new Module("pkcs11-gateway/server", "gateway..", AUTH);
     private static final Module KMS = new Module("pkcs11-gateway/kms", "kms..", AUTH, KEYS, LISTENER);
     private static final Module KUBERNETES = new Module("pkcs11-gateway/kubernetes", "kubernetes.. kms.rpc.v1", CORE);
-    private static final Module AUDIT = new Module("ops/audit", "ops.audit..", ACTORS, AUTH, FORMATS);
+    private static final Module AUDIT = new Module("token-actors/audit", "ops.audit..", ACTORS, AUTH, FORMATS);
     private static final Module CLI = new Module("ops/cli", "ops.cli.. ops.program..", CRYPTO, CRYPTOKI, FORMATS, API);
     private static final Module CLUSTER = new Module(
             "ops/cluster",

@@ -2,7 +2,7 @@ package io.craton.hsm.kms;
 
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.tls.OpenConnections;
-import io.craton.hsm.ops.listener.TlsConnector;
+import io.craton.hsm.listener.TlsConnector;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;

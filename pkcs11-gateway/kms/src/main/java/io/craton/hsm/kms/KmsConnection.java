@@ -1,7 +1,7 @@
 package io.craton.hsm.kms;
 
-import io.craton.hsm.ops.listener.ClientEndPoint;
-import io.craton.hsm.ops.listener.TlsConnector;
+import io.craton.hsm.listener.ClientEndPoint;
+import io.craton.hsm.listener.TlsConnector;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.craton.hsm.kms;
 
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.tls.OpenConnections;
-import io.craton.hsm.ops.listener.AnonymousRequestHandler;
-import io.craton.hsm.ops.listener.HttpsConnector;
-import io.craton.hsm.ops.listener.ListenerSettings;
+import io.craton.hsm.listener.AnonymousRequestHandler;
+import io.craton.hsm.listener.HttpsConnector;
+import io.craton.hsm.listener.ListenerSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -16,7 +16,7 @@ import io.craton.hsm.kms.kmip.ttlv.Ttlv;
 import io.craton.hsm.kms.kmip.ttlv.TtlvCodec;
 import io.craton.hsm.kms.kmip.ttlv.value.Operation;
 import io.craton.hsm.kms.kmip.ttlv.value.ResultStatus;
-import io.craton.hsm.ops.listener.ListenerSettings;
+import io.craton.hsm.listener.ListenerSettings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

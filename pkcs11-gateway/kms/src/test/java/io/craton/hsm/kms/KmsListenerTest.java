@@ -13,7 +13,7 @@ import io.craton.hsm.core.tls.RawHttp2;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.kms.vault.VaultClient;
-import io.craton.hsm.ops.listener.ListenerSettings;
+import io.craton.hsm.listener.ListenerSettings;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -11,7 +11,7 @@ import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.kms.KmsAdapter;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.KmsListener;
-import io.craton.hsm.ops.listener.ListenerSettings;
+import io.craton.hsm.listener.ListenerSettings;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;

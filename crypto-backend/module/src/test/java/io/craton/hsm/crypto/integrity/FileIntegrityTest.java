@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileIntegrityTest {
-    private static final Path TOOL = Path.of("../../bin/craton-integrity");
+    private static final Path TOOL = Repository.resolve("bin/craton-integrity");
 
     @TempDir
     private Path directory;

@@ -16,7 +16,7 @@ import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.crypto.random.ModuleRandom;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;

@@ -16,7 +16,7 @@ import io.craton.hsm.formats.statement.AttestationKeys;
 import io.craton.hsm.formats.statement.AttestationKeys.Replaced;
 import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.keys.attest.AttestationStore;
-import io.craton.hsm.ops.audit.AuditTreeUpdater;
+import io.craton.hsm.audit.AuditTreeUpdater;
 import io.craton.hsm.ops.members.AgreedJournal;
 import java.time.Duration;
 import java.util.List;

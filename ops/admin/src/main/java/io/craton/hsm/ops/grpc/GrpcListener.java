@@ -2,10 +2,10 @@ package io.craton.hsm.ops.grpc;
 
 import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.core.tls.RenewableTls;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.SessionGate;
-import io.craton.hsm.ops.listener.ListenerSettings;
+import io.craton.hsm.listener.ListenerSettings;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorInterface;
 import io.craton.hsm.ops.route.Route;

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.grpc;
 
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.grpc.v1.AuditGrpc;
 import io.craton.hsm.ops.grpc.v1.ClusterGrpc;
 import io.craton.hsm.ops.route.NodeAccess;

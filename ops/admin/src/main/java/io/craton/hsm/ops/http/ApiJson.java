@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.token.TokenBackupApi;
-import io.craton.hsm.ops.listener.HttpsServer;
+import io.craton.hsm.listener.HttpsServer;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;

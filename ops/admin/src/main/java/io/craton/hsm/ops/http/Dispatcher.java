@@ -9,7 +9,7 @@ import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.random.RandomFailureException;
 import io.craton.hsm.ops.api.NotCached;
 import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.route.Access;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.OperatorInterface;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.route.OperatorInterface;
 import io.craton.hsm.ops.route.PendingApproval;

@@ -6,7 +6,7 @@ import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.Authentication;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.OperatorInterface;
 import java.lang.reflect.InvocationHandler;

@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.jmx;
 
 import io.craton.hsm.ops.alerts.AlertBoard;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.http.CallerGate;
-import io.craton.hsm.ops.listener.ListenerSettings;
+import io.craton.hsm.listener.ListenerSettings;
 import io.craton.hsm.ops.metrics.Readings;
 import io.craton.hsm.ops.route.Route;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.jmx;
 
-import io.craton.hsm.ops.listener.ListenerSettings;
+import io.craton.hsm.listener.ListenerSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.rmi.AlreadyBoundException;

@@ -5,7 +5,7 @@ import static io.craton.hsm.ops.monitor.Finding.shared;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.alerts.SharedAlerts;
-import io.craton.hsm.ops.audit.AuditProblem;
+import io.craton.hsm.audit.AuditProblem;
 import io.craton.hsm.ops.route.cluster.ClusterView;
 import io.craton.hsm.ops.route.cluster.ClusterView.Member;
 import io.craton.hsm.ops.route.cluster.ClusterView.Node;

@@ -7,7 +7,7 @@ import io.craton.hsm.auth.signin.DirectorySessions;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.audit.Act;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.operators.OperatorSignInService.PasswordProvider;
 import java.time.Clock;
 import java.time.Duration;

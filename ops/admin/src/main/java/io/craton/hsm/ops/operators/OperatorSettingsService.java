@@ -9,7 +9,7 @@ import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.crypto.memory.SecretMemory;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.formats.file.CheckedFile;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import java.io.IOException;
 import java.nio.file.Path;

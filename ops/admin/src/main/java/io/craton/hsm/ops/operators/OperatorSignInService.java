@@ -31,7 +31,7 @@ import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.seal.ClusterKey;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import java.io.IOException;
 import java.security.cert.X509Certificate;

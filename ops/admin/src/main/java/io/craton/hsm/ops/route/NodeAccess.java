@@ -12,7 +12,7 @@ import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
-import io.craton.hsm.ops.audit.AuditLogService;
+import io.craton.hsm.audit.AuditLogService;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.devices.DeviceService;

@@ -10,7 +10,7 @@ import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.ResultOnRecord;
 import io.craton.hsm.ops.api.Verdict;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

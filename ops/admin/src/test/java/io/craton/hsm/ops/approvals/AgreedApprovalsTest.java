@@ -11,7 +11,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.approvals.ApprovalService.ApprovalStatus;
 import io.craton.hsm.ops.approvals.ApprovalService.ProposedChange;
 import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -13,7 +13,7 @@ import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.ops.approvals.ApprovalService.ApprovalStatus;
 import io.craton.hsm.ops.approvals.ApprovalService.ProposedChange;
 import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;

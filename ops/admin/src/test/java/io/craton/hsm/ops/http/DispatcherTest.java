@@ -23,7 +23,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.Verdict;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.route.PendingApproval;
 import io.craton.hsm.ops.route.Problem;

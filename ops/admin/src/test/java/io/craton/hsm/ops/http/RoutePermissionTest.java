@@ -13,7 +13,7 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.Verdict;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.rest.Api;

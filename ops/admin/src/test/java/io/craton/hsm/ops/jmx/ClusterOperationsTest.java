@@ -16,7 +16,7 @@ import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.ops.api.Done;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.metrics.GeneratedSection;
 import io.craton.hsm.ops.metrics.Readings;

@@ -11,7 +11,7 @@ import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.metrics.Metric;
 import io.craton.hsm.ops.metrics.NodeMetrics;
 import io.craton.hsm.ops.metrics.PrometheusExporter;

@@ -29,7 +29,7 @@ import io.craton.hsm.ops.alerts.AlertBoard.DiskSpace;
 import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.alerts.SharedAlerts;
-import io.craton.hsm.ops.audit.AuditProblem;
+import io.craton.hsm.audit.AuditProblem;
 import io.craton.hsm.ops.config.AlertSettings;
 import io.craton.hsm.ops.route.cluster.ClusterView;
 import java.nio.file.Path;

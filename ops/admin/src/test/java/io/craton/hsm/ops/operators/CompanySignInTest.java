@@ -23,7 +23,7 @@ import io.craton.hsm.auth.totp.TotpCodes;
 import io.craton.hsm.auth.totp.TotpEnrolment;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.crypto.seal.ClusterKey;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.operators.OperatorSignInService.PasswordProvider;
 import java.time.Duration;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.craton.hsm.auth.signin.SignInService.Terms;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.auth.state.SessionTerms;
 import io.craton.hsm.crypto.seal.ClusterKey;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;

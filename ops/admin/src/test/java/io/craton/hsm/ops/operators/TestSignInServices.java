@@ -3,7 +3,7 @@ package io.craton.hsm.ops.operators;
 import io.craton.hsm.auth.signin.SignInService.Terms;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.crypto.seal.ClusterKey;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;

@@ -16,7 +16,7 @@ import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.formats.statement.AttestationKeys;
 import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.ops.attest.AgreedAttestation;
-import io.craton.hsm.ops.audit.AuditTreeUpdater;
+import io.craton.hsm.audit.AuditTreeUpdater;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -17,7 +17,7 @@ import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.token.TokenApi.PinPolicyRequest;
 import io.craton.hsm.ops.api.token.TokenApi.TokenChanged;
 import io.craton.hsm.ops.api.token.TokenHeaders;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.key.InventoryResource;

@@ -11,7 +11,7 @@ import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.StateRequest;
 import io.craton.hsm.ops.api.token.TokenApi.CreateRequest;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.token.TokenResource;
 import java.time.Duration;

@@ -193,13 +193,13 @@ class CertCliTest {
             jar.finish();
         }
         Files.writeString(repository.resolve("ops/node/target/ops-node-0.jar"), "of an earlier build");
-        Files.writeString(repository.resolve("ops/node/target/classpath"), "lib/cluster-core-1.jar");
-        Files.writeString(repository.resolve("ops/node/target/lib/cluster-core-1.jar"), "one");
+        Files.writeString(repository.resolve("ops/node/target/classpath"), "lib/cluster-core-domain-1.jar");
+        Files.writeString(repository.resolve("ops/node/target/lib/cluster-core-domain-1.jar"), "one");
         Files.writeString(
                 repository.resolve("ops/node/target/bom.json"), "{\"bomFormat\":\"CycloneDX\",\"components\":[]}");
         Files.copy(
                 repository.resolve("ops/node/target/ops-node-1.jar"),
-                repository.resolve("ops/node/target/lib/crypto-backend-1.jar"));
+                repository.resolve("ops/node/target/lib/crypto-backend-module-1.jar"));
         Files.writeString(
                 repository.resolve("pkcs11-gateway/client/target/native/libcraton_hsm.so"),
                 "linked with OpenSSL 3.0.19 27 Jan 2026");

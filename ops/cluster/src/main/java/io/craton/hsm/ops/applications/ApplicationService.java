@@ -39,7 +39,7 @@ import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.crypto.seal.Sealer;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.members.AgreedJournal;
 import java.time.Clock;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.time.ClusterTime;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.backup.BackupRuns.Changed;
 import io.craton.hsm.ops.config.BackupSettings;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.backup;
 
-import io.craton.hsm.ops.audit.DiskReserve;
+import io.craton.hsm.audit.DiskReserve;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.config;
 
-import io.craton.hsm.ops.audit.KeyUses;
-import io.craton.hsm.ops.audit.RetentionPolicy;
-import io.craton.hsm.ops.audit.RetentionPolicy.WhenFull;
+import io.craton.hsm.audit.KeyUses;
+import io.craton.hsm.audit.RetentionPolicy;
+import io.craton.hsm.audit.RetentionPolicy.WhenFull;
 import io.craton.hsm.ops.config.NodeConfiguration.Audit;
 import io.craton.hsm.ops.config.NodeConfiguration.HttpReceiver;
 import io.craton.hsm.ops.config.NodeConfiguration.Syslog;

@@ -20,7 +20,7 @@ import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.KeyLocks;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.unseal.MemberFile;
 import io.craton.hsm.ops.keyring.unseal.SealedPeers;

@@ -6,7 +6,7 @@ import io.craton.hsm.core.keyring.ProtectionState.Report;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.crypto.seal.ProtectedKeyFile;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.craton.hsm.actors.admin.NodeDescription.Member;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
-import io.craton.hsm.ops.audit.AuditLogService;
+import io.craton.hsm.audit.AuditLogService;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.GroupProgress;
 import io.craton.hsm.raft.RaftMember;

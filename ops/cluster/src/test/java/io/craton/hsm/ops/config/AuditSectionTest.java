@@ -3,9 +3,9 @@ package io.craton.hsm.ops.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.craton.hsm.ops.audit.KeyUses;
-import io.craton.hsm.ops.audit.RetentionPolicy;
-import io.craton.hsm.ops.audit.RetentionPolicy.WhenFull;
+import io.craton.hsm.audit.KeyUses;
+import io.craton.hsm.audit.RetentionPolicy;
+import io.craton.hsm.audit.RetentionPolicy.WhenFull;
 import io.craton.hsm.ops.config.NodeConfiguration.Audit;
 import io.craton.hsm.ops.config.NodeConfiguration.HttpReceiver;
 import java.net.URI;

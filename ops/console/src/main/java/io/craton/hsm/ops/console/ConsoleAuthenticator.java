@@ -13,7 +13,7 @@ import io.craton.hsm.ops.console.page.Times;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.SessionGate;
-import io.craton.hsm.ops.listener.HttpsServer;
+import io.craton.hsm.listener.HttpsServer;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.javalin.http.Context;
 import jakarta.servlet.http.HttpServletRequest;

@@ -14,7 +14,7 @@ import io.craton.hsm.auth.state.InMemoryOperatorState;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.approvals.ApprovalService;
-import io.craton.hsm.ops.audit.AuditLogService;
+import io.craton.hsm.audit.AuditLogService;
 import io.craton.hsm.ops.http.CertificateGate;
 import io.craton.hsm.ops.http.SessionGate;
 import io.craton.hsm.ops.keyring.KeyReplacement;

@@ -18,7 +18,7 @@ import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.attest.AgreedAttestation;
-import io.craton.hsm.ops.audit.AuditTreeUpdater;
+import io.craton.hsm.audit.AuditTreeUpdater;
 import io.craton.hsm.ops.backup.BackupRuns;
 import io.craton.hsm.ops.backup.BackupSchedule;
 import io.craton.hsm.ops.keyring.KeyProtectionService;

@@ -2,7 +2,7 @@ package io.craton.hsm.ops.node;
 
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.formats.file.PrivateFile;
-import io.craton.hsm.ops.audit.KeyUses;
+import io.craton.hsm.audit.KeyUses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

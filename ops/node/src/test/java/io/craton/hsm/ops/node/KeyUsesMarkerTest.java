@@ -3,7 +3,7 @@ package io.craton.hsm.ops.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.audit.Act;
-import io.craton.hsm.ops.audit.KeyUses;
+import io.craton.hsm.audit.KeyUses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

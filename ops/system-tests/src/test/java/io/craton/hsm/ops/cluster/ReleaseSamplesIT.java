@@ -34,7 +34,7 @@ class ReleaseSamplesIT {
     private static final Path SAMPLES =
             Repository.resolve("ops/system-tests/src/test").resolve("samples");
     private static final Path IDS =
-            Repository.resolve("cluster-core/src/main/resources/io/craton/hsm/core/codec/persisted-ids.txt");
+            Repository.resolve("cluster-core/domain/src/main/resources/io/craton/hsm/core/codec/persisted-ids.txt");
 
     /** The data contains the name and these two ports, which are below those that tests and the kernel hand out. */
     private static final String SETTINGS = """

@@ -165,7 +165,7 @@ class ApprovedModeIT {
     private void refusesAWrongKnownAnswer() throws IOException, InterruptedException {
         Path target = program.resolve("ops/node/target");
         Path jar = Stream.of(Files.readString(target.resolve("classpath")).split(":"))
-                .filter(name -> name.startsWith("lib/crypto-backend-"))
+                .filter(name -> name.startsWith("lib/crypto-backend-module-"))
                 .map(target::resolve)
                 .findFirst()
                 .orElseThrow();

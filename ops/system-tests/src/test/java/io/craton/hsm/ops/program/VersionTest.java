@@ -36,7 +36,7 @@ class VersionTest {
         for (String jar : List.of("ops-cli-1.jar", "ops-cli-2.jar", "lib/picocli-4.jar", "lib/picocli-5.jar")) {
             Files.createFile(target.resolve(jar));
         }
-        Files.writeString(target.resolve("classpath"), "lib/cluster-core-2.jar:lib/picocli-5.jar");
+        Files.writeString(target.resolve("classpath"), "lib/cluster-core-domain-2.jar:lib/picocli-5.jar");
         String layout = Repository.resolve("bin/lib/layout.sh").toString();
 
         Process shell = new ProcessBuilder("bash", "-c", "repo=$1; . \"$0\"; class_path cli", layout, tree.toString())
@@ -44,7 +44,7 @@ class VersionTest {
                 .start();
 
         assertThat(shell.getInputStream())
-                .hasContent("@/ops-cli-2.jar:@/lib/picocli-5.jar:@/lib/cluster-core-2.jar:@/lib/picocli-5.jar\n"
+                .hasContent("@/ops-cli-2.jar:@/lib/picocli-5.jar:@/lib/cluster-core-domain-2.jar:@/lib/picocli-5.jar\n"
                         .replace("@", target.toString()));
     }
 }

@@ -12,7 +12,7 @@ import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.KmsResponse;
 import io.craton.hsm.kms.restriction.KeyClient.Interface;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -51,7 +51,7 @@ class RestrictionTableTest {
             refusals.put(restriction, trial(restriction).refusals);
         }
 
-        Golden.verify(Path.of("../../docs/reference/restrictions.md"), RestrictionPage.of(refusals));
+        Golden.verify(Repository.resolve("docs/reference/restrictions.md"), RestrictionPage.of(refusals));
     }
 
     private Trial trial(Restriction restriction) {

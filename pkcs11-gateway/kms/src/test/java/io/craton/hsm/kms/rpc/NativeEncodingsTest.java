@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** How gRPC and REST read requests, and how they describe the API. */
 @Tag("full")
 class NativeEncodingsTest {
-    private static final Path REFERENCE = Path.of("../../docs/reference/kms-api.md");
+    private static final Path REFERENCE = Repository.resolve("docs/reference/kms-api.md");
     private static final String DEMO = "/kms/v1/tokens/demo/";
 
     private static KmsFixture fixture;

@@ -15,7 +15,7 @@ import io.craton.hsm.formats.query.KeyUsageReports;
 import io.craton.hsm.formats.query.LogCoverage;
 import io.craton.hsm.formats.query.MergedSearch;
 import io.craton.hsm.ops.api.OnRecord;
-import io.craton.hsm.ops.audit.ClusterLogs;
+import io.craton.hsm.audit.ClusterLogs;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.NodeAccess;

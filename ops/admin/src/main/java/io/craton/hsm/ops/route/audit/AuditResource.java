@@ -16,7 +16,7 @@ import io.craton.hsm.formats.query.NodeLogs;
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
-import io.craton.hsm.ops.audit.ClusterLogs;
+import io.craton.hsm.audit.ClusterLogs;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;

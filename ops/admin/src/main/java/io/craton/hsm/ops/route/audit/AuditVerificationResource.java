@@ -12,7 +12,7 @@ import io.craton.hsm.ops.api.Digested;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Verdict;
-import io.craton.hsm.ops.audit.ClusterLogs;
+import io.craton.hsm.audit.ClusterLogs;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.keys.attest.KeyStatements;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Statements;
-import io.craton.hsm.ops.audit.ClusterLogs;
+import io.craton.hsm.audit.ClusterLogs;
 import io.craton.hsm.ops.route.Route;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

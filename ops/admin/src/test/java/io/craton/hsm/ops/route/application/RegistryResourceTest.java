@@ -47,7 +47,7 @@ import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi.BlankRequest;
 import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.applications.ApplicationService;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Fixture;

@@ -21,7 +21,7 @@ import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.applications.ApplicationService;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;

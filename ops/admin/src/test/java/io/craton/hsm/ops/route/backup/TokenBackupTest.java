@@ -58,7 +58,7 @@ import io.craton.hsm.core.token.EncryptionLedger;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenPart;
 import io.craton.hsm.core.token.TokenState;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.backup.RunningBackups;
 import io.craton.hsm.ops.backup.TokenBackupFiles;
 import io.craton.hsm.ops.backup.TokenBackupKey;

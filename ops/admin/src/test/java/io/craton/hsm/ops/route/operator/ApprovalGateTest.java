@@ -21,7 +21,7 @@ import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.approvals.ApprovalService;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ApprovalEntry;
 import io.craton.hsm.ops.route.Fixture;

@@ -38,7 +38,7 @@ import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.approvals.ApprovalExecutor;
 import io.craton.hsm.ops.approvals.ApprovalService;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.operators.CertificateProvider;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.operators.TestSignInService;

@@ -16,7 +16,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.operator.ActionResult;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.operators.MemorySettings;

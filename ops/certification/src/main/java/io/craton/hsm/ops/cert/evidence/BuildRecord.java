@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 public record BuildRecord(String certificate, String version, String jdk, List<Entry> files) {
     private static final String PROGRAM = "ops/node/target";
-    private static final String CORE = "lib/cluster-core";
+    private static final String CORE = "lib/cluster-core-domain";
     static final String PROVIDER = "provider.jar";
     static final String LIBRARY = "pkcs11-gateway/client/target/native/libcraton_hsm.so";
 
@@ -53,7 +53,7 @@ public record BuildRecord(String certificate, String version, String jdk, List<E
     /**
      * The jar of a module in the version of the last build. Those of earlier versions can still be next to it.
      *
-     * @param name relative to the node's build directory, such as {@code lib/crypto-backend}
+     * @param name relative to the node's build directory, such as {@code lib/crypto-backend-module}
      */
     static Path ownJar(Path repository, String name) throws IOException {
         Path program = repository.resolve(PROGRAM);

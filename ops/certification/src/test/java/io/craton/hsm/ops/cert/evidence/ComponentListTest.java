@@ -28,9 +28,9 @@ class ComponentListTest {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().putValue("Provider-bc", "pkg:maven/org.bouncycastle/bcprov-jdk18on@1.86");
-        write("ops/node/target/classpath", "lib/cluster-core-1.jar:lib/crypto-backend-1.jar");
-        write("ops/node/target/lib/crypto-backend-0.jar", "of an earlier build");
-        Path jar = write("ops/node/target/lib/crypto-backend-1.jar", "");
+        write("ops/node/target/classpath", "lib/cluster-core-domain-1.jar:lib/crypto-backend-module-1.jar");
+        write("ops/node/target/lib/crypto-backend-module-0.jar", "of an earlier build");
+        Path jar = write("ops/node/target/lib/crypto-backend-module-1.jar", "");
         new JarOutputStream(Files.newOutputStream(jar), manifest).close();
     }
 

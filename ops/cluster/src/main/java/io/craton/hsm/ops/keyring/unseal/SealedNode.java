@@ -10,7 +10,7 @@ import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.crypto.seal.KeyDevice;
 import io.craton.hsm.crypto.seal.OpenKeyFile;
 import io.craton.hsm.crypto.seal.ProtectedKeyFile;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Offer;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.OfferedShare;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Reply;

@@ -9,7 +9,7 @@ import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.RenewableTls;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Reply;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Request;
 import java.io.DataInputStream;

@@ -13,7 +13,7 @@ import io.craton.hsm.core.tls.AddressBlock;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.crypto.seal.OpenKeyFile;
 import io.craton.hsm.crypto.seal.ProtectedKeyFile;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Offer;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.OfferedShare;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Reply;

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.console.page;
 
-import io.craton.hsm.ops.listener.SecurityHeaders;
+import io.craton.hsm.listener.SecurityHeaders;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;

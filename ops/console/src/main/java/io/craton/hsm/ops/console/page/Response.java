@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.console.page;
 
 import io.craton.hsm.ops.console.page.Frame.Notice;
-import io.craton.hsm.ops.listener.SecurityHeaders;
+import io.craton.hsm.listener.SecurityHeaders;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.nio.charset.StandardCharsets;

@@ -25,7 +25,7 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.token.DeviceApi;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.ConsoleSession;

@@ -7,7 +7,7 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.cli.AdminCli;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.console.Areas;

@@ -51,7 +51,7 @@ import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.formats.record.AuditRecord;
 import io.craton.hsm.ops.applications.ApplicationService;
-import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

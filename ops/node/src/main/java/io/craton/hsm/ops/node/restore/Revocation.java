@@ -15,7 +15,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.formats.record.AuditRecord;
-import io.craton.hsm.ops.audit.EditDetail;
+import io.craton.hsm.audit.EditDetail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -17,7 +17,7 @@ import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.applications.ApplicationService;
-import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.KeyFixture;

@@ -1,0 +1,28 @@
+package io.craton.hsm.listener;
+
+import io.craton.hsm.core.tls.RenewableTls;
+import javax.net.ssl.SSLContext;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+
+/**
+ * The listener's TLS settings: version 1.3 only, with an optional client certificate. New connections use the latest
+ * certificate files.
+ */
+final class ListenerTls extends SslContextFactory.Server {
+    private final RenewableTls tls;
+
+    ListenerTls(RenewableTls tls) {
+        this.tls = tls;
+        setSslContext(tls.context());
+        setIncludeProtocols("TLSv1.3");
+        setWantClientAuth(true);
+        setSniRequired(false);
+        setRenegotiationAllowed(false);
+    }
+
+    /** Called for each new connection. */
+    @Override
+    public SSLContext getSslContext() {
+        return tls.context();
+    }
+}

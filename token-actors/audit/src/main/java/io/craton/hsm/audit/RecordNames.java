@@ -1,0 +1,118 @@
+package io.craton.hsm.audit;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.Act.Detail;
+import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.audit.RequestTrace;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.formats.record.AuditRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Adds names to the details of a record: the token's label after the slot, and each object's label and ID after its
+ * handle. Thread-safe.
+ *
+ * @param tokens returns the label of a token; empty if it is not known
+ * @param withKeyLabels whether the labels and IDs of objects may be written to the log
+ */
+public record RecordNames(Function<SlotId, String> tokens, boolean withKeyLabels) {
+    Act add(Call call, Act act) {
+        List<Detail> all = new ArrayList<>(act.details().size() + 3);
+        for (Detail detail : act.details()) {
+            all.add(detail);
+            if (detail.value() instanceof ObjectHandle handle) {
+                add(all, call, detail.name(), handle);
+            } else if (detail.value() instanceof Act.Handles handles) {
+                List<ObjectHandle> objects = handles.listed();
+                for (int i = 0; i < objects.size(); i++) {
+                    add(all, call, AuditRecord.prefix(detail.name(), i), objects.get(i));
+                }
+            } else if (detail.value() instanceof Integer slot && detail.name().equals("slot")) {
+                add(all, "token", tokens.apply(new SlotId(slot)));
+            }
+        }
+        return new Act(act.name(), all, act.approved());
+    }
+
+    /**
+     * Adds the token and the key that a request has named, as far as its act lacks them.
+     *
+     * @param key empty if there is none
+     */
+    Act completed(Act act, RequestTrace trace, String key) {
+        List<Detail> more = new ArrayList<>();
+        trace.slot().ifPresent(slot -> {
+            String number = Integer.toString(slot.value());
+            if (act.value("slot").isEmpty()) {
+                more.add(Act.detail("slot", slot.value()));
+            }
+            if (act.value("token").isEmpty()
+                    && act.value("slot").map(Object::toString).orElse(number).equals(number)) {
+                add(more, "token", tokens.apply(slot));
+            }
+        });
+        if (withKeyLabels && labelIn(act).isEmpty()) {
+            add(more, AuditRecord.KEY_NAME, Printable.shortened(key));
+        }
+        return act.with(more);
+    }
+
+    /** The label of the first object that has one. */
+    static Optional<String> labelIn(Act act) {
+        return act.details().stream()
+                .filter(it -> it.name().endsWith(AuditRecord.LABEL))
+                .findFirst()
+                .map(it -> it.value().toString());
+    }
+
+    /** The label and ID that a change gives to an object. A label that is removed appears as an empty value. */
+    List<Detail> changedBy(Attributes changes) {
+        List<Detail> details = new ArrayList<>();
+        ObjectName name = ObjectName.of(changes);
+        if (withKeyLabels && changes.has(AttributeType.LABEL)) {
+            details.add(Act.detail(AuditRecord.NEW_LABEL, name.label()));
+        }
+        if (withKeyLabels && changes.has(AttributeType.ID)) {
+            details.add(Act.detail("new_id", name.id()));
+        }
+        return details;
+    }
+
+    /** The names by which an adoption selects a key in a device. It may get others in the token. */
+    List<Detail> original(Octets label, Octets id) {
+        List<Detail> details = new ArrayList<>();
+        if (withKeyLabels) {
+            ObjectName name = ObjectName.of(Attributes.builder()
+                    .put(AttributeType.LABEL, label)
+                    .put(AttributeType.ID, id)
+                    .build());
+            add(details, "original" + AuditRecord.LABEL, name.label());
+            add(details, "original" + AuditRecord.ID, name.id());
+        }
+        return details;
+    }
+
+    private void add(List<Detail> all, Call call, String prefix, ObjectHandle handle) {
+        if (withKeyLabels) {
+            call.names().of(handle).ifPresent(name -> {
+                add(all, prefix + AuditRecord.LABEL, name.label());
+                add(all, prefix + AuditRecord.ID, name.id());
+            });
+        }
+    }
+
+    private static void add(List<Detail> all, String name, String value) {
+        if (!value.isEmpty()) {
+            all.add(Act.detail(name, value));
+        }
+    }
+}
