@@ -18,6 +18,7 @@
   </licenses>
 
   <modules>
+    <module>ops/test-runner</module>
     <module>cluster-core/domain</module>
     <module>pkcs11-gateway/client</module>
     <module>raft</module>
@@ -29,11 +30,14 @@
     <module>token-actors/keys</module>
     <module>pkcs11-gateway/server</module>
     <module>ops/api</module>
+    <module>ops/program</module>
     <module>token-actors/audit</module>
     <module>ops/cli</module>
     <module>ops/cluster</module>
     <module>cluster-core/listener</module>
     <module>pkcs11-gateway/kms</module>
+    <module>pkcs11-gateway/kmip</module>
+    <module>pkcs11-gateway/adapter-tests</module>
     <module>pkcs11-gateway/kubernetes</module>
     <module>ops/admin</module>
     <module>ops/console</module>
@@ -41,6 +45,7 @@
     <module>ops/setup</module>
     <module>ops/node</module>
     <module>ops/system-tests</module>
+    <module>ops/benchmarks</module>
     <module>ops/packaging</module>
   </modules>
 
@@ -217,6 +222,16 @@
       <dependency>
         <groupId>io.craton.hsm</groupId>
         <artifactId>ops-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
+        <artifactId>ops-program</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
+        <artifactId>pkcs11-gateway-kmip</artifactId>
         <version>${project.version}</version>
       </dependency>
 

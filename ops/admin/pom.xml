@@ -12,7 +12,7 @@
 
   <artifactId>ops-admin</artifactId>
   <name>Craton HSM :: ops :: admin</name>
-  <description>Administration of a running node: REST API, JMX, gRPC and metrics.</description>
+  <description>Administration of a running node: REST API, JMX and metrics.</description>
 
   <properties>
     <automatic.module.name>io.craton.hsm.ops.admin</automatic.module.name>
@@ -38,22 +38,6 @@
     <dependency>
       <groupId>io.craton.hsm</groupId>
       <artifactId>cluster-core-listener</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-netty-shaded</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-protobuf</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-services</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java-util</artifactId>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
@@ -140,30 +124,4 @@
       </dependencies>
     </profile>
   </profiles>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>io.github.ascopes</groupId>
-        <artifactId>protobuf-maven-plugin</artifactId>
-        <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
-          <binaryMavenPlugins>
-            <binaryMavenPlugin>
-              <groupId>io.grpc</groupId>
-              <artifactId>protoc-gen-grpc-java</artifactId>
-              <version>${protoc-gen-grpc.version}</version>
-            </binaryMavenPlugin>
-          </binaryMavenPlugins>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

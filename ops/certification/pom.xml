@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>ops-cli</artifactId>
+      <artifactId>ops-program</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>

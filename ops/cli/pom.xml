@@ -21,6 +21,10 @@
   <dependencies>
     <dependency>
       <groupId>io.craton.hsm</groupId>
+      <artifactId>ops-program</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.craton.hsm</groupId>
       <artifactId>cluster-core-domain</artifactId>
     </dependency>
     <dependency>
@@ -38,10 +42,6 @@
     <dependency>
       <groupId>io.craton.hsm</groupId>
       <artifactId>ops-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

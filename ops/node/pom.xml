@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>ops-cli</artifactId>
+      <artifactId>ops-program</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
@@ -37,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>pkcs11-gateway-kms</artifactId>
+      <artifactId>pkcs11-gateway-kmip</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>

@@ -210,6 +210,20 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>io.craton.hsm</groupId>
+          <artifactId>pkcs11-gateway-kmip</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.craton.hsm</groupId>
+          <artifactId>pkcs11-gateway-adapter-tests</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
       <build>
         <plugins>

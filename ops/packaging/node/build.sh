@@ -49,7 +49,6 @@ stage_demo() {
     local root=$1 native=$repo/pkcs11-gateway/client/target/native library
     install -D -m 755 -t "$root/bin" "$repo"/bin/{craton,craton-admin}
     install -D -m 644 -t "$root/bin/lib" "$repo"/bin/lib/*.sh
-    rm "$root"/bin/lib/bench-*.sh
     install -m 644 -t "$root/bin/lib" "$sources/layout.sh"
     install -D -s -m 755 -t "$root/demo" "$native/craton-token"
     install -s -m 755 -t "$root/demo" "$native/craton-load"

@@ -2,6 +2,7 @@ package io.craton.hsm.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.admin.Permission;
 import java.io.IOException;
 import java.nio.file.Files;

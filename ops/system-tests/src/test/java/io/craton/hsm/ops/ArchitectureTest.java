@@ -50,7 +50,7 @@ class ArchitectureTest {
 
     /** What turns the requests of applications and operators into calls. */
     private static final String[] ADAPTERS = Stream.of(
-                    "ops.route", "ops.rest", "ops.grpc", "ops.jmx", "ops.console", "kms", "gateway", "keys")
+                    "ops.route", "ops.rest", "ops.jmx", "ops.console", "kms", "gateway", "keys")
             .map(each -> ROOT + each + "..")
             .toArray(String[]::new);
 
@@ -115,7 +115,7 @@ class ArchitectureTest {
     private static final Module ADMIN = new Module(
             "ops/admin",
             "ops.admin.. ops.alerts.. ops.monitor.. ops.route.. ops.rest.. ops.approvals.. ops.operators.. "
-                    + "ops.http.. ops.attest.. ops.grpc.. ops.jmx.. ops.metrics..",
+                    + "ops.http.. ops.attest.. ops.jmx.. ops.metrics..",
             CLUSTER,
             KEYS,
             API,

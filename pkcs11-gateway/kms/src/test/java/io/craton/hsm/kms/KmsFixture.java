@@ -4,6 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.audit.AuditTrail;
+import io.craton.hsm.audit.AuditedHsm;
+import io.craton.hsm.audit.KeyUses;
+import io.craton.hsm.audit.RecordNames;
+import io.craton.hsm.audit.Recorder;
 import io.craton.hsm.auth.application.ApplicationAuthenticator;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
@@ -38,11 +43,6 @@ import io.craton.hsm.keys.KeyCaller;
 import io.craton.hsm.keys.KeyGrants;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.kms.protocols.Protocols;
-import io.craton.hsm.audit.AuditTrail;
-import io.craton.hsm.audit.AuditedHsm;
-import io.craton.hsm.audit.KeyUses;
-import io.craton.hsm.audit.RecordNames;
-import io.craton.hsm.audit.Recorder;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -55,13 +55,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** All adapters on a node in memory, with the unattended token "demo" in slot 0. Credentials are entries of a map. */
+/** The adapters of this module on a node in memory, with the unattended token "demo" in slot 0. Credentials are entries of a map. */
 public final class KmsFixture {
     public static final String TOKEN = "demo";
 
@@ -130,7 +132,8 @@ public final class KmsFixture {
         this.access =
                 new KmsAccess(new Credentials(), hsm, node.admin().time(), new KeyGrants(this::policies), recorder);
         node.reserveNamesOf(this::policies);
-        this.adapters = Protocols.of(EnumSet.allOf(ApplicationInterface.class), access, NODE);
+        this.adapters =
+                new CopyOnWriteArrayList<>(Protocols.of(EnumSet.allOf(ApplicationInterface.class), access, NODE));
         addUnattendedToken(0, TOKEN);
         application(
                 "owner",
@@ -204,6 +207,15 @@ public final class KmsFixture {
 
     public KmsAccess access() {
         return access;
+    }
+
+    /** Adds an adapter of another module in front of the others, unless its interface is served already. */
+    public synchronized KmsFixture with(BiFunction<KmsAccess, KmsNode, KmsAdapter> protocol) {
+        KmsAdapter added = protocol.apply(access, NODE);
+        if (adapters.stream().noneMatch(it -> it.served() == added.served())) {
+            adapters.addFirst(added);
+        }
+        return this;
     }
 
     public List<KmsAdapter> adapters() {

@@ -7,40 +7,31 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The table of KMIP products: their deviations from the standard, and the rights, files and settings that they need. A
+ * The table of KMIP products: their deviations from the standard, and the rights and files that they need. A
  * profile gives no access; only grants do. The names are persisted.
  */
 @SuppressWarnings("ImmutableEnumChecker")
 public enum ClientProfile {
     /** The profile of applications that were given none. */
-    NONE("no product", Access.USES_KEYS, ClientKey.EC, pem(), Text.FORM),
-    KMIP("any KMIP client", Access.EVERYTHING, ClientKey.RSA, pem(), Text.FORM),
+    NONE("no product", Access.USES_KEYS, ClientKey.EC, pem()),
+    KMIP("any KMIP client", Access.EVERYTHING, ClientKey.RSA, pem()),
     PYKMIP(
             "PyKMIP",
             Access.EVERYTHING,
             ClientKey.EC,
             pem(settings("pykmip.conf")),
-            Text.PYKMIP,
             Quirk.READS_FEW_ATTRIBUTES,
             Quirk.SENDS_DEFAULT_NAMES),
-    VSPHERE("VMware vSphere", Access.FETCHES_KEYS, ClientKey.RSA, pem(), Text.FORM, Quirk.OMITS_ACTIVATE),
-    SYNOLOGY("Synology DSM", Access.FETCHES_KEYS, ClientKey.RSA, pem(), Text.FORM),
+    VSPHERE("VMware vSphere", Access.FETCHES_KEYS, ClientKey.RSA, pem(), Quirk.OMITS_ACTIVATE),
+    SYNOLOGY("Synology DSM", Access.FETCHES_KEYS, ClientKey.RSA, pem()),
     VEEAM(
             "Veeam Backup & Replication",
             Access.FETCHES_KEYS,
             ClientKey.RSA,
             pem(new ClientFile("client.pfx", Content.PKCS12)),
-            """
-            Server: {kmipHost}
-            Port: {kmipPort}
-            Client certificate: {directory}/client.pfx
-            Trusted root certificate: {directory}/ca.pem
-            """,
             Quirk.OMITS_REVOKE),
-    VAST("VAST Data", Access.FETCHES_KEYS, ClientKey.RSA, pem(), """
-            Server: {url}/kmip
-            """ + Text.FILES),
-    FORTIGATE("FortiGate", Access.FETCHES_KEYS, ClientKey.RSA, pem(), Text.FORM, Quirk.OMITS_REVOKE),
+    VAST("VAST Data", Access.FETCHES_KEYS, ClientKey.RSA, pem()),
+    FORTIGATE("FortiGate", Access.FETCHES_KEYS, ClientKey.RSA, pem(), Quirk.OMITS_REVOKE),
     MYSQL(
             "MySQL Enterprise",
             Access.FETCHES_KEYS,
@@ -49,38 +40,13 @@ public enum ClientProfile {
                     new ClientFile("ssl/cert.pem", Content.CERTIFICATE),
                     new ClientFile("ssl/key.pem", Content.KEY),
                     new ClientFile("ssl/CA.pem", Content.AUTHORITIES),
-                    settings("okvclient.ora")),
-            """
-            SERVER={kmipHost}:{kmipPort}
-            STANDBY_SERVER={kmipStandby}
-            """),
-    PERCONA("Percona's databases", Access.FETCHES_KEYS, ClientKey.EC, pem(combined()), Text.FORM),
-    MONGODB("MongoDB client-side encryption", Access.FETCHES_KEYS, ClientKey.EC, pem(combined()), Text.MONGODB),
+                    settings("okvclient.ora"))),
+    PERCONA("Percona's databases", Access.FETCHES_KEYS, ClientKey.EC, pem(combined())),
+    MONGODB("MongoDB client-side encryption", Access.FETCHES_KEYS, ClientKey.EC, pem(combined())),
     MONGODB_DELEGATED(
-            "MongoDB client-side encryption with delegated keys",
-            Access.USES_KEYS,
-            ClientKey.EC,
-            pem(combined()),
-            Text.MONGODB),
-    EDB(
-            "EDB Postgres",
-            Access.USES_KEYS,
-            ClientKey.EC,
-            pem(settings("pykmip.conf")),
-            Text.PYKMIP,
-            Quirk.READS_FEW_ATTRIBUTES),
-    OPENBAO("OpenBao", Access.ENCRYPTS, ClientKey.EC, pem(), """
-            seal "kmip" {
-              endpoint    = "{kmipHost}:{kmipPort}"
-              kms_key_id  = "<KMIP identifier>"
-              client_cert = "{directory}/client.pem"
-              client_key  = "{directory}/client.key"
-              ca_cert     = "{directory}/ca.pem"
-            }
-            """);
-
-    /** Stands for the directory of the files where that is not known. */
-    public static final String DIRECTORY_PLACEHOLDER = "<directory>";
+            "MongoDB client-side encryption with delegated keys", Access.USES_KEYS, ClientKey.EC, pem(combined())),
+    EDB("EDB Postgres", Access.USES_KEYS, ClientKey.EC, pem(settings("pykmip.conf")), Quirk.READS_FEW_ATTRIBUTES),
+    OPENBAO("OpenBao", Access.ENCRYPTS, ClientKey.EC, pem());
 
     /** A deviation of a product that changes what the server does. */
     public enum Quirk {
@@ -121,43 +87,17 @@ public enum ClientProfile {
         static final String EVERYTHING = "use," + FETCHES_KEYS;
     }
 
-    private static final class Text {
-        static final String FILES = """
-                CA certificate: {directory}/ca.pem
-                Client certificate: {directory}/client.pem
-                Private key: {directory}/client.key
-                """;
-        static final String FORM = "Servers: {kmipAddresses}\n" + FILES;
-        static final String MONGODB = """
-                endpoint: {kmipHost}:{kmipPort}
-                tlsCAFile: {directory}/ca.pem
-                tlsCertificateKeyFile: {directory}/client-and-key.pem
-                """;
-        static final String PYKMIP = """
-                [client]
-                host={kmipHosts}
-                port={kmipPort}
-                ca_certs={directory}/ca.pem
-                certfile={directory}/client.pem
-                keyfile={directory}/client.key
-                ssl_version=PROTOCOL_TLS
-                """;
-    }
-
     private final String title;
     private final Set<Right> rights;
     private final ClientKey key;
     private final List<ClientFile> files;
-    private final String template;
     private final Set<Quirk> quirks;
 
-    ClientProfile(
-            String title, String rights, ClientKey key, List<ClientFile> files, String template, Quirk... quirks) {
+    ClientProfile(String title, String rights, ClientKey key, List<ClientFile> files, Quirk... quirks) {
         this.title = title;
         this.rights = Set.copyOf(Right.parse(rights));
         this.key = key;
         this.files = files;
-        this.template = template;
         this.quirks = Set.of(quirks);
     }
 
@@ -210,11 +150,6 @@ public enum ClientProfile {
 
     public List<ClientFile> files() {
         return files;
-    }
-
-    /** The product's settings, with variables in braces. */
-    public String template() {
-        return template;
     }
 
     public boolean has(Quirk quirk) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Golden;
 import io.craton.hsm.core.Octets;
-import java.nio.file.Path;
+import io.craton.hsm.core.Repository;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package io.craton.hsm.core.mechanism;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Golden;
-import java.nio.file.Path;
+import io.craton.hsm.core.Repository;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.craton.hsm.crypto.integrity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Repository;
 import io.craton.hsm.crypto.selftest.KnownAnswerData;
 import io.craton.hsm.crypto.selftest.KnownAnswers;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.craton.hsm.ops.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
-import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.route.OperatorInterface;
 import io.craton.hsm.ops.route.PendingApproval;
@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Calls API routes from inside this process, for the console, gRPC and JMX. Permissions, limits, validation and
+ * Calls API routes from inside this process, for the console and JMX. Permissions, limits, validation and
  * auditing are the same as over HTTPS. Thread-safe.
  */
 public final class RouteCaller {

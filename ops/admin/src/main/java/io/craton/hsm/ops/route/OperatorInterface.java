@@ -10,7 +10,6 @@ public enum OperatorInterface {
     /** The administration API, which the CLI uses. */
     API,
     CONSOLE,
-    GRPC,
     JMX,
     /** The node runs a stored request, because it has got its approvals. */
     APPROVAL;

@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.cert;
 
 import io.craton.hsm.crypto.integrity.SigningKey;
-import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.config.FileChecks;
+import io.craton.hsm.ops.program.CliException;
+import io.craton.hsm.ops.program.SecretSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

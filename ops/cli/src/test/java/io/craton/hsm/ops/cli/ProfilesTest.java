@@ -2,11 +2,11 @@ package io.craton.hsm.ops.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
 import io.craton.hsm.ops.cli.client.OperatorClient;
 import io.craton.hsm.ops.cli.client.Profile;
 import io.craton.hsm.ops.cli.client.Profiles;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -156,7 +156,6 @@ public final class AddressCheck {
             admin.health().ifPresent(it -> all.add(new Listener("admin.health.host", it.host(), it.port())));
         });
         configuration.jmx().ifPresent(it -> all.add(new Listener("jmx.host", it.host(), it.port())));
-        configuration.grpc().ifPresent(it -> all.add(new Listener("grpc.host", it.host(), it.port())));
         return all;
     }
 }

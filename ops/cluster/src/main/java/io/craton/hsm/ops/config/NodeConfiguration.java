@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.config;
 
 import io.craton.hsm.actors.message.MinorityPolicy;
+import io.craton.hsm.audit.KeyUses;
+import io.craton.hsm.audit.RetentionPolicy;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.application.ApplicationLimits;
@@ -14,8 +16,6 @@ import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.crypto.ApprovedProcess;
 import io.craton.hsm.crypto.BackendChoice;
 import io.craton.hsm.crypto.libcrypto.LibcryptoSettings;
-import io.craton.hsm.audit.KeyUses;
-import io.craton.hsm.audit.RetentionPolicy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,6 @@ import java.util.Set;
  * @param kmip empty if its port for KMIP is disabled
  * @param admin empty if the administration API is disabled
  * @param jmx empty if JMX is disabled
- * @param grpc empty if gRPC is disabled
  * @param approvals the rules with which a new cluster starts
  * @param settings all of the above as text without secrets, for diagnostics
  */
@@ -50,7 +49,7 @@ public record NodeConfiguration(
         Optional<Admin> admin,
         SignIn signIn,
         Optional<Jmx> jmx,
-        Optional<Grpc> grpc,
+
         Audit audit,
         ApprovalRules approvals,
         Crypto crypto,
@@ -261,9 +260,6 @@ public record NodeConfiguration(
      * @param passwords whether password sign-in is accepted in addition to client certificates
      */
     public record Jmx(String host, int port, boolean passwords) {}
-
-    /** The gRPC listener. It shares the operators of the administration API. */
-    public record Grpc(String host, int port) {}
 
     /**
      * The audit log of this node.

@@ -84,7 +84,6 @@ final class NodeConfigurationReader {
                 admin,
                 signIn,
                 root.has("jmx") ? JmxSection.read(root.section("jmx"), admin.isPresent()) : Optional.empty(),
-                root.has("grpc") ? GrpcSection.read(root.section("grpc"), admin.isPresent()) : Optional.empty(),
                 AuditSection.read(root.optionalSection("audit")),
                 approvals(root, admin, signIn),
                 CryptoSection.read(root.optionalSection("crypto"), root.optionalSection("algorithms")),

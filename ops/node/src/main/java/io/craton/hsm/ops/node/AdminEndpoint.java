@@ -1,22 +1,21 @@
 package io.craton.hsm.ops.node;
 
 import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.listener.ListenerSettings;
 import io.craton.hsm.ops.admin.TrafficRecorder;
-import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;
 import io.craton.hsm.ops.console.Console;
-import io.craton.hsm.ops.grpc.GrpcListener;
 import io.craton.hsm.ops.http.ApiListener;
 import io.craton.hsm.ops.http.CertificateGate;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.SessionGate;
 import io.craton.hsm.ops.jmx.JmxEndpoint;
-import io.craton.hsm.listener.ListenerSettings;
 import io.craton.hsm.ops.metrics.PrometheusExporter;
 import io.craton.hsm.ops.metrics.Readings;
 import io.craton.hsm.ops.metrics.SlotReadings;
@@ -33,7 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Wires and starts this node's administration interfaces: REST API, health checks, console, JMX and gRPC. */
+/** Wires and starts this node's administration interfaces: REST API, health checks, console and JMX. */
 final class AdminEndpoint implements AutoCloseable {
     private final ApiListener listener;
     private final Optional<ApiListener> health;
@@ -42,7 +41,6 @@ final class AdminEndpoint implements AutoCloseable {
     private final TrafficRecorder traffic;
     private final Optional<Console> console;
     private final Optional<JmxEndpoint> jmx;
-    private final Optional<GrpcListener> grpc;
 
     private AdminEndpoint(
             ApiListener listener,
@@ -50,8 +48,7 @@ final class AdminEndpoint implements AutoCloseable {
             PrometheusExporter metrics,
             TrafficRecorder traffic,
             Optional<Console> console,
-            Optional<JmxEndpoint> jmx,
-            Optional<GrpcListener> grpc) {
+            Optional<JmxEndpoint> jmx) {
         this.listener = listener;
         this.health = health;
 
@@ -59,7 +56,6 @@ final class AdminEndpoint implements AutoCloseable {
         this.traffic = traffic;
         this.console = console;
         this.jmx = jmx;
-        this.grpc = grpc;
     }
 
     static AdminEndpoint start(NodeConfiguration configuration, RenewableTls tls, NodeAccess node, OperatorTrail trail)
@@ -115,30 +111,13 @@ final class AdminEndpoint implements AutoCloseable {
                 jmx = Optional.of(started.add(JmxEndpoint.start(
                         configuration, listenOn(address.host(), address.port(), tls), readings, gate, trail, routes)));
             }
-            Optional<GrpcListener> grpc = grpc(configuration, tls, gate, trail, node, routes);
             started.keep();
-            return new AdminEndpoint(listener, health, metrics, traffic, console, jmx, grpc);
+            return new AdminEndpoint(listener, health, metrics, traffic, console, jmx);
         } catch (IllegalArgumentException | TlsFilesException e) {
             throw new NodeStartException("admin.operators: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new NodeStartException(String.valueOf(e.getMessage()), e);
         }
-    }
-
-    private static Optional<GrpcListener> grpc(
-            NodeConfiguration configuration,
-            RenewableTls tls,
-            SessionGate gate,
-            OperatorTrail trail,
-            NodeAccess node,
-            List<Route<?, ?>> routes)
-            throws IOException {
-        if (configuration.grpc().isEmpty()) {
-            return Optional.empty();
-        }
-        NodeConfiguration.Grpc address = configuration.grpc().get();
-        return Optional.of(
-                GrpcListener.start(listenOn(address.host(), address.port(), tls), gate, trail, node, routes));
     }
 
     static ListenerSettings listenOn(String host, int port, RenewableTls tls) {
@@ -156,7 +135,6 @@ final class AdminEndpoint implements AutoCloseable {
     public void close() {
         console.ifPresent(Console::close);
         jmx.ifPresent(JmxEndpoint::close);
-        grpc.ifPresent(GrpcListener::close);
         health.ifPresent(ApiListener::close);
         listener.close();
         metrics.close();

@@ -5,7 +5,9 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.keys.KeyGrants;
+import io.craton.hsm.kmip.server.KmipAdapter;
 import io.craton.hsm.kms.KmsAccess;
+import io.craton.hsm.kms.KmsAdapter;
 import io.craton.hsm.kms.KmsListener;
 import io.craton.hsm.kms.KmsNode;
 import io.craton.hsm.kms.protocols.Protocols;
@@ -13,9 +15,9 @@ import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** Wires this node's KMS listener, which is open exactly while the gateway is. */
@@ -52,15 +54,15 @@ final class KmsEndpoint {
                 .kmip()
                 .map(it ->
                         new KmsListener.KmipPort(AdminEndpoint.listenOn(it.host(), it.port(), tls), it.allowsTls12()));
-        Set<ApplicationInterface> interfaces = new HashSet<>(address.interfaces());
-        if (kmip.isPresent()) {
-            interfaces.add(ApplicationInterface.KMIP);
+        List<KmsAdapter> adapters = new ArrayList<>(Protocols.of(address.interfaces(), access, node));
+        if (kmip.isPresent() || address.interfaces().contains(ApplicationInterface.KMIP)) {
+            adapters.addFirst(new KmipAdapter(access, node));
         }
         KmsListener listener = KmsListener.start(
                 AdminEndpoint.listenOn(address.host(), address.port(), tls),
                 node,
                 access,
-                Protocols.of(interfaces, access, node),
+                adapters,
                 audited.requestMemory());
         if (kmip.isPresent()) {
             var _ = listener.listenForKmip(kmip.get());

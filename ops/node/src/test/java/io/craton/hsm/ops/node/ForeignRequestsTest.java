@@ -5,6 +5,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Credentials.ClientCertificate;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SecondFactorPolicy;
@@ -17,14 +18,12 @@ import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.crypto.seal.ClusterKey;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.operators.TestSignInService;
 import io.craton.hsm.ops.route.FakeNode;
-import io.grpc.Server;
 import io.javalin.Javalin;
 import io.javalin.http.HandlerType;
 import java.io.IOException;
@@ -96,7 +95,6 @@ class ForeignRequestsTest {
                 .with("admin.port", port())
                 .with("admin.console.port", port())
                 .with("admin.health.port", port())
-                .with("grpc.port", port())
                 .with("admin.operators.authorities", "operators.pem")
                 .with("admin.operators.revocation-lists", "[operators.crl]")
                 .with("admin.operators.roles", "[{group = \"subject=CN=olga\", roles = [" + roles + "]}]")
@@ -244,38 +242,6 @@ class ForeignRequestsTest {
             assertThat(operator.send(scrape, BodyHandlers.discarding()).statusCode())
                     .isEqualTo(200);
         }
-    }
-
-    @Test
-    void grpcRejectsBrowserRequestsAndServesOnlyHealthAnonymously() throws Exception {
-        Server grpc = part("grpc.value.server", Server.class);
-        List<String> methods = grpc.getServices().stream()
-                .flatMap(service -> service.getMethods().stream())
-                .map(method -> method.getMethodDescriptor().getFullMethodName())
-                .toList();
-        assertThat(methods).hasSizeGreaterThan(5);
-        try (HttpClient page = client(browser.context());
-                HttpClient stranger = client(anonymous())) {
-            for (String method : methods) {
-                URI address = URI.create("https://127.0.0.1:" + grpc.getPort() + "/" + method);
-                HttpRequest.Builder empty =
-                        HttpRequest.newBuilder(address).POST(BodyPublishers.ofByteArray(new byte[5]));
-                HttpResponse<String> foreign = page.send(
-                        empty.copy().header("Content-Type", "text/plain").build(), BodyHandlers.ofString());
-                assertThat(foreign.statusCode()).as(method).isEqualTo(415);
-                if (method.startsWith("craton.")) {
-                    HttpResponse<String> refused = stranger.send(
-                            empty.copy()
-                                    .header("Content-Type", "application/grpc")
-                                    .build(),
-                            BodyHandlers.ofString());
-                    assertThat(refused.headers().firstValue("grpc-status"))
-                            .as(method)
-                            .contains("16");
-                }
-            }
-        }
-        assertThat(trail.entries).isEmpty();
     }
 
     private <T> T part(String path, Class<T> part) {

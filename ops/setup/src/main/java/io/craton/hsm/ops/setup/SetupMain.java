@@ -2,7 +2,7 @@ package io.craton.hsm.ops.setup;
 
 import com.typesafe.config.ConfigException;
 import io.craton.hsm.core.tls.TlsFilesException;
-import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.ProgramArguments;
 import io.craton.hsm.ops.program.ProgramVersion;

@@ -1,13 +1,13 @@
 package io.craton.hsm.ops.chaos;
 
-import io.craton.hsm.kms.kmip.KmipClient;
-import io.craton.hsm.kms.kmip.ttlv.KmipError;
-import io.craton.hsm.kms.kmip.ttlv.ResultReason;
-import io.craton.hsm.kms.kmip.ttlv.Tag;
-import io.craton.hsm.kms.kmip.ttlv.Ttlv;
-import io.craton.hsm.kms.kmip.ttlv.value.BlockCipherMode;
-import io.craton.hsm.kms.kmip.ttlv.value.Operation;
-import io.craton.hsm.kms.kmip.ttlv.value.RevocationReasonCode;
+import io.craton.hsm.kmip.KmipClient;
+import io.craton.hsm.kmip.ttlv.KmipError;
+import io.craton.hsm.kmip.ttlv.ResultReason;
+import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.Ttlv;
+import io.craton.hsm.kmip.ttlv.value.BlockCipherMode;
+import io.craton.hsm.kmip.ttlv.value.Operation;
+import io.craton.hsm.kmip.ttlv.value.RevocationReasonCode;
 import io.craton.hsm.ops.chaos.Endpoint.Reply;
 import io.craton.hsm.ops.cluster.AccessKey;
 import java.io.IOException;

@@ -55,7 +55,7 @@ public record AccessKey(String id, String secret) {
     }
 
     /** Asks STS, which needs no grant. Repeats the request only while the node is unavailable. */
-    boolean isAcceptedBy(Path home, String node) {
+    public boolean isAcceptedBy(Path home, String node) {
         URI uri = URI.create(
                 NodeConf.read(home.resolve(node + "/node.conf")).kmsUrl().orElseThrow() + "/");
         HttpRequest request = post(

@@ -32,10 +32,10 @@ public record AdminProgram(Path settings) {
     private static final Pattern REQUEST = Pattern.compile("Request (\\p{XDigit}+):");
 
     /** A command's exit code, standard output and standard error. */
-    record Ended(int exitCode, String out, String err) {}
+    public record Ended(int exitCode, String out, String err) {}
 
     /** The demo operator, configured with all nodes of a cluster, n1 first. */
-    static AdminProgram demo(TestCluster cluster, Path directory) {
+    public static AdminProgram demo(TestCluster cluster, Path directory) {
         Path home = cluster.home();
         Stream<String> endpoints = cluster.nodes().stream().map(node -> "endpoint = " + ApiClient.url(home, node));
         Stream<String> files = Stream.of(
@@ -52,7 +52,7 @@ public record AdminProgram(Path settings) {
     }
 
     /** Splits a command like a shell and runs it. Quotes are supported only around whole words. */
-    Ended run(String command) {
+    public Ended run(String command) {
         List<String> words = new ArrayList<>();
         WORD.matcher(command)
                 .results()
@@ -89,7 +89,7 @@ public record AdminProgram(Path settings) {
     }
 
     /** Runs a command. If it needs approval, a second security officer gives it, and the command is repeated if necessary. */
-    Ended runApproved(TestCluster cluster, String command) {
+    public Ended runApproved(TestCluster cluster, String command) {
         Ended requested = run(command);
         if (requested.exitCode() != ExitCode.APPROVAL_PENDING) {
             return requested;
@@ -99,19 +99,19 @@ public record AdminProgram(Path settings) {
     }
 
     /** As {@link #doneWhenAvailable}, for a command that needs approval. */
-    void doneApproved(TestCluster cluster, String command) {
+    public void doneApproved(TestCluster cluster, String command) {
         doneWhenAvailable(command, () -> runApproved(cluster, command));
     }
 
     /** Approves the request that {@code message} names, as a second security officer. */
-    Ended approve(TestCluster cluster, String message) {
+    public Ended approve(TestCluster cluster, String message) {
         String request =
                 REQUEST.matcher(message).results().findFirst().orElseThrow().group(1);
         return run("approval approve " + request + as(cluster.secondOfficer()));
     }
 
     /** The options, after a space, with which a command runs as another operator of the cluster. */
-    static String as(TestCluster cluster, String operator) {
+    public static String as(TestCluster cluster, String operator) {
         return as(cluster.home().resolve("operators/" + operator));
     }
 

@@ -10,15 +10,15 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
 /** Reads the alerts and metrics of one node. */
-final class AlertObserver implements AutoCloseable {
+public final class AlertObserver implements AutoCloseable {
     private final ApiClient api;
 
-    AlertObserver(TestCluster cluster, String node) {
+    public AlertObserver(TestCluster cluster, String node) {
         this.api = ApiClient.demo(cluster.home(), node);
     }
 
     /** Also retries after a failed request, because nodes are restarted and paused. */
-    static ConditionFactory eventually() {
+    public static ConditionFactory eventually() {
         return Awaitility.await()
                 .atMost(Duration.ofMinutes(2))
                 .pollDelay(Duration.ZERO)
@@ -27,7 +27,7 @@ final class AlertObserver implements AutoCloseable {
                 .ignoreExceptions();
     }
 
-    List<JsonNode> active() {
+    public List<JsonNode> active() {
         ApiClient.Reply reply = api.get("/api/v1/alerts");
         assertThat(reply.status()).as(reply.body()).isEqualTo(200);
         return reply.at("/alerts").valueStream().toList();
@@ -41,18 +41,18 @@ final class AlertObserver implements AutoCloseable {
     }
 
     /** @param subject a part of the subject */
-    JsonNode awaitStart(AlertKind kind, String subject) {
+    public JsonNode awaitStart(AlertKind kind, String subject) {
         return eventually()
                 .alias(kind.id())
                 .until(() -> active(kind, subject), found -> !found.isEmpty())
                 .getFirst();
     }
 
-    void awaitEnd(AlertKind kind) {
+    public void awaitEnd(AlertKind kind) {
         eventually().until(() -> active(kind, ""), List::isEmpty);
     }
 
-    String scrape() {
+    public String scrape() {
         ApiClient.Reply reply = api.get("/metrics");
         assertThat(reply.status()).as(reply.body()).isEqualTo(200);
         return reply.body();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.core.Shell;
 import io.craton.hsm.core.SoftHsm;
 import io.craton.hsm.ops.alerts.AlertKind;
+import io.craton.hsm.ops.cluster.key.DeviceAdminIT;
 import io.craton.hsm.ops.config.ConfigurationException;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.raft.GroupId;
@@ -24,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Causes the condition of each alert on a real cluster. A new alert does not compile without a case here. */
-final class AlertTriggers {
+public final class AlertTriggers {
     /** Short delays and low thresholds. */
     private static final String SETTINGS = """
             alerts { delay-seconds = 2, lag-entries = 3, rejected-calls = 3, rejected-calls-seconds = 20 }
@@ -40,12 +41,12 @@ final class AlertTriggers {
 
     /** Ends a condition. */
     @FunctionalInterface
-    interface Repair {
+    public interface Repair {
         void run() throws IOException;
     }
 
     /** @param subject a part of the subject that the alert must have */
-    record Caused(String subject, Repair repair) {}
+    public record Caused(String subject, Repair repair) {}
 
     private final TestCluster cluster;
     private final AdminProgram admin;
@@ -55,7 +56,8 @@ final class AlertTriggers {
     private final Path words;
 
     /** @param victim the node that fails; it is the only node, or one of n2 and n3 */
-    AlertTriggers(TestCluster cluster, String victim, Path directory) throws IOException, ConfigurationException {
+    public AlertTriggers(TestCluster cluster, String victim, Path directory)
+            throws IOException, ConfigurationException {
         this.cluster = cluster;
         this.admin = AdminProgram.demo(cluster, directory);
         this.victim = victim;
@@ -64,7 +66,7 @@ final class AlertTriggers {
         this.words = Files.write(directory.resolve("words"), new byte[(SYNC_MILLIS + 1) * Long.BYTES]);
     }
 
-    static TestCluster startCluster(int nodes, String moreSettings) {
+    public static TestCluster startCluster(int nodes, String moreSettings) {
         return TestCluster.up(nodes, home -> {
             for (int node = 1; node <= nodes; node++) {
                 Files.writeString(
@@ -74,7 +76,7 @@ final class AlertTriggers {
     }
 
     /** Restarts the victim with the libraries that break its disk and its entropy source on demand. */
-    void restartVictim() throws IOException {
+    public void restartVictim() throws IOException {
         cluster.craton("down", victim);
         Files.deleteIfExists(directory.resolve("stuck"));
         cluster.start(
@@ -91,7 +93,7 @@ final class AlertTriggers {
                         directory.resolve("stuck").toString()));
     }
 
-    Caused cause(AlertKind kind) throws IOException, InterruptedException {
+    public Caused cause(AlertKind kind) throws IOException, InterruptedException {
         String name = configuration.cluster().name();
         return switch (kind) {
             case NO_QUORUM -> new Caused(name, pause("n2", "n3"));

@@ -30,8 +30,8 @@ public final class ApiClient implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     /** @param json the parsed body; null if it is not JSON */
-    record Reply(int status, String body, @Nullable JsonNode json, HttpResponse<String> response) {
-        JsonNode at(String pointer) {
+    public record Reply(int status, String body, @Nullable JsonNode json, HttpResponse<String> response) {
+        public JsonNode at(String pointer) {
             if (json == null) {
                 throw new AssertionError("not JSON: " + body);
             }
@@ -48,25 +48,25 @@ public final class ApiClient implements AutoCloseable {
     }
 
     /** The demo operator at {@code node} of the cluster in {@code home}. */
-    static ApiClient demo(Path home, String node) {
+    public static ApiClient demo(Path home, String node) {
         return operator(home, node, "demo");
     }
 
     /** Any operator whose files are in {@code home}. */
-    static ApiClient operator(Path home, String node, String name) {
+    public static ApiClient operator(Path home, String node, String name) {
         return new ApiClient(client(home, name), url(home, node));
     }
 
-    static ApiClient anonymous(Path home, String node) {
+    public static ApiClient anonymous(Path home, String node) {
         return new ApiClient(client(home, null), url(home, node));
     }
 
     /** A client of the node's KMS listener, without a certificate. */
-    static ApiClient kms(TestCluster cluster, String node) {
+    public static ApiClient kms(TestCluster cluster, String node) {
         return new ApiClient(client(cluster.home(), null), cluster.kmsUrl(node));
     }
 
-    static String url(Path home, String node) {
+    public static String url(Path home, String node) {
         try {
             Matcher port = Pattern.compile("(?s)admin \\{\\s+port = (\\d+)")
                     .matcher(Files.readString(home.resolve(node).resolve("node.conf")));
@@ -84,7 +84,7 @@ public final class ApiClient implements AutoCloseable {
     }
 
     /** A builder for a client that trusts the nodes and presents the certificate of {@code operator}, if not null. */
-    static HttpClient.Builder builder(Path home, @Nullable String operator) {
+    public static HttpClient.Builder builder(Path home, @Nullable String operator) {
         return presenting(home, operator == null ? null : home.resolve("operators/" + operator));
     }
 
@@ -120,20 +120,20 @@ public final class ApiClient implements AutoCloseable {
         return keys.getKeyManagers();
     }
 
-    Reply get(String path, String... headers) {
+    public Reply get(String path, String... headers) {
         HttpRequest.Builder request = request(path).GET();
         return send(headers.length == 0 ? request : request.headers(headers));
     }
 
-    Reply delete(String path, String... headers) {
+    public Reply delete(String path, String... headers) {
         return send(withHeaders(request(path), headers).DELETE());
     }
 
-    Reply post(String path, String body, String... headers) {
+    public Reply post(String path, String body, String... headers) {
         return send(withHeaders(request(path), headers).POST(BodyPublishers.ofString(body)));
     }
 
-    Reply put(String path, String body) {
+    public Reply put(String path, String body) {
         return send(withHeaders(request(path)).PUT(BodyPublishers.ofString(body)));
     }
 

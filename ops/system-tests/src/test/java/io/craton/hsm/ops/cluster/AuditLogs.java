@@ -18,7 +18,7 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the audit logs of a cluster's nodes directly from disk. */
-record AuditLogs(TestCluster cluster) {
+public record AuditLogs(TestCluster cluster) {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private Path directory(String node) {
@@ -30,7 +30,7 @@ record AuditLogs(TestCluster cluster) {
     }
 
     /** The successful records of an operation, by any actor. */
-    List<JsonNode> find(String operation) throws IOException {
+    public List<JsonNode> find(String operation) throws IOException {
         return find(operation, null, null);
     }
 
@@ -42,12 +42,12 @@ record AuditLogs(TestCluster cluster) {
     }
 
     /** @param key the handle of a key in the test's token */
-    List<JsonNode> signaturesWith(String key) throws IOException {
+    public List<JsonNode> signaturesWith(String key) throws IOException {
         return find("Sign", cluster.slot(), key);
     }
 
     /** The handles of the private keys that were created in the test's token. */
-    Set<String> keysMade() throws IOException {
+    public Set<String> keysMade() throws IOException {
         Set<String> made = new TreeSet<>();
         for (JsonNode entry : find("GenerateKeyPair", cluster.slot(), null)) {
             made.add(entry.at("/operation/GenerateKeyPair/private_key").asText());
@@ -67,7 +67,7 @@ record AuditLogs(TestCluster cluster) {
     }
 
     /** Waits until every log verifies and is anchored in a tree signed by more than one node. */
-    void awaitVerified() {
+    public void awaitVerified() {
         Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
             Verification.Result result = new Verification(keys(), _ -> {}).check(files());
             assertThat(result.findings()).isEmpty();

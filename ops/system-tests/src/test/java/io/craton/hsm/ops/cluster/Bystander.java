@@ -18,14 +18,14 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** An application that signs continuously over one connection and stops at the first error. Thread-safe. */
-final class Bystander implements AutoCloseable {
+public final class Bystander implements AutoCloseable {
     private static final byte[] P_256 = HexFormat.of().parseHex("06082a8648ce3d030107");
 
     /** Leaves CPU time for other processes. */
     private static final long PACE_NANOS = 2_000_000;
 
     /** A connection, and a session in which the user is logged in. */
-    record Login(GatewayConnection connection, long session) {}
+    public record Login(GatewayConnection connection, long session) {}
 
     private final Path socket;
     private final byte[] pin;
@@ -40,22 +40,22 @@ final class Bystander implements AutoCloseable {
         this.pin = pin;
     }
 
-    static Bystander start(Path socket, byte[] pin) {
+    public static Bystander start(Path socket, byte[] pin) {
         Bystander bystander = new Bystander(socket, pin);
         bystander.thread.start();
         return bystander;
     }
 
-    long signatures() {
+    public long signatures() {
         return signatures.get();
     }
 
-    void assertUndisturbed() {
+    public void assertUndisturbed() {
         assertThat(error).as("after %d signatures", signatures.get()).isNull();
     }
 
     /** Another application that is logged in on the same node. */
-    Login logIn() throws IOException {
+    public Login logIn() throws IOException {
         GatewayConnection connection = GatewayConnection.greeted(socket, GatewayConnection.Identity.NEW);
         long session = connection
                 .ask(new Request.OpenSession(0, true), Reply.OpenSession.class)

@@ -8,21 +8,21 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Builds a command line and runs it as an application of a cluster. */
-record ClientCommand(TestCluster cluster, List<String> words) {
+public record ClientCommand(TestCluster cluster, List<String> words) {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
 
-    static ClientCommand of(TestCluster cluster, String... words) {
+    public static ClientCommand of(TestCluster cluster, String... words) {
         return new ClientCommand(cluster, List.of(words));
     }
 
     /** OpenSC's {@code pkcs11-tool}, logged in as the token's user. */
-    static ClientCommand pkcs11Tool(TestCluster cluster, Object... arguments) throws IOException {
+    public static ClientCommand pkcs11Tool(TestCluster cluster, Object... arguments) throws IOException {
         return of(cluster, "pkcs11-tool", "--module", cluster.module().toString(), "--token-label", cluster.token())
                 .and("--login", "--pin", Files.readString(cluster.pinFile()))
                 .and(arguments);
     }
 
-    ClientCommand and(Object... more) {
+    public ClientCommand and(Object... more) {
         return new ClientCommand(
                 cluster,
                 Stream.concat(words.stream(), Stream.of(more).map(String::valueOf))
@@ -37,7 +37,7 @@ record ClientCommand(TestCluster cluster, List<String> words) {
     }
 
     /** Runs the command, which must succeed, and returns its output. */
-    String run() {
+    public String run() {
         return cluster.run(environment(), DEADLINE, words.toArray(String[]::new));
     }
 }

@@ -24,18 +24,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Drives a cluster's console with Chromium and collects browser console errors. */
-final class ConsoleBrowser implements AutoCloseable {
-    static final ViewportSize DESKTOP = new ViewportSize(1_440, 900);
-    static final ViewportSize PHONE = new ViewportSize(390, 844);
+public final class ConsoleBrowser implements AutoCloseable {
+    public static final ViewportSize DESKTOP = new ViewportSize(1_440, 900);
+    public static final ViewportSize PHONE = new ViewportSize(390, 844);
 
-    static final double PATIENCE_MILLIS = 90_000;
+    public static final double PATIENCE_MILLIS = 90_000;
 
     private final TestCluster cluster;
     private final Playwright playwright;
     private final Browser browser;
     private final List<String> complaints = new CopyOnWriteArrayList<>();
 
-    ConsoleBrowser(TestCluster cluster) {
+    public ConsoleBrowser(TestCluster cluster) {
         this.cluster = cluster;
         this.playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
@@ -52,16 +52,16 @@ final class ConsoleBrowser implements AutoCloseable {
     }
 
     /** A browser without a client certificate. */
-    BrowserContext stranger() {
+    public BrowserContext stranger() {
         return patient(browser.newContext(options()));
     }
 
     /** A browser that presents the demo operator's certificate to {@code node}. */
-    BrowserContext operator(String node) {
+    public BrowserContext operator(String node) {
         return operatorNamed("demo", node);
     }
 
-    BrowserContext operatorNamed(String name, String node) {
+    public BrowserContext operatorNamed(String name, String node) {
         return showing(name, node, options());
     }
 
@@ -86,7 +86,7 @@ final class ConsoleBrowser implements AutoCloseable {
     }
 
     /** Signs in at {@code node} and returns the dashboard page. */
-    Page signIn(BrowserContext context, String node) {
+    public Page signIn(BrowserContext context, String node) {
         Page page = context.newPage();
         page.onConsoleMessage(message -> {
             // Chromium takes two PINs and a repeated passphrase for a sign-in form and a registration form.
@@ -104,39 +104,39 @@ final class ConsoleBrowser implements AutoCloseable {
     /**
      * The messages that pages have logged to the browser console so far, including content security policy violations.
      */
-    List<String> complaints() {
+    public List<String> complaints() {
         return List.copyOf(complaints);
     }
 
-    void forgetComplaints() {
+    public void forgetComplaints() {
         complaints.clear();
     }
 
-    static void seen(Locator what) {
+    public static void seen(Locator what) {
         PlaywrightAssertions.assertThat(what.first())
                 .isVisible(new LocatorAssertions.IsVisibleOptions().setTimeout(PATIENCE_MILLIS));
     }
 
-    static void gone(Locator what) {
+    public static void gone(Locator what) {
         PlaywrightAssertions.assertThat(what.first())
                 .isHidden(new LocatorAssertions.IsHiddenOptions().setTimeout(PATIENCE_MILLIS));
     }
 
     /** The visible button whose name starts with {@code name}; in the open dialog, if there is one. */
-    static Locator button(Page page, String name) {
+    public static Locator button(Page page, String name) {
         return scope(page)
                 .getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(Pattern.compile("^" + name)))
                 .first();
     }
 
-    static Locator link(Page page, String name) {
+    public static Locator link(Page page, String name) {
         return page.getByRole(
                         AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true))
                 .first();
     }
 
     /** The visible field whose label starts with {@code label}; in the open dialog, if there is one. */
-    static Locator field(Page page, String label) {
+    public static Locator field(Page page, String label) {
         return scope(page)
                 .getByLabel(Pattern.compile("^" + label))
                 .filter(new Locator.FilterOptions().setVisible(true))
@@ -148,24 +148,24 @@ final class ConsoleBrowser implements AutoCloseable {
     }
 
     /** Follows a link and waits for the new page and its script. */
-    static void follow(Page page, String name) {
+    public static void follow(Page page, String name) {
         leave(page, link(page, name));
     }
 
     /** Submits the open dialog, and returns the notice on the next page. */
-    static String submit(Page page) {
+    public static String submit(Page page) {
         leave(page, page.locator("dialog[open] [type=submit]"));
         return String.join(" ", page.locator("main > .notice").allInnerTexts());
     }
 
     /** Goes to the keys of an unattended token. */
-    static void openKeys(Page page, String token) {
+    public static void openKeys(Page page, String token) {
         follow(page, "Keys");
         follow(page, "Open token " + token);
     }
 
     /** Clicks something that replaces the page. Fails at once if a form is rejected instead. */
-    static void leave(Page page, Locator target) {
+    public static void leave(Page page, Locator target) {
         page.evaluate(
                 "document.querySelector('main').dataset.left = 'true'; document.querySelector('.problem')?.remove()");
         target.click();
@@ -175,7 +175,7 @@ final class ConsoleBrowser implements AutoCloseable {
     }
 
     /** The address of a node's console. */
-    String url(String node) {
+    public String url(String node) {
         try {
             Matcher port = Pattern.compile("console \\{ port = (\\d+) }")
                     .matcher(Files.readString(cluster.home().resolve(node).resolve("node.conf")));

@@ -14,12 +14,12 @@ public final class DocumentedPage {
     private static final Duration DEADLINE = Duration.ofMinutes(6);
 
     /** Provides the installed commands, and the variables of docs/install/examples.md. */
-    static final String ENVIRONMENT = "eval \"$('" + Repository.resolve("bin/craton") + "' env)\"\n";
+    public static final String ENVIRONMENT = "eval \"$('" + Repository.resolve("bin/craton") + "' env)\"\n";
 
     private DocumentedPage() {}
 
     /** Runs the page in {@code directory} with the cluster's token, and returns the output. */
-    static String run(String page, TestCluster cluster, Path directory) throws IOException {
+    public static String run(String page, TestCluster cluster, Path directory) throws IOException {
         return shell(commands(page).replace("$CRATON_TOKEN", cluster.token()), cluster, directory);
     }
 
@@ -65,7 +65,7 @@ public final class DocumentedPage {
     }
 
     /** Runs a script in {@code directory} until a command fails, and returns the output. */
-    static String shell(String script, TestCluster cluster, Path directory) {
+    public static String shell(String script, TestCluster cluster, Path directory) {
         return cluster.run(
                 Map.of(
                         "CRATON_HOME",

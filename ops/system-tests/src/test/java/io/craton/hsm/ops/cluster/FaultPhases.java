@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** The consecutive phases of a fault run, and the outcomes of the requests in each. */
-final class FaultPhases {
+public final class FaultPhases {
     /** @param began the start time, from the clock */
     private record Phase(String name, boolean majority, long began) {}
 
@@ -17,24 +17,24 @@ final class FaultPhases {
     private final List<Phase> phases = new ArrayList<>();
 
     /** @param clock the clock that timed the outcomes: {@link System#nanoTime} or a test clock */
-    FaultPhases(LongSupplier clock) {
+    public FaultPhases(LongSupplier clock) {
         this.clock = clock;
     }
 
-    void begin(String name) {
+    public void begin(String name) {
         phases.add(new Phase(name, true, clock.getAsLong()));
     }
 
-    void beginWithoutMajority(String name) {
+    public void beginWithoutMajority(String name) {
         phases.add(new Phase(name, false, clock.getAsLong()));
     }
 
-    String current() {
+    public String current() {
         return phases.getLast().name();
     }
 
     /** Outcomes of the requests that began in the current phase and have ended. */
-    List<Outcome> inCurrent(ProgramLoad load) {
+    public List<Outcome> inCurrent(ProgramLoad load) {
         long began = phases.getLast().began();
         return load.outcomes().stream()
                 .filter(each -> each.began() - began >= 0)
@@ -42,7 +42,7 @@ final class FaultPhases {
     }
 
     /** Lists violations: failures while there was a majority, and requests that hit their deadline. */
-    List<String> problems(Stream<Outcome> outcomes, Duration deadline) {
+    public List<String> problems(Stream<Outcome> outcomes, Duration deadline) {
         return outcomes.filter(each -> each.seconds() >= deadline.toSeconds()
                         || each.failed() && phase(each).majority())
                 .map(each -> String.format(
@@ -69,7 +69,7 @@ final class FaultPhases {
     }
 
     /** Requests, failures and the longest wait in seconds, for each phase and program. */
-    String table(List<ProgramLoad> loads) {
+    public String table(List<ProgramLoad> loads) {
         StringBuilder table = new StringBuilder("| Phase |");
         loads.forEach(load -> table.append(' ').append(load.program()).append(" |"));
         table.append("\n|---|").append("---|".repeat(loads.size())).append('\n');

@@ -36,7 +36,7 @@ public final class GatewayConnection implements AutoCloseable {
         private static final long serialVersionUID = 1L;
         private final long code;
 
-        RefusedException(Request request, long code) {
+        public RefusedException(Request request, long code) {
             super(request.getClass().getSimpleName() + " was answered with " + Ckr.name(code));
             this.code = code;
         }
@@ -58,7 +58,7 @@ public final class GatewayConnection implements AutoCloseable {
     }
 
     /** Connects without a handshake. */
-    static GatewayConnection silent(Path socket) throws IOException {
+    public static GatewayConnection silent(Path socket) throws IOException {
         return silent(socket, new AtomicLong());
     }
 
@@ -67,7 +67,7 @@ public final class GatewayConnection implements AutoCloseable {
     }
 
     /** Connects and performs the handshake as {@code identity}. */
-    static GatewayConnection greeted(Path socket, Identity identity) throws IOException {
+    public static GatewayConnection greeted(Path socket, Identity identity) throws IOException {
         return greeted(socket, identity, new AtomicLong(), 0);
     }
 
@@ -100,7 +100,7 @@ public final class GatewayConnection implements AutoCloseable {
     }
 
     /** Encodes a request in the wire format. */
-    static byte[] frame(Request request, long sequence) {
+    public static byte[] frame(Request request, long sequence) {
         return frame(request, 0, sequence);
     }
 
@@ -121,7 +121,8 @@ public final class GatewayConnection implements AutoCloseable {
     }
 
     /** Like {@link #ask}, but accepts a receipt and adds it to {@code receipts}. */
-    <T extends Reply> T askWithReceipt(Request request, Class<T> type, List<Wire.Receipt> receipts) throws IOException {
+    public <T extends Reply> T askWithReceipt(Request request, Class<T> type, List<Wire.Receipt> receipts)
+            throws IOException {
         send(frame(request, RequestHeader.RECEIPT, sequence.incrementAndGet()));
         return type.cast(accepted(request, update -> receipts.addAll(update.issued())));
     }
@@ -144,25 +145,25 @@ public final class GatewayConnection implements AutoCloseable {
         return Reply.decode(header.type(), in);
     }
 
-    void send(byte[] bytes) throws IOException {
+    public void send(byte[] bytes) throws IOException {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         while (buffer.hasRemaining()) {
             channel.write(buffer);
         }
     }
 
-    void finishSending() throws IOException {
+    public void finishSending() throws IOException {
         channel.shutdownOutput();
     }
 
     /** Reads the next frame without checking it. */
-    WireReader receive() throws IOException {
+    public WireReader receive() throws IOException {
         int length = exactly(Frames.PREFIX_BYTES).getInt();
         return new WireReader(exactly(length).array(), 0, length);
     }
 
     /** Waits until the gateway closes the connection; false if it sends data instead. */
-    boolean isClosedByGateway() {
+    public boolean isClosedByGateway() {
         try {
             return channel.read(ByteBuffer.allocate(1)) < 0;
         } catch (IOException reset) {

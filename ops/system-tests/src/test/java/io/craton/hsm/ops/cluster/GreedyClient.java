@@ -28,14 +28,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** A process without a PIN that takes memory until the node refuses. It speaks the wire protocol. Not thread-safe. */
-final class GreedyClient implements AutoCloseable {
+public final class GreedyClient implements AutoCloseable {
     private static final int DEADLINE_MILLIS = 60_000;
     private static final int LARGE_BYTES = 60_000;
 
     private final SocketChannel channel;
     private long sequence;
 
-    GreedyClient(Path socket) throws IOException {
+    public GreedyClient(Path socket) throws IOException {
         channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
         var _ = ask(new Request.Handshake(
                         Wire.MAGIC, Wire.MIN_VERSION, Wire.MAX_VERSION, Slice.EMPTY, Slice.EMPTY, 0, "test"))
@@ -43,12 +43,12 @@ final class GreedyClient implements AutoCloseable {
     }
 
     /** Empty, like the results of the following methods, if the node has no memory for it. */
-    Optional<Long> open(int slot) throws IOException {
+    public Optional<Long> open(int slot) throws IOException {
         return ask(new Request.OpenSession(slot, true)).map(reply -> ((Reply.OpenSession) reply).session());
     }
 
     /** Generates an AES key with this label and ID. */
-    Optional<Long> generateKey(long session, boolean onToken, String name) throws IOException {
+    public Optional<Long> generateKey(long session, boolean onToken, String name) throws IOException {
         List<Wire.Attribute> template = List.of(
                 flag(Cka.TOKEN, onToken),
                 flag(Cka.PRIVATE, false),
@@ -69,7 +69,7 @@ final class GreedyClient implements AutoCloseable {
     }
 
     /** Fills one session after another with large objects, until the first object of a session has no room. */
-    void fillSessions(int slot) throws IOException {
+    public void fillSessions(int slot) throws IOException {
         Optional<Long> session = open(slot);
         while (session.isPresent() && createData(session.get()).isPresent()) {
             while (createData(session.get()).isPresent()) {
@@ -80,13 +80,13 @@ final class GreedyClient implements AutoCloseable {
     }
 
     /** The objects with this label. */
-    long[] find(long session, String label) throws IOException {
+    public long[] find(long session, String label) throws IOException {
         Request search = new Request.FindObjects(session, List.of(text(Cka.LABEL, label)), 0, 10);
         return ((Reply.FindObjects) ask(search).orElseThrow()).handles();
     }
 
     /** Any refusal other than CKR_DEVICE_MEMORY fails the test. */
-    Optional<Reply> ask(Request request) throws IOException {
+    public Optional<Reply> ask(Request request) throws IOException {
         WireWriter out = new WireWriter();
         Frames.write(out, new RequestHeader(request.type(), 0, sequence, sequence, DEADLINE_MILLIS), request);
         sequence++;

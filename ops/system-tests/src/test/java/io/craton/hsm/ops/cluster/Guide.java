@@ -18,11 +18,11 @@ import java.util.stream.Stream;
  * <p>A code block whose first line is a comment with a path is the content of that file. Other blocks are run if they
  * are marked {@code sh}, and ignored otherwise.
  */
-record Guide(ProgramHost host, String text) {
+public record Guide(ProgramHost host, String text) {
     /** Headings that most pages have. */
-    static final String SET_UP = "Set up";
+    public static final String SET_UP = "Set up";
 
-    static final String CHECK = "Check that it works";
+    public static final String CHECK = "Check that it works";
 
     static final String ADMIN = "craton-admin ";
 
@@ -31,12 +31,12 @@ record Guide(ProgramHost host, String text) {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```$");
     private static final Pattern FILE = Pattern.compile("(?:#|;|//) (/?[\\w./-]+\\.\\w+)\n");
 
-    static Guide read(ProgramHost host, String page) throws IOException {
+    public static Guide read(ProgramHost host, String page) throws IOException {
         return new Guide(host, host.place(Files.readString(PAGES.resolve(page))));
     }
 
     /** The same page with an example value replaced. */
-    Guide with(String example, Object actual) {
+    public Guide with(String example, Object actual) {
         if (!text.contains(example)) {
             throw new AssertionError("the page does not say " + example);
         }
@@ -50,12 +50,12 @@ record Guide(ProgramHost host, String text) {
     }
 
     /** Writes the files of a section, runs its commands, which must succeed, and returns their output. */
-    String follow(String heading) throws IOException {
+    public String follow(String heading) throws IOException {
         return follow(heading, ProgramHost.DEADLINE);
     }
 
     /** The same with a deadline for each block of commands. */
-    String follow(String heading, Duration deadline) throws IOException {
+    public String follow(String heading, Duration deadline) throws IOException {
         StringBuilder said = new StringBuilder();
         for (MatchResult block : blocks(heading)) {
             if (!writeFile(block) && isCommand(block)) {
@@ -66,13 +66,13 @@ record Guide(ProgramHost host, String text) {
     }
 
     /** The blocks of a section in which an operator and the program's administrator take turns. */
-    GuideSteps steps(String heading) {
+    public GuideSteps steps(String heading) {
         return new GuideSteps(
                 host, blocks(heading).stream().map(block -> block.group(2)).toList());
     }
 
     /** Writes a section's files and starts its last command block, which runs a server. */
-    Process start(String heading) throws IOException {
+    public Process start(String heading) throws IOException {
         List<MatchResult> blocks = blocks(heading);
         for (MatchResult block : blocks.subList(0, blocks.size() - 1)) {
             writeFile(block);
@@ -81,7 +81,7 @@ record Guide(ProgramHost host, String text) {
     }
 
     /** The commands of a section that an operator runs, without the name of the program. */
-    List<String> adminCommands(String heading) {
+    public List<String> adminCommands(String heading) {
         return blocks(heading).stream()
                 .flatMap(block -> block.group(2).lines())
                 .filter(line -> line.startsWith(ADMIN))

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Plays the operator of {@code docs/integrate}, who registers one application and grants what each guide prints. */
-final class GuideGrants {
+public final class GuideGrants {
     static final String HEADING = "Grant access";
 
     private final AdminProgram admin;
@@ -20,7 +20,7 @@ final class GuideGrants {
     }
 
     /** Files that the reader would copy from the directory {@code www} are written to the host. */
-    void register(Guide preparations) {
+    public void register(Guide preparations) {
         commands(preparations, "Register the application")
                 .forEach(command -> admin.doneWhenAvailable(command.replace(
                         "--out www", "--out " + preparations.host().root())));
@@ -32,12 +32,12 @@ final class GuideGrants {
         granted.add(grant);
     }
 
-    void keepOnlyUse(Guide guide) {
+    public void keepOnlyUse(Guide guide) {
         commands(guide, HEADING).forEach(grant -> admin.doneWhenAvailable(ungrant(grant) + " --allow create"));
     }
 
     /** Keeps the next guide from relying on the grants of earlier ones. */
-    void removeAll() {
+    public void removeAll() {
         granted.forEach(grant -> admin.doneWhenAvailable(ungrant(grant)));
         granted.clear();
     }

@@ -13,19 +13,19 @@ import org.awaitility.Awaitility;
  * A server that uses a key on the token, configured as in {@code docs/integrate} and started as its Debian package
  * does.
  */
-record GuideServer(Guide guide, int port, Process process, Launch launch) {
+public record GuideServer(Guide guide, int port, Process process, Launch launch) {
     /** Starts the server's process. */
     @FunctionalInterface
-    interface Launch {
+    public interface Launch {
         Process start() throws IOException;
     }
 
-    static GuideServer started(Guide guide, int port, Launch launch) throws IOException {
+    public static GuideServer started(Guide guide, int port, Launch launch) throws IOException {
         return new GuideServer(guide, port, launch.start(), launch);
     }
 
     /** Stops the server, and starts it again. */
-    GuideServer restarted() throws IOException {
+    public GuideServer restarted() throws IOException {
         processes().forEach(ProcessHandle::destroy);
         Awaitility.await().atMost(ProgramHost.DEADLINE).until(() -> !process.isAlive());
         return started(guide, port, launch);
@@ -35,7 +35,7 @@ record GuideServer(Guide guide, int port, Process process, Launch launch) {
      * nginx with four workers, which add their process ID to the response. The kernel spreads connections across them,
      * so a stuck worker is noticed.
      */
-    static GuideServer nginx(ProgramHost host) throws IOException {
+    public static GuideServer nginx(ProgramHost host) throws IOException {
         Path configuration = host.copy("/etc/nginx").resolve("nginx.conf");
         // sed replaces symbolic links with regular files.
         host.run("rm -rf etc/nginx/sites-enabled; sed -i '' etc/nginx/modules-enabled/*; mkdir -p run var/log/nginx");
@@ -62,7 +62,7 @@ record GuideServer(Guide guide, int port, Process process, Launch launch) {
     }
 
     /** @param mailPort where the mail server listens */
-    static GuideServer stunnel(ProgramHost host, int mailPort) throws IOException {
+    public static GuideServer stunnel(ProgramHost host, int mailPort) throws IOException {
         host.copy("/etc/stunnel");
         int port = FreePorts.take();
         Guide guide = host.guide("stunnel.md")
@@ -74,7 +74,7 @@ record GuideServer(Guide guide, int port, Process process, Launch launch) {
         return started(guide, port, () -> host.start("/usr/bin/stunnel4", host.root() + "/etc/stunnel/mail.conf"));
     }
 
-    static GuideServer java(ProgramHost host) throws IOException {
+    public static GuideServer java(ProgramHost host) throws IOException {
         int port = FreePorts.take();
         Guide guide = host.guide("java.md").with("8443", port);
         guide.follow(Guide.SET_UP);
@@ -82,7 +82,7 @@ record GuideServer(Guide guide, int port, Process process, Launch launch) {
         return started(guide, port, () -> guide.start("Serve TLS"));
     }
 
-    static GuideServer knot(ProgramHost host) throws IOException {
+    public static GuideServer knot(ProgramHost host) throws IOException {
         int port = FreePorts.take();
         Path configuration = host.copy("/etc/knot").resolve("knot.conf");
         prepareZone(host, "knot", "run/knot", "var/lib/knot");
@@ -102,7 +102,7 @@ record GuideServer(Guide guide, int port, Process process, Launch launch) {
     }
 
     /** Creates directories owned by a user, and a zone in the last one. */
-    static void prepareZone(ProgramHost host, String user, String... directories) throws IOException {
+    public static void prepareZone(ProgramHost host, String user, String... directories) throws IOException {
         String all = String.join(" ", directories);
         host.run("mkdir -p " + all + "; chown " + user + " " + all);
         Files.writeString(
@@ -114,7 +114,7 @@ record GuideServer(Guide guide, int port, Process process, Launch launch) {
     }
 
     /** The server's process and the processes that it started. */
-    Set<ProcessHandle> processes() {
+    public Set<ProcessHandle> processes() {
         return Stream.concat(Stream.of(process.toHandle()), process.descendants())
                 .collect(Collectors.toSet());
     }

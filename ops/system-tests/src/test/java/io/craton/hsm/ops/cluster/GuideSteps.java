@@ -7,17 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs the code blocks of a section of a {@link Guide} in order, and lets a test look at the program between them. */
-final class GuideSteps {
+public final class GuideSteps {
     private final ProgramHost host;
     private final List<String> remaining;
 
-    GuideSteps(ProgramHost host, List<String> blocks) {
+    public GuideSteps(ProgramHost host, List<String> blocks) {
         this.host = host;
         this.remaining = new ArrayList<>(blocks);
     }
 
     /** Runs the blocks up to and including the next one that contains {@code text}, and returns their output. */
-    String through(String text) throws IOException {
+    public String through(String text) throws IOException {
         StringBuilder said = new StringBuilder();
         String block;
         do {
@@ -29,12 +29,12 @@ final class GuideSteps {
     }
 
     /** Omits the next block, which must contain {@code text}. */
-    void skip(String text) {
+    public void skip(String text) {
         assertThat(remaining.removeFirst()).contains(text);
     }
 
     /** Replaces a placeholder in the remaining blocks. */
-    void fillIn(String placeholder, String value) {
+    public void fillIn(String placeholder, String value) {
         remaining.replaceAll(block -> block.replace(placeholder, value));
     }
 

@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  * JMX connections from this process, with a different certificate (or none) for each port. RMI keeps the JVM's default
  * TLS context from its first connection, so one context serves all clusters and reads the files of the newest.
  */
-final class JmxClients {
-    static final String TRANSFER = "transferLeadership";
+public final class JmxClients {
+    public static final String TRANSFER = "transferLeadership";
 
     private static final Map<Integer, String> OPERATORS = new ConcurrentHashMap<>();
 
@@ -58,17 +58,17 @@ final class JmxClients {
     }
 
     /** @param home the cluster's directory; from now on the whole JVM trusts only this cluster's CA */
-    JmxClients(Path home) {
+    public JmxClients(Path home) {
         JmxClients.home = home;
         OPERATORS.clear();
     }
 
-    static ObjectName name(String properties) throws JMException {
+    public static ObjectName name(String properties) throws JMException {
         return new ObjectName("craton:" + properties);
     }
 
     /** Invokes an operation on the cluster MBean. The first argument is a name. */
-    static Object invoke(MBeanServerConnection beans, String operation, String first, Object second)
+    public static Object invoke(MBeanServerConnection beans, String operation, String first, Object second)
             throws JMException, IOException {
         String type = second instanceof Boolean ? "boolean" : String.class.getName();
         return beans.invoke(name("type=Cluster"), operation, new Object[] {first, second}, new String[] {
@@ -77,7 +77,7 @@ final class JmxClients {
     }
 
     /** The JMX port of a node. */
-    int port(String node) {
+    public int port(String node) {
         try {
             Matcher port = Pattern.compile("jmx \\{ port = (\\d+)")
                     .matcher(Files.readString(home.resolve(node).resolve("node.conf")));
@@ -91,7 +91,7 @@ final class JmxClients {
     }
 
     /** @param operator the operator whose certificate is presented to {@code node}, or null for none */
-    JMXConnector connect(String node, @Nullable String operator, String... credentials)
+    public JMXConnector connect(String node, @Nullable String operator, String... credentials)
             throws IOException, NotBoundException {
         int port = port(node);
         if (operator != null) {
@@ -106,7 +106,7 @@ final class JmxClients {
         return connector;
     }
 
-    Registry registry(int port) throws IOException {
+    public Registry registry(int port) throws IOException {
         return LocateRegistry.getRegistry("127.0.0.1", port, new SslRMIClientSocketFactory());
     }
 

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** An application that has a grant for the token of {@code cluster}, and an API token for the KMS listener. */
-record KmsApplication(TestCluster cluster, String name, String apiToken) {
+public record KmsApplication(TestCluster cluster, String name, String apiToken) {
     private static final String INTERFACES = "native,vault,aws,aws-xks,azure,azure-ekm,kmip";
 
     /** With all rights on the keys of the token. */
-    static KmsApplication create(TestCluster cluster, String name) {
+    public static KmsApplication create(TestCluster cluster, String name) {
         return create(cluster, name, "use,export,create,destroy,lifecycle");
     }
 
     /** Also makes the token unattended. The application may use every interface but PKCS#11. */
-    static KmsApplication create(TestCluster cluster, String name, String rights) {
+    public static KmsApplication create(TestCluster cluster, String name, String rights) {
         AdminProgram admin = admin(cluster);
         if (!admin.json("token show --token " + cluster.token())
                 .findPath("unattended")
@@ -37,13 +37,13 @@ record KmsApplication(TestCluster cluster, String name, String apiToken) {
     }
 
     /** One that has only PKCS#11, and therefore no API token. */
-    static KmsApplication forPkcs11(TestCluster cluster, String name, String rights) {
+    public static KmsApplication forPkcs11(TestCluster cluster, String name, String rights) {
         cluster.onboardRemote(name, rights);
         return new KmsApplication(cluster, name, "");
     }
 
     /** The directory with {@code client.pem} and {@code client.key}, which the first call creates. */
-    Path certificate() {
+    public Path certificate() {
         Path files = cluster.applicationFiles(name);
         if (!Files.exists(files.resolve("client.pem"))) {
             admin(cluster).done("application certificate " + name + " --out " + files);
@@ -60,7 +60,7 @@ record KmsApplication(TestCluster cluster, String name, String apiToken) {
     }
 
     /** Creates an access key, of which it can have two: AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. */
-    Map<String, String> accessKey() {
+    public Map<String, String> accessKey() {
         return admin(cluster)
                 .done("application access-key create " + name)
                 .lines()
@@ -69,7 +69,7 @@ record KmsApplication(TestCluster cluster, String name, String apiToken) {
     }
 
     /** What Vault's clients need to use {@code node}. */
-    Map<String, String> vaultEnvironment(String node) {
+    public Map<String, String> vaultEnvironment(String node) {
         return Map.of(
                 "VAULT_ADDR", cluster.kmsUrl(node),
                 "VAULT_TOKEN", apiToken,

@@ -26,11 +26,11 @@ import org.awaitility.Awaitility;
  * host and application, with only the grants of its guide. A method returns the guide's check, which calls the cluster
  * every time, and skips the test if the program is not installed.
  */
-final class KmsGuides {
+public final class KmsGuides {
     private static final String EXAMPLE_ADDRESS = "kms.example.org:8200";
 
     /** Not a name in the nodes' certificates, as in a real installation. */
-    static final String PROXY_HOST = "127.0.0.2";
+    public static final String PROXY_HOST = "127.0.0.2";
 
     private static final Pattern SPRING_VAULT_JAR =
             Pattern.compile("(spring-|jackson-(core|databind|annotations)|commons-logging|micrometer-(commons|obs)).*");
@@ -41,13 +41,13 @@ final class KmsGuides {
     private final String address = PROXY_HOST + ":" + port;
     private final List<ProgramHost> hosts = new ArrayList<>();
 
-    KmsGuides(TestCluster cluster, Path root) {
+    public KmsGuides(TestCluster cluster, Path root) {
         this.cluster = cluster;
         this.root = root;
     }
 
     /** Must run before the others. */
-    void startHaproxy() throws IOException {
+    public void startHaproxy() throws IOException {
         ProgramHost host = host("haproxy");
         host.run("mkdir etc/haproxy etc/craton-hsm; cp " + cluster.caFile() + " etc/craton-hsm/ca.pem");
         Guide guide = addressed(Guide.read(host, "haproxy.md"))
@@ -64,14 +64,14 @@ final class KmsGuides {
         awaitServer(host, server, check(guide));
     }
 
-    Request vaultCommand() throws IOException {
+    public Request vaultCommand() throws IOException {
         Guide guide = guide("vault-cli", CondaProgram.VAULT.path());
         assertThat(guide.follow(SET_UP)).contains("shop-orders\nshop-receipts", "----\ndatabase");
         return check(guide, "order 1001", "valid    true", "correct horse");
     }
 
     /** The check restarts the server, because a running Vault does not need its seal. */
-    Request vaultServer() throws IOException {
+    public Request vaultServer() throws IOException {
         Guide guide =
                 addressed(guide("vault-unseal", CondaProgram.VAULT.path())).with("8300", FreePorts.take());
         GuideServer vault = GuideServer.started(guide, 0, () -> guide.start("Start Vault"));
@@ -80,20 +80,20 @@ final class KmsGuides {
                 vault, check(guide, "transit", "Initialized              true", "Sealed                   false"));
     }
 
-    Request sops() throws IOException {
+    public Request sops() throws IOException {
         Guide guide = guide("sops", CondaProgram.SOPS.path());
         assertThat(guide.follow(SET_UP)).contains("vault:v1:").doesNotContain("correct horse");
         return check(guide, "password: correct horse");
     }
 
-    Request cosign() throws IOException {
+    public Request cosign() throws IOException {
         Guide guide = guide("cosign", CondaProgram.COSIGN.path());
         guide.follow(SET_UP);
         guide.host().grants().keepOnlyUse(guide);
         return check(guide, "Verified OK");
     }
 
-    Request openTofu() throws IOException {
+    public Request openTofu() throws IOException {
         Guide guide = guide("opentofu", CondaProgram.OPENTOFU.path());
         guide.follow(SET_UP);
         assertThat(guide.host().root().resolve("terraform.tfstate"))
@@ -103,14 +103,14 @@ final class KmsGuides {
         return check(guide, "correct horse");
     }
 
-    Request hvac() throws IOException {
+    public Request hvac() throws IOException {
         assumeTrue(Files.exists(Path.of("/usr/lib/python3/dist-packages/hvac")), "python3-hvac is not installed");
         Guide guide = guide("hvac");
         guide.follow(SET_UP);
         return check(guide, "decrypted: order 1001", "password: correct horse");
     }
 
-    Request springVault() throws IOException {
+    public Request springVault() throws IOException {
         Guide guide = guide("spring-vault");
         linkJars(
                 guide.host(),
@@ -122,7 +122,7 @@ final class KmsGuides {
     }
 
     /** The check restarts the server, which otherwise keeps the key in memory. */
-    Request mariaDb() throws IOException {
+    public Request mariaDb() throws IOException {
         needs("mariadbd", "curl");
         assumeTrue(
                 Files.exists(Path.of("/usr/lib/mysql/plugin/hashicorp_key_management.so")),
@@ -147,12 +147,12 @@ final class KmsGuides {
         return check;
     }
 
-    Request curl() throws IOException {
+    public Request curl() throws IOException {
         Guide guide = nativeApi("curl", "curl-invoices");
         return () -> assertThat(guide.follow("Sign with curl")).contains("Verified OK");
     }
 
-    Request grpcurl() throws IOException {
+    public Request grpcurl() throws IOException {
         Guide guide = addressed(nativeApi("grpcurl", "invoices", CondaProgram.GRPCURL.path()));
         assertThat(guide.follow("Describe the service")).contains("rpc Sign");
         return () -> assertThat(guide.follow("Sign with grpcurl")).contains("Verified OK");
@@ -168,15 +168,15 @@ final class KmsGuides {
     }
 
     /** The host and port of HAProxy. */
-    String address() {
+    public String address() {
         return address;
     }
 
-    KmsStreams streams() throws IOException {
+    public KmsStreams streams() throws IOException {
         return new KmsStreams(registered("streams"));
     }
 
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         for (ProgramHost host : hosts.reversed()) {
             host.stop();
         }
@@ -187,12 +187,12 @@ final class KmsGuides {
     }
 
     /** A host with the API token and the files that all guides expect. */
-    ProgramHost registered(String application, Path... programs) throws IOException {
+    public ProgramHost registered(String application, Path... programs) throws IOException {
         return registered("kms.md", "Before you begin", application, programs);
     }
 
     /** The same with the credential of another page, which the section {@code setUp} installs. */
-    ProgramHost registered(String page, String setUp, String application, Path... programs) throws IOException {
+    public ProgramHost registered(String page, String setUp, String application, Path... programs) throws IOException {
         ProgramHost host = host(application);
         for (Path program : programs) {
             host.install(program);
@@ -204,24 +204,24 @@ final class KmsGuides {
         return host;
     }
 
-    ProgramHost host(String application) throws IOException {
+    public ProgramHost host(String application) throws IOException {
         ProgramHost host = ProgramHost.empty(cluster, root.resolve(application), application);
         hosts.add(host);
         return host;
     }
 
-    Guide addressed(Guide guide) {
+    public Guide addressed(Guide guide) {
         return guide.with(EXAMPLE_ADDRESS, address);
     }
 
-    static Request check(Guide guide, String... expected) {
+    public static Request check(Guide guide, String... expected) {
         return () -> {
             String output = guide.follow(CHECK);
             List.of(expected).forEach(text -> assertThat(output).contains(text));
         };
     }
 
-    static Request restarting(GuideServer first, Request check) {
+    public static Request restarting(GuideServer first, Request check) {
         AtomicReference<GuideServer> server = new AtomicReference<>(first);
         return () -> {
             GuideServer next = server.get().restarted();
@@ -231,7 +231,7 @@ final class KmsGuides {
     }
 
     /** Repeats a request until a server that is starting answers it. Fails if the server exits. */
-    static void awaitServer(ProgramHost host, Process server, Request request) throws IOException {
+    public static void awaitServer(ProgramHost host, Process server, Request request) throws IOException {
         try {
             Awaitility.await()
                     .atMost(ProgramHost.DEADLINE)
@@ -244,7 +244,7 @@ final class KmsGuides {
     }
 
     /** Fills the directory {@code lib} from this test's class path. */
-    static void linkJars(ProgramHost host, Predicate<Path> isNeeded) throws IOException {
+    public static void linkJars(ProgramHost host, Predicate<Path> isNeeded) throws IOException {
         Path lib = Files.createDirectory(host.root().resolve("lib"));
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
             Path jar = Path.of(entry);

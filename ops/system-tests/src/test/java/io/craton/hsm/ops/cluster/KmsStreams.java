@@ -15,7 +15,7 @@ import java.util.Map;
  * Series of requests from curl, which repeats none. The programs of the guides spend most of their time on starting,
  * and some hide a failure by repeating the request. These keep requests in flight at the moment when a node fails.
  */
-final class KmsStreams {
+public final class KmsStreams {
     /** Requests for each run of curl. */
     private static final int READS = 20;
 
@@ -32,7 +32,7 @@ final class KmsStreams {
     }
 
     /** Creates the keys, and returns the series by their names. */
-    Map<String, Request> series() throws IOException {
+    public Map<String, Request> series() throws IOException {
         String token = TestCluster.TOKEN;
         host.operate("application grant www --token " + token + " --key stream-* --allow use,create,lifecycle");
         host.operate("key generate --token " + token + " --type aes --label stream-aes");

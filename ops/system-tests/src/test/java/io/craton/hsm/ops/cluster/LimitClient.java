@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs {@code p11_limits.c} on the token of a cluster. */
-record LimitClient(TestCluster cluster, Path directory) {
+public record LimitClient(TestCluster cluster, Path directory) {
     /** A call that the library repeats after a timeout counts twice, which a slow machine must not cause. */
     private static final String PATIENT = "\nattempt_timeout_ms = 60000\ncall_timeout_ms = 120000\n";
 
@@ -19,7 +19,7 @@ record LimitClient(TestCluster cluster, Path directory) {
         return Files.readString(configuration).replaceAll("(?m)^(attempt|call)_timeout_ms.*$", "") + PATIENT;
     }
 
-    LoopClient start(Path configuration, Object... arguments) throws IOException {
+    public LoopClient start(Path configuration, Object... arguments) throws IOException {
         Path patient = Files.writeString(Files.createTempFile(directory, "client", ".conf"), patient(configuration));
         ProcessBuilder program = new ProcessBuilder(Stream.concat(
                         Stream.of(cluster.compile("p11_limits"), cluster.module(), cluster.slot(), cluster.pinFile()),
@@ -30,12 +30,12 @@ record LimitClient(TestCluster cluster, Path directory) {
         return LoopClient.start(program, directory);
     }
 
-    List<String> run(String node, Object... arguments) throws IOException {
+    public List<String> run(String node, Object... arguments) throws IOException {
         return start(cluster.clientConfiguration(node), arguments).lines();
     }
 
     /** A cluster that has just started refuses limits until it has agreed on its level. */
-    void create(String label, String limits) {
+    public void create(String label, String limits) {
         await().atMost(Duration.ofMinutes(2))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofSeconds(1))
@@ -43,11 +43,11 @@ record LimitClient(TestCluster cluster, Path directory) {
     }
 
     /** Returns the number of signatures that it got. */
-    long sign(String node, String label, int times) throws IOException {
+    public long sign(String node, String label, int times) throws IOException {
         return signatures(run(node, "sign", label, times));
     }
 
-    static long signatures(List<String> lines) {
+    public static long signatures(List<String> lines) {
         return lines.stream().filter("signed"::equals).count();
     }
 }

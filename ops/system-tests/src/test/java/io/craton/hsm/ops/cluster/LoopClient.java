@@ -10,12 +10,12 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
 /** An application process that uses the cluster through the native library. */
-final class LoopClient {
+public final class LoopClient {
     private static final Duration DEADLINE = Duration.ofSeconds(120);
 
     /** One operation, timed with the machine's monotonic clock. */
-    record Operation(boolean succeeded, long startNanos, long endNanos, String detail, String name) {
-        static Operation parse(String line) {
+    public record Operation(boolean succeeded, long startNanos, long endNanos, String detail, String name) {
+        public static Operation parse(String line) {
             String[] part = line.split(" ", 5);
             return new Operation(
                     part[0].equals("ok"), Long.parseLong(part[1]), Long.parseLong(part[2]), part[3], part[4]);
@@ -30,14 +30,14 @@ final class LoopClient {
         this.output = output;
     }
 
-    static LoopClient start(ProcessBuilder builder, Path directory) throws IOException {
+    public static LoopClient start(ProcessBuilder builder, Path directory) throws IOException {
         Path output = Files.createTempFile(directory, "loop", ".out");
         builder.redirectOutput(output.toFile()).redirectErrorStream(true);
         return new LoopClient(builder.start(), output);
     }
 
     /** The output so far. */
-    List<String> linesSoFar() {
+    public List<String> linesSoFar() {
         try {
             return Files.readAllLines(output);
         } catch (IOException e) {
@@ -46,7 +46,7 @@ final class LoopClient {
     }
 
     /** Waits for {@code count} operations that began after the given {@link System#nanoTime}. */
-    void awaitOperationsAfter(long nanos, int count) {
+    public void awaitOperationsAfter(long nanos, int count) {
         Awaitility.await()
                 .atMost(DEADLINE)
                 .until(() -> linesSoFar().stream()
@@ -57,7 +57,7 @@ final class LoopClient {
     }
 
     /** Waits for a successful exit and returns the output. */
-    List<String> lines() {
+    public List<String> lines() {
         await();
         if (process.exitValue() != 0) {
             throw new AssertionError("the client ended with " + process.exitValue() + ": " + lastLine());
@@ -65,12 +65,12 @@ final class LoopClient {
         return linesSoFar();
     }
 
-    List<Operation> operations() {
+    public List<Operation> operations() {
         return lines().stream().map(Operation::parse).toList();
     }
 
     /** Waits for the process to exit with any status. */
-    void await() {
+    public void await() {
         try {
             if (!process.waitFor(DEADLINE.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
@@ -83,11 +83,11 @@ final class LoopClient {
     }
 
     /** Stops the client early and gracefully. */
-    void stop() {
+    public void stop() {
         process.destroy();
     }
 
-    void kill() {
+    public void kill() {
         process.destroyForcibly();
     }
 

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Simulates an application's machine, with its configuration files under a test directory. */
-final class ProgramHost {
-    static final Duration DEADLINE = Duration.ofSeconds(90);
+public final class ProgramHost {
+    public static final Duration DEADLINE = Duration.ofSeconds(90);
 
     /** Time for commands to exit after their deadline. */
     private static final Duration GRACE = Duration.ofSeconds(10);
@@ -56,7 +56,7 @@ final class ProgramHost {
     }
 
     /** Creates a host without any files of Craton HSM. */
-    static ProgramHost empty(TestCluster cluster, Path root, String application) throws IOException {
+    public static ProgramHost empty(TestCluster cluster, Path root, String application) throws IOException {
         Files.createDirectories(root.resolve("etc"));
         GuideGrants grants = new GuideGrants(AdminProgram.demo(cluster, root), application);
         ProgramHost host = new ProgramHost(cluster, root, new ArrayList<>(), grants, List.of());
@@ -67,7 +67,7 @@ final class ProgramHost {
     }
 
     /** Creates a host with the module and its files installed as {@code docs/integrate} expects. */
-    static ProgramHost prepared(TestCluster cluster, Path root, String application) throws IOException {
+    public static ProgramHost prepared(TestCluster cluster, Path root, String application) throws IOException {
         ProgramHost host = empty(cluster, root, application);
         host.run("cp " + cluster.pinFile() + " .");
         host.installClientPackage();
@@ -78,7 +78,7 @@ final class ProgramHost {
     }
 
     /** Puts a program on this host's search path. */
-    void install(Path program) throws IOException {
+    public void install(Path program) throws IOException {
         Files.createSymbolicLink(Files.createDirectories(root.resolve("bin")).resolve(program.getFileName()), program);
     }
 
@@ -97,7 +97,7 @@ final class ProgramHost {
      * The same host for programs that accept the module only at its real path, or find it through p11-kit. Each
      * command runs in a mount namespace of its own. Skips the test if that is not possible.
      */
-    ProgramHost withRealPaths() throws IOException, InterruptedException {
+    public ProgramHost withRealPaths() throws IOException, InterruptedException {
         String mounts = Stream.of(MODULES, REGISTRY)
                 .map(directory -> "mount --bind " + root + directory + " " + directory + "; ")
                 .collect(Collectors.joining());
@@ -116,11 +116,11 @@ final class ProgramHost {
     }
 
     /** Reads a guide, and gives the application the grants and keys that the guide asks for. */
-    Guide guide(String page) throws IOException {
+    public Guide guide(String page) throws IOException {
         return granted(Guide.read(this, page));
     }
 
-    Guide granted(Guide guide) throws IOException {
+    public Guide granted(Guide guide) throws IOException {
         List<String> commands = guide.adminCommands(GuideGrants.HEADING);
         assertThat(commands).isNotEmpty();
         for (String command : commands) {
@@ -130,7 +130,7 @@ final class ProgramHost {
     }
 
     /** Runs the arguments of craton-admin in a guide, which may end with {@code >FILE}, and returns the output. */
-    String operate(String command) throws IOException {
+    public String operate(String command) throws IOException {
         if (command.startsWith("application grant ")) {
             grants.add(command);
             return "";
@@ -147,7 +147,7 @@ final class ProgramHost {
     }
 
     /** Skips the test unless the programs are installed. */
-    static void needs(String... programs) {
+    public static void needs(String... programs) {
         for (String program : programs) {
             boolean found =
                     Stream.of("/usr/bin", "/usr/sbin").anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
@@ -156,20 +156,20 @@ final class ProgramHost {
     }
 
     /** For programs that switch users or run as a dedicated user. */
-    static void needsRoot() {
+    public static void needsRoot() {
         assumeTrue(System.getProperty("user.name").equals("root"), "only root can run a program as another user");
     }
 
-    GuideGrants grants() {
+    public GuideGrants grants() {
         return grants;
     }
 
-    Path root() {
+    public Path root() {
         return root;
     }
 
     /** Adapts the text of a document or configuration to this host. */
-    String place(String text) {
+    public String place(String text) {
         return MOVED.matcher(text)
                 .replaceAll(Matcher.quoteReplacement(root.toString()))
                 .replace(MODULES, namespace.isEmpty() ? root + MODULES : MODULES)
@@ -177,7 +177,7 @@ final class ProgramHost {
     }
 
     /** Copies a system directory, as installed by packages, to this host. */
-    Path copy(String directory) throws IOException {
+    public Path copy(String directory) throws IOException {
         Path copy = root.resolve(directory.substring(1));
         run("mkdir -p " + copy.getParent() + "; cp -aT " + directory + " " + copy);
         try (Stream<Path> files = Files.walk(copy)) {
@@ -193,12 +193,12 @@ final class ProgramHost {
     /**
      * Runs commands without a terminal and returns their output. They must succeed. PIN prompts get the token's PIN.
      */
-    String run(String commands) {
+    public String run(String commands) {
         return run(commands, DEADLINE);
     }
 
     /** Runs commands with a deadline, at which all their processes are killed. */
-    String run(String commands, Duration deadline) {
+    public String run(String commands, Duration deadline) {
         String script = "cd " + root + "; exec <etc/pin.line 2>&1\n" + commands;
         String seconds = String.valueOf(deadline.toSeconds());
         return cluster.run(
@@ -208,7 +208,7 @@ final class ProgramHost {
     }
 
     /** Starts a server that runs in the foreground, until {@link #stop}. */
-    Process start(String... command) throws IOException {
+    public Process start(String... command) throws IOException {
         return start(Map.of(), command);
     }
 
@@ -237,11 +237,11 @@ final class ProgramHost {
     }
 
     /** The servers' log file. */
-    Path log() {
+    public Path log() {
         return root.resolve("servers.log");
     }
 
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         for (Process server : servers) {
             List<ProcessHandle> all = Stream.concat(server.descendants(), Stream.of(server.toHandle()))
                     .toList();

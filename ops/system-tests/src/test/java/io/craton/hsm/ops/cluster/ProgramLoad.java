@@ -9,9 +9,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** Clients that send the same request to a program repeatedly, one at a time each, until this is closed. */
-final class ProgramLoad implements AutoCloseable {
+public final class ProgramLoad implements AutoCloseable {
     /** Keeps the load low enough to leave most of two processors to the cluster. */
-    static final Duration PAUSE = Duration.ofMillis(500);
+    public static final Duration PAUSE = Duration.ofMillis(500);
 
     private final String program;
     private final Request request;
@@ -20,7 +20,7 @@ final class ProgramLoad implements AutoCloseable {
 
     /** Throws an {@link AssertionError} if the program's response is wrong. */
     @FunctionalInterface
-    interface Request {
+    public interface Request {
         void send() throws IOException;
     }
 
@@ -30,21 +30,21 @@ final class ProgramLoad implements AutoCloseable {
      * @param began the start time, from {@link System#nanoTime}
      * @param problem empty if the response was correct
      */
-    record Outcome(String program, long began, long ended, String problem) {
-        boolean failed() {
+    public record Outcome(String program, long began, long ended, String problem) {
+        public boolean failed() {
             return !problem.isEmpty();
         }
 
-        double seconds() {
+        public double seconds() {
             return (ended - began) / 1e9;
         }
     }
 
-    ProgramLoad(String program, int clients, Request request) {
+    public ProgramLoad(String program, int clients, Request request) {
         this(program, clients, PAUSE, request);
     }
 
-    ProgramLoad(String program, int clients, Duration pause, Request request) {
+    public ProgramLoad(String program, int clients, Duration pause, Request request) {
         this.program = program;
         this.request = request;
         threads = Executors.newScheduledThreadPool(
@@ -65,12 +65,12 @@ final class ProgramLoad implements AutoCloseable {
         outcomes.add(new Outcome(program, began, System.nanoTime(), problem));
     }
 
-    String program() {
+    public String program() {
         return program;
     }
 
     /** In order of completion. */
-    List<Outcome> outcomes() {
+    public List<Outcome> outcomes() {
         return outcomes;
     }
 

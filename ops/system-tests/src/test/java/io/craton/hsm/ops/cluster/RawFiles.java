@@ -13,20 +13,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Searches the raw bytes of a node's files. */
-final class RawFiles {
+public final class RawFiles {
     private RawFiles() {}
 
     /** Converts bytes to searchable text, one character per byte. */
-    static String text(byte[] bytes) {
+    public static String text(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
     /** Files under {@code directory} that contain {@code bytes}. Files deleted during the search are skipped. */
-    static List<Path> with(byte[] bytes, Path directory) {
+    public static List<Path> with(byte[] bytes, Path directory) {
         return withAny(List.of(bytes), directory);
     }
 
-    static List<Path> withAny(List<byte[]> wanted, Path directory) {
+    public static List<Path> withAny(List<byte[]> wanted, Path directory) {
         List<Path> found = new ArrayList<>();
         try {
             Files.walkFileTree(directory, new SimpleFileVisitor<>() {

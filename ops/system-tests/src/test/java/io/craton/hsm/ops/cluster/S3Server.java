@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
 /** S3Proxy on loopback, with one bucket. It checks signatures, and has a certificate from a private CA. */
-final class S3Server implements AutoCloseable {
-    static final String SECRET = "secret-of-the-test-bucket";
+public final class S3Server implements AutoCloseable {
+    public static final String SECRET = "secret-of-the-test-bucket";
 
     private static final String PASSWORD = "password";
 
@@ -32,7 +32,7 @@ final class S3Server implements AutoCloseable {
     private final TestAuthority authority;
     private final Process process;
 
-    S3Server(Path directory) throws IOException, InterruptedException {
+    public S3Server(Path directory) throws IOException, InterruptedException {
         this.directory = directory;
         Files.createDirectories(bucket());
         authority = TestAuthority.create(directory, "storage");
@@ -78,7 +78,7 @@ final class S3Server implements AutoCloseable {
                 .start();
     }
 
-    void awaitStart() throws IOException {
+    public void awaitStart() throws IOException {
         Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> !process.isAlive() || isListening());
         assertThat(process.isAlive())
                 .as(Files.readString(directory.resolve("s3proxy.log")))
@@ -94,12 +94,12 @@ final class S3Server implements AutoCloseable {
     }
 
     /** The directory in which the server keeps the objects. */
-    Path bucket() {
+    public Path bucket() {
         return directory.resolve("buckets/vault");
     }
 
     /** Replaces the secret that clients use. */
-    void setSecret(String secret) throws IOException {
+    public void setSecret(String secret) throws IOException {
         PrivateFile.replace(
                 directory.resolve("credentials"),
                 ("[default]\naws_access_key_id = backups\naws_secret_access_key = " + secret + "\n")
@@ -107,13 +107,13 @@ final class S3Server implements AutoCloseable {
     }
 
     /** For the configuration of a node. */
-    String section() {
+    public String section() {
         return "backup.s3 { url = \"https://127.0.0.1:%d\", bucket = vault, prefix = hsm, credentials-file = \"%s\", authorities = \"%s\" }\n"
                 .formatted(port, directory.resolve("credentials"), authority.certificate());
     }
 
     /** @param isTrusted whether the client knows the server's CA */
-    BackupStore store(boolean isTrusted) {
+    public BackupStore store(boolean isTrusted) {
         BackupSettings.S3 s3 = new BackupSettings.S3(
                 URI.create("https://127.0.0.1:" + port),
                 "vault",

@@ -18,7 +18,7 @@ import java.util.Map;
  *
  * @param home the cluster's directory
  */
-record SignInProviders(Path home) {
+public record SignInProviders(Path home) {
     private static final String SECRET = "a-client-secret-for-a-test-0123456789";
     private static final String AUTHORITY = "ca";
 
@@ -85,17 +85,17 @@ record SignInProviders(Path home) {
         return Integer.parseInt(Files.readAllLines(files().resolve("ports")).get(line));
     }
 
-    int issuerPort() throws Exception {
+    public int issuerPort() throws Exception {
         return port(1);
     }
 
     /** @param ldif the directory's entries */
-    Slapd startDirectory(Path scratch, String ldif) throws Exception {
+    public Slapd startDirectory(Path scratch, String ldif) throws Exception {
         return new Slapd(scratch, TestPki.made(files(), AUTHORITY), ldif, port(0));
     }
 
     /** The provider posts logouts to n2, whose certificate is issued by the cluster's CA. */
-    NodeProvider startIssuer(String keyId) throws Exception {
+    public NodeProvider startIssuer(String keyId) throws Exception {
         return new NodeProvider(
                 issuerPort(),
                 keyId,

@@ -38,7 +38,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** An application that signs and verifies through one interface of one node. Not thread-safe. */
-sealed interface Signer extends AutoCloseable {
+public sealed interface Signer extends AutoCloseable {
     Duration DEADLINE = Duration.ofSeconds(60);
 
     /** @param type as in {@code craton-admin key generate} */
@@ -54,7 +54,7 @@ sealed interface Signer extends AutoCloseable {
 
     /** @param value for ECDSA, r and s with a fixed length */
     record Signature(Key key, String message, int version, ByteString value) {
-        Signature withMessage(String other) {
+        public Signature withMessage(String other) {
             return new Signature(key, other, version, value);
         }
     }
@@ -63,7 +63,7 @@ sealed interface Signer extends AutoCloseable {
     final class RefusedException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        RefusedException(String message) {
+        public RefusedException(String message) {
             super(message);
         }
     }
@@ -90,13 +90,13 @@ sealed interface Signer extends AutoCloseable {
     record Pkcs11(KmsApplication application, Process process) implements Signer {
         private static final String SIGNATURE_INVALID = "c0";
 
-        static Pkcs11 start(KmsApplication application) throws IOException {
+        public static Pkcs11 start(KmsApplication application) throws IOException {
             Path configuration = application.certificate().resolve("client.conf");
             Files.writeString(configuration, LimitClient.patient(configuration));
             return start(application, configuration);
         }
 
-        static Pkcs11 start(KmsApplication application, Path configuration) throws IOException {
+        public static Pkcs11 start(KmsApplication application, Path configuration) throws IOException {
             TestCluster cluster = application.cluster();
             ProcessBuilder program = new ProcessBuilder(
                     cluster.compile("p11_signer").toString(),
@@ -130,7 +130,7 @@ sealed interface Signer extends AutoCloseable {
             return reply.equals("0");
         }
 
-        void encrypt(Key key) throws RefusedException, IOException {
+        public void encrypt(Key key) throws RefusedException, IOException {
             String reply = ask("encrypt " + key.name() + " message");
             if (!reply.equals("0")) {
                 throw new RefusedException(reply);
@@ -154,11 +154,11 @@ sealed interface Signer extends AutoCloseable {
 
     /** grpc-java with a client certificate. */
     record Rpc(KmsApplication application, ManagedChannel channel) implements Signer {
-        static Rpc connect(KmsApplication application, String node) throws IOException {
+        public static Rpc connect(KmsApplication application, String node) throws IOException {
             return connect(application, application.cluster().kmsPort(node));
         }
 
-        static Rpc connect(KmsApplication application, int port) throws IOException {
+        public static Rpc connect(KmsApplication application, int port) throws IOException {
             Path files = application.certificate();
             TlsChannelCredentials.Builder tls = TlsChannelCredentials.newBuilder()
                     .trustManager(application.cluster().caFile().toFile())
@@ -224,7 +224,7 @@ sealed interface Signer extends AutoCloseable {
     record Https(KmsApplication application, String node, HttpClient http) {
         private static final ObjectMapper JSON = new ObjectMapper();
 
-        static Https connect(KmsApplication application, String node, HttpClient.Version version) {
+        public static Https connect(KmsApplication application, String node, HttpClient.Version version) {
             return new Https(
                     application,
                     node,
@@ -234,7 +234,7 @@ sealed interface Signer extends AutoCloseable {
         }
 
         /** @param path with {@code TOKEN} in place of the token's label */
-        JsonNode post(String path, Map<String, Object> body)
+        public JsonNode post(String path, Map<String, Object> body)
                 throws RefusedException, IOException, InterruptedException {
             return send(HttpRequest.newBuilder(uri(path))
                     .timeout(DEADLINE)
@@ -243,7 +243,7 @@ sealed interface Signer extends AutoCloseable {
                     .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body))));
         }
 
-        JsonNode postSigned(
+        public JsonNode postSigned(
                 AccessKey key, String service, String path, Map<String, String> headers, Map<String, Object> body)
                 throws RefusedException, IOException, InterruptedException {
             return send(key.post(uri(path), service, headers, JSON.writeValueAsString(body)));
@@ -357,7 +357,7 @@ sealed interface Signer extends AutoCloseable {
             https.http().close();
         }
 
-        JsonNode call(String action, Map<String, Object> body)
+        public JsonNode call(String action, Map<String, Object> body)
                 throws RefusedException, IOException, InterruptedException {
             return https.postSigned(
                     accessKey,
@@ -421,7 +421,7 @@ sealed interface Signer extends AutoCloseable {
             return key.isEc() || key.isRsa();
         }
 
-        JsonNode call(Key key, String operation, Map<String, Object> body)
+        public JsonNode call(Key key, String operation, Map<String, Object> body)
                 throws RefusedException, IOException, InterruptedException {
             return https.post("/keys/" + key.name() + "/" + operation + "?api-version=7.6", body)
                     .required("value");

@@ -23,8 +23,8 @@ import java.util.zip.ZipFile;
  *
  * @param files the content of each file, one character per byte
  */
-record SupportBundle(JsonNode manifest, Map<String, String> files) {
-    static SupportBundle collect(AdminProgram admin, Path file, String options) {
+public record SupportBundle(JsonNode manifest, Map<String, String> files) {
+    public static SupportBundle collect(AdminProgram admin, Path file, String options) {
         JsonNode manifest = admin.json("support-bundle --out " + file + " " + options);
         Map<String, String> files = new TreeMap<>();
         try (ZipFile zip = new ZipFile(file.toFile())) {
@@ -39,13 +39,13 @@ record SupportBundle(JsonNode manifest, Map<String, String> files) {
     }
 
     /** A file of the endpoint with this index. */
-    String file(int endpoint, String name) {
+    public String file(int endpoint, String name) {
         String directory = manifest.at("/endpoints/" + endpoint + "/directory").asText();
         return Objects.requireNonNull(files.get("craton-support/" + directory + "/" + name), name + " in " + manifest);
     }
 
     /** The files that contain {@code secret} as it is, in hexadecimal or in Base64, even across line breaks. */
-    List<String> filesWith(byte[] secret) {
+    public List<String> filesWith(byte[] secret) {
         List<String> encodings = new ArrayList<>();
         for (int skipped = 0; skipped < 3; skipped++) {
             // Within a longer text, the secret can begin at any of the three bytes of a Base64 group.

@@ -41,12 +41,12 @@ import org.jspecify.annotations.Nullable;
  * {@code faults} have exclusive use, may break it, and must {@linkplain #repair repair} it. Other tests start their own
  * cluster, which {@code close} stops and deletes.
  */
-final class TestCluster implements AutoCloseable {
+public final class TestCluster implements AutoCloseable {
     /** The token in slot 0. */
-    static final String TOKEN = "craton-demo";
+    public static final String TOKEN = "craton-demo";
 
     /** The group of slot 0, which holds the demo token. */
-    static final String TOKEN_GROUP = "g1";
+    public static final String TOKEN_GROUP = "g1";
 
     /** Longer than {@code bin/craton up} waits for nodes. */
     private static final Duration COMMAND_DEADLINE = Duration.ofSeconds(200);
@@ -61,7 +61,7 @@ final class TestCluster implements AutoCloseable {
     static final int SHARED_SLOTS = 28;
 
     /** The node of the shared cluster that continues to verify without a majority. */
-    static final String VERIFYING = "n3";
+    public static final String VERIFYING = "n3";
 
     /** The group of the officers who approve changes in the shared cluster. */
     private static final String APPROVERS =
@@ -95,18 +95,18 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The cluster in the subdirectory {@code c}. */
-    static TestCluster in(Path directory) {
+    public static TestCluster in(Path directory) {
         return new TestCluster(directory.resolve("c"), directory, Token.DEMO);
     }
 
     /** Modifies the files of a cluster before it starts. */
     @FunctionalInterface
-    interface Preparation {
+    public interface Preparation {
         void prepare(Path home) throws IOException;
     }
 
     /** The shared cluster of three serving nodes, using the demo token. Do not close it. */
-    static synchronized TestCluster shared() {
+    public static synchronized TestCluster shared() {
         TestCluster running = shared;
         if (running == null) {
             running = RUN == null ? ofThisJvm() : joined(Path.of(RUN));
@@ -161,7 +161,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** A view of this cluster that uses a new, private token with the demo token's PINs. */
-    TestCluster withOwnToken(String name) {
+    public TestCluster withOwnToken(String name) {
         int slot = takeSlot();
         String label = name + "-" + slot;
         run(
@@ -184,7 +184,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** A view that uses a new, unattended token in a device, with the name of the device as its label. */
-    TestCluster withTokenIn(String device) {
+    public TestCluster withTokenIn(String device) {
         int slot = takeSlot();
         AdminProgram.demo(this, directory)
                 .doneApproved(
@@ -195,12 +195,12 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Registers a remote PKCS#11 application with these rights on this view's token, and returns its directory. */
-    Path onboardRemote(String name, String rights) {
+    public Path onboardRemote(String name, String rights) {
         return onboardRemote(name, "--token " + token(), rights);
     }
 
     /** @param slot the option that names the token of the grant */
-    Path onboardRemote(String name, String slot, String rights) {
+    public Path onboardRemote(String name, String slot, String rights) {
         Path files = applicationFiles(name);
         AdminProgram.demo(this, directory)
                 .doneWhenAvailable("application onboard %s --for pkcs11 %s --all-keys --allow %s --out %s"
@@ -209,12 +209,12 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The directory for the certificate of an application. */
-    Path applicationFiles(String name) {
+    public Path applicationFiles(String name) {
         return home.resolve("client-" + name);
     }
 
     /** Runs {@code craton-admin token policy} for this view's token. */
-    void changePolicy(String options) {
+    public void changePolicy(String options) {
         AdminProgram.demo(this, directory).doneApproved(this, "token policy --token " + token() + " " + options);
     }
 
@@ -225,7 +225,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Reserves an empty slot, exclusively across all JVMs. */
-    int takeSlot() {
+    public int takeSlot() {
         try {
             Path taken = Files.createDirectories(home.resolve("taken"));
             for (int slot = 1; slot < SHARED_SLOTS; slot++) {
@@ -243,7 +243,7 @@ final class TestCluster implements AutoCloseable {
      * Restores the cluster after a fault test: resumes paused nodes, starts stopped nodes, ends drains, and waits until
      * every node serves and every group has a leader.
      */
-    void repair() {
+    public void repair() {
         for (NodeReport node : status()) {
             if (node.state().equals("silent")) {
                 run(Map.of(), COMMAND_DEADLINE, false, "kill", "-CONT", String.valueOf(node.pid()));
@@ -264,7 +264,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Waits until every node serves and every group has a leader. */
-    void awaitService() {
+    public void awaitService() {
         Awaitility.await().atMost(COMMAND_DEADLINE).until(this::serves);
     }
 
@@ -279,17 +279,17 @@ final class TestCluster implements AutoCloseable {
                         == GROUPS;
     }
 
-    static TestCluster up(int nodes) {
+    public static TestCluster up(int nodes) {
         return up(nodes, null);
     }
 
     /** Starts a cluster whose nodes have {@code classes} first on their class path. */
-    static TestCluster upWith(int nodes, Path classes) {
+    public static TestCluster upWith(int nodes, Path classes) {
         return up(nodes, null, before(classes));
     }
 
     /** Starts a cluster whose nodes have these further options of the JVM. */
-    static TestCluster upWithOptions(int nodes, Preparation preparation, String options) {
+    public static TestCluster upWithOptions(int nodes, Preparation preparation, String options) {
         return up(nodes, preparation, withOptions(options));
     }
 
@@ -303,17 +303,17 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Starts a stopped node with additional environment variables. */
-    void start(String node, Map<String, String> environment) {
+    public void start(String node, Map<String, String> environment) {
         run(environment(environment), COMMAND_DEADLINE, cratonCommand("start", node));
     }
 
     /** Starts a node that is expected to fail, and returns its log. */
-    String startExpectingFailure(String node) throws IOException {
+    public String startExpectingFailure(String node) throws IOException {
         return startExpectingFailure(node, Map.of());
     }
 
     /** Starts a node that is expected to fail, with {@code classes} first on its class path. */
-    String startExpectingFailure(String node, Path classes) throws IOException {
+    public String startExpectingFailure(String node, Path classes) throws IOException {
         return startExpectingFailure(node, before(classes));
     }
 
@@ -329,7 +329,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Starts a cluster after applying the test's changes to its files. */
-    static TestCluster up(int nodes, @Nullable Preparation preparation) {
+    public static TestCluster up(int nodes, @Nullable Preparation preparation) {
         return up(nodes, preparation, Map.of());
     }
 
@@ -364,13 +364,13 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Compiles a program in {@code ops/system-tests/src/test/native} once, and returns its path. */
-    Path compile(String name, String... flags) {
+    public Path compile(String name, String... flags) {
         Path program = directory.resolve(name);
         return Files.exists(program) ? program : NativeProgram.compile(name, directory, flags);
     }
 
     /** Creates the files of a cluster ({@code prepare NODES}) or of one more node ({@code add HOST}); starts nothing. */
-    static void changeFiles(Path home, String step, String value) {
+    public static void changeFiles(Path home, String step, String value) {
         Shell.run(
                 Map.of("CRATON_HOME", home.toString()),
                 Repository.resolve("bin/craton").toString(),
@@ -393,16 +393,16 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Creates the files of another operator, who is an administrator like the demo operator. */
-    void makeOperator(String name) {
+    public void makeOperator(String name) {
         makeOperator(name, "administrators");
     }
 
-    void makeOperator(String name, String group) {
+    public void makeOperator(String name, String group) {
         craton("operator-certificate", "--group", group, name);
     }
 
     /** The certificate and key, without their extensions, of a security officer who can approve. */
-    Path secondOfficer() {
+    public Path secondOfficer() {
         Path files = home.resolve("operators/second-officer");
         if (!Files.exists(files.resolveSibling("second-officer.pem"))) {
             craton("operator-certificate", "--group", "security-officers", "--group", "approvers", "second-officer");
@@ -411,12 +411,12 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The password of the break-glass account. */
-    String breakGlassPassword() {
+    public String breakGlassPassword() {
         return read(breakGlassFile());
     }
 
     /** Waits for the account, which a node creates when it first serves. */
-    Path breakGlassFile() {
+    public Path breakGlassFile() {
         Awaitility.await()
                 .until(() -> nodes().stream()
                         .anyMatch(node -> read(home.resolve(node).resolve("log/node.log"))
@@ -425,7 +425,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Signs in with the break-glass account, which needs no code, and returns the session token. */
-    String signIn(String node) {
+    public String signIn(String node) {
         try (ApiClient anybody = ApiClient.anonymous(home, node)) {
             ApiClient.Reply signedIn = anybody.post(
                     "/api/v1/sign-in",
@@ -453,7 +453,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** A node's log: in the shared cluster since {@link #shared} returned, and otherwise since its first start. */
-    String log(String node) {
+    public String log(String node) {
         try {
             byte[] all = Files.readAllBytes(logFile(node));
             long start = logStarts.getOrDefault(node, 0L);
@@ -478,7 +478,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The URL of a node's console, from its configuration in {@code home}. */
-    static String consoleUrl(Path home, String node) {
+    public static String consoleUrl(Path home, String node) {
         try {
             Matcher port = Pattern.compile("console \\{ port = (\\d+) }")
                     .matcher(Files.readString(home.resolve(node).resolve("node.conf")));
@@ -492,11 +492,11 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The port of a node's KMS listener, also while the node is stopped. */
-    int kmsPort(String node) {
+    public int kmsPort(String node) {
         return URI.create(kmsUrl(node)).getPort();
     }
 
-    int kmipPort(String node) {
+    public int kmipPort(String node) {
         return URI.create("//"
                         + NodeConf.read(home.resolve(node).resolve("node.conf"))
                                 .kmipAddress()
@@ -504,12 +504,12 @@ final class TestCluster implements AutoCloseable {
                 .getPort();
     }
 
-    String kmsUrl(String node) {
+    public String kmsUrl(String node) {
         return NodeConf.read(home.resolve(node).resolve("node.conf")).kmsUrl().orElseThrow();
     }
 
     /** Waits until the health check of a node's KMS listener answers with this status. */
-    void awaitKmsHealth(String node, int status) {
+    public void awaitKmsHealth(String node, int status) {
         try (ApiClient kms = ApiClient.kms(this, node)) {
             Awaitility.await("the KMS health of " + node)
                     .atMost(Duration.ofSeconds(30))
@@ -518,41 +518,41 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The CA of the nodes' certificates. */
-    Path caFile() {
+    public Path caFile() {
         return home.resolve("ca/ca.pem");
     }
 
-    Path home() {
+    public Path home() {
         return home;
     }
 
     /** The label of the token that programs use. */
-    String token() {
+    public String token() {
         return token.label();
     }
 
-    int slot() {
+    public int slot() {
         return token.slot();
     }
 
-    Path module() {
+    public Path module() {
         return Repository.resolve("pkcs11-gateway/client/target/native/libcraton_hsm.so");
     }
 
-    Path pinFile() {
+    public Path pinFile() {
         return home.resolve("user.pin");
     }
 
-    Path socket(String node) {
+    public Path socket(String node) {
         return home.resolve(node).resolve("gateway.sock");
     }
 
-    List<String> nodes() {
+    public List<String> nodes() {
         return status().stream().map(NodeReport::name).toList();
     }
 
     /** The output of {@code bin/craton status}, computed in this process; empty before the cluster's files exist. */
-    List<NodeReport> status() {
+    public List<NodeReport> status() {
         try {
             return Files.isDirectory(home) ? new ClusterHome(home).reports() : List.of();
         } catch (IOException e) {
@@ -560,7 +560,7 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    long pid(String node) {
+    public long pid(String node) {
         return status().stream()
                 .filter(each -> each.name().equals(node))
                 .findFirst()
@@ -569,13 +569,13 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The leader of the demo token's group, once it is the preferred node and no transfer is due. */
-    String settledLeader() {
+    public String settledLeader() {
         lead("n2");
         return "n2";
     }
 
     /** Transfers leadership of the demo token's group to a node, without waiting for the rebalancer. */
-    void lead(String node) {
+    public void lead(String node) {
         try (ApiClient api = ApiClient.demo(home, "n1")) {
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
@@ -591,7 +591,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The node that leads the demo token's group, once there is one. */
-    String leader() {
+    public String leader() {
         return Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(300))
@@ -604,23 +604,23 @@ final class TestCluster implements AutoCloseable {
                 .orElseThrow();
     }
 
-    String aFollower() {
+    public String aFollower() {
         String leader = leader();
         return nodes().stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();
     }
 
     /** Runs {@code bin/craton} and requires success. */
-    String craton(String... arguments) {
+    public String craton(String... arguments) {
         return run(Map.of("CRATON_HOME", home.toString()), COMMAND_DEADLINE, cratonCommand(arguments));
     }
 
     /** Runs {@code bin/craton}, which must fail, and returns its output. */
-    String cratonExpectingFailure(String... arguments) {
+    public String cratonExpectingFailure(String... arguments) {
         return cratonExpectingFailure(home, arguments);
     }
 
     /** Runs {@code bin/craton} on another cluster. It must fail. */
-    String cratonExpectingFailure(Path otherHome, String... arguments) {
+    public String cratonExpectingFailure(Path otherHome, String... arguments) {
         String said;
         try {
             said = run(Map.of("CRATON_HOME", otherHome.toString()), COMMAND_DEADLINE, cratonCommand(arguments));
@@ -637,7 +637,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Kills all nodes at once, like a power failure. */
-    void killAll() {
+    public void killAll() {
         List<String> pids =
                 status().stream().map(node -> String.valueOf(node.pid())).toList();
         run(
@@ -650,12 +650,12 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Sends {@code signal} (for instance STOP) to a node's process. */
-    void signal(String node, String signal) {
+    public void signal(String node, String signal) {
         run(Map.of(), COMMAND_DEADLINE, "kill", "-" + signal, String.valueOf(pid(node)));
     }
 
     /** A client configuration that knows these nodes only, in this order of preference. */
-    Path clientConfiguration(String... inOrder) {
+    public Path clientConfiguration(String... inOrder) {
         try {
             Path file = directory.resolve("client-" + String.join("-", inOrder) + ".conf");
             // Clients that were started a moment ago may be reading it.
@@ -673,14 +673,14 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** A client configuration with all nodes, {@code first} preferred. */
-    Path preferring(String first) {
+    public Path preferring(String first) {
         return clientConfiguration(
                 Stream.concat(Stream.of(first), nodes().stream().filter(node -> !node.equals(first)))
                         .toArray(String[]::new));
     }
 
     /** Starts the loop program; see p11_loop.c for what it does and prints. */
-    LoopClient loop(Path configuration, String mode, String name, int seconds) {
+    public LoopClient loop(Path configuration, String mode, String name, int seconds) {
         try {
             ProcessBuilder builder = new ProcessBuilder(
                     compile("p11_loop").toString(),
@@ -698,7 +698,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** The sorted labels of the private keys, as listed by a single node. */
-    List<String> keysOn(String node) {
+    public List<String> keysOn(String node) {
         return loop(clientConfiguration(node), "list", "-", 0).lines().stream()
                 .map(line -> line.split(" ", 3)[2])
                 .sorted()
@@ -706,7 +706,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Runs a command and returns its output. Fails if the exit code is not 0. */
-    String run(Map<String, String> environment, Duration deadline, String... command) {
+    public String run(Map<String, String> environment, Duration deadline, String... command) {
         return run(environment, deadline, true, command);
     }
 

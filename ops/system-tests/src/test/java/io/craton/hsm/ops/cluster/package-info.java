@@ -1,4 +1,4 @@
-/** End-to-end tests of clusters of real processes. */
+/** What the tests with real nodes share, beginning with {@link TestCluster}. The tests are in a subpackage for each subject. */
 @NullMarked
 package io.craton.hsm.ops.cluster;
 

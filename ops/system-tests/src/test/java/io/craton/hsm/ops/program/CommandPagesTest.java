@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.program;
 
 import io.craton.hsm.core.Golden;
-import java.nio.file.Path;
+import io.craton.hsm.core.Repository;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -102,7 +102,7 @@ public record AwsClient(KmsFixture fixture, String application, String region, D
         return call("CreateKey", "'KeySpec':'%s','KeyUsage':'%s'", spec, usage).text("KeyId");
     }
 
-    Reply alias(String operation, String name, String key) {
+    public Reply alias(String operation, String name, String key) {
         return call(operation, "'AliasName':'alias/%s','TargetKeyId':'%s'", name, key);
     }
 

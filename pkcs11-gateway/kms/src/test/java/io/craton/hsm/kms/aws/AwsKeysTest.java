@@ -18,8 +18,6 @@ import io.craton.hsm.keys.SuppliedKey;
 import io.craton.hsm.keys.VersionedSecrets;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.aws.AwsClient.Reply;
-import io.craton.hsm.kms.contract.ProtocolClient;
-import io.craton.hsm.kms.contract.ProtocolClient.Protocol;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -225,13 +223,6 @@ class AwsKeysTest {
         }
         client.on("password", "ScheduleKeyDeletion").fails("NotFound");
         assertThat(client.call("ListAliases", "").all("AliasName")).containsExactly("alias/web", "alias/a");
-        for (Protocol other : Protocol.values()) {
-            ProtocolClient protocol = other.client(fixture, KmsFixture.OWNER, KmsFixture.TOKEN);
-            assertThat(protocol.list().value().split(",")).doesNotContain("a");
-            assertThat(List.of(protocol.getSecret("a"), protocol.putSecret("a", "x", 1), protocol.rotate("a", 1)))
-                    .extracting(ProtocolClient.Answer::status)
-                    .containsOnly(ProtocolClient.Status.REFUSED);
-        }
         List<String> names = new ArrayList<>();
         secrets.names("", names::add);
         assertThat(names).containsExactly("password");

@@ -3,6 +3,7 @@ package io.craton.hsm.core.object.rules;
 import static io.craton.hsm.core.object.rules.Samples.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
@@ -13,7 +14,6 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.Samples.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -140,7 +140,7 @@ final class ClientSettingsReader {
                 entry("kmipHost", hosts.getFirst()),
                 entry("kmipHosts", String.join(",", hosts)),
                 entry("kmipPort", port.substring(1)),
-                entry("directory", ClientProfile.DIRECTORY_PLACEHOLDER));
+                entry("directory", ClientSettings.DIRECTORY_PLACEHOLDER));
     }
 
     /** For the first token. A line that differs for further tokens is repeated as a comment. */

@@ -146,7 +146,7 @@ public enum ClientInterface {
     }
 
     public String template(ClientProfile profile) {
-        return this == KMIP ? profile.template() : template;
+        return this == KMIP ? KmipTemplates.of(profile) : template;
     }
 
     /** As {@link #missingAmong}, for the credentials that the application may use here. */

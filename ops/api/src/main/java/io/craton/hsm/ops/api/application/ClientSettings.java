@@ -1,13 +1,12 @@
 package io.craton.hsm.ops.api.application;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.craton.hsm.core.application.ClientProfile;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What to paste into the clients of an application. The texts contain no secret: they name its file, in {@link
- * ClientProfile#DIRECTORY_PLACEHOLDER}.
+ * #DIRECTORY_PLACEHOLDER}.
  *
  * @param authorities the CA certificates of the nodes, in PEM
  * @param hints sentences about what does not work yet
@@ -15,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClientSettings(
         String authorities, List<String> hints, List<String> silentNodes, List<InterfaceSettings> interfaces) {
+    /** Stands for the directory of the files where that is not known. */
+    public static final String DIRECTORY_PLACEHOLDER = "<directory>";
+
     /** @param missing for example "needs an access key"; absent if the application has a suitable credential */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record InterfaceSettings(

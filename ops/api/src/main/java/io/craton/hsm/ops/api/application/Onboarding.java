@@ -2,7 +2,6 @@ package io.craton.hsm.ops.api.application;
 
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationMachine;
-import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
@@ -276,7 +275,7 @@ public final class Onboarding<X extends Exception> {
         return new Registered(
                 application,
                 settings.authorities(),
-                settings.of(used).text().replace(ClientProfile.DIRECTORY_PLACEHOLDER, directory),
+                settings.of(used).text().replace(ClientSettings.DIRECTORY_PLACEHOLDER, directory),
                 List.copyOf(hints));
     }
 

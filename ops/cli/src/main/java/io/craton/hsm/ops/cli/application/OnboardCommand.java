@@ -15,6 +15,7 @@ import io.craton.hsm.ops.api.application.ApplicationApi.SecretLifetime;
 import io.craton.hsm.ops.api.application.ApplicationEntry;
 import io.craton.hsm.ops.api.application.ClientInterface;
 import io.craton.hsm.ops.api.application.ClientKind;
+import io.craton.hsm.ops.api.application.ClientSettings;
 import io.craton.hsm.ops.api.application.Onboarding;
 import io.craton.hsm.ops.api.application.Onboarding.Plan;
 import io.craton.hsm.ops.api.application.Onboarding.Registered;
@@ -22,13 +23,13 @@ import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.cli.certificate.ClientFiles;
 import io.craton.hsm.ops.cli.certificate.NewCertificate;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.FileErrors;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.SecretSource;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
+import io.craton.hsm.ops.program.FileErrors;
+import io.craton.hsm.ops.program.SecretSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -183,7 +184,7 @@ final class OnboardCommand extends AdminCommand {
     }
 
     private String directory() throws CliException {
-        return files.hasDirectory() ? files.directory().toString() : ClientProfile.DIRECTORY_PLACEHOLDER;
+        return files.hasDirectory() ? files.directory().toString() : ClientSettings.DIRECTORY_PLACEHOLDER;
     }
 
     /** Adds the credential in the directory. */

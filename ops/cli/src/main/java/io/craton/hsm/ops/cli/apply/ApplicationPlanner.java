@@ -13,7 +13,7 @@ import io.craton.hsm.ops.api.application.ApplicationApi.NewApplication;
 import io.craton.hsm.ops.api.application.ApplicationEntry;
 import io.craton.hsm.ops.cli.apply.DesiredState.Access;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.ArrayList;
 import java.util.EnumSet;

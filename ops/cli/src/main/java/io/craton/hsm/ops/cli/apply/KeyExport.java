@@ -16,7 +16,7 @@ import io.craton.hsm.ops.api.key.KeyList;
 import io.craton.hsm.ops.api.key.KeySearch;
 import io.craton.hsm.ops.api.key.VersionList;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.CliException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;

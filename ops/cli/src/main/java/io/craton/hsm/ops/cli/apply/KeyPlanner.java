@@ -21,7 +21,7 @@ import io.craton.hsm.ops.api.key.Rotations;
 import io.craton.hsm.ops.api.key.TagChange;
 import io.craton.hsm.ops.api.key.VersionList;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.CliException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

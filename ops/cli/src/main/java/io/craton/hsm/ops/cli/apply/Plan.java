@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cli.apply;
 
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.ArrayList;
 import java.util.List;

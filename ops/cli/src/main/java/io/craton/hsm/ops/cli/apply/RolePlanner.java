@@ -4,7 +4,7 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.operator.RoleApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.CliException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

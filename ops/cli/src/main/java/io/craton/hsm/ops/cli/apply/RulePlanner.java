@@ -5,7 +5,7 @@ import io.craton.hsm.ops.api.operator.ApprovalRuleApi;
 import io.craton.hsm.ops.api.operator.ApprovalRuleApi.Rule;
 import io.craton.hsm.ops.api.operator.ApprovalRuleApi.RuleEntry;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.CliException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -2,10 +2,10 @@ package io.craton.hsm.ops.cli.apply;
 
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.SecretSource;
+import io.craton.hsm.ops.program.CliException;
+import io.craton.hsm.ops.program.SecretSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

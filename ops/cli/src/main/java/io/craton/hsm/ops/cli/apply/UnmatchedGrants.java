@@ -8,7 +8,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationEntry;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.CliException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -6,7 +6,7 @@ import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.formats.log.AuditFiles;
 import io.craton.hsm.formats.log.Lines;
 import io.craton.hsm.formats.log.SegmentFiles;
-import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;

@@ -6,6 +6,7 @@ import io.craton.hsm.core.admin.HttpMethod;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.cli.client.ApiTransport.NoAnswerException;
 import io.craton.hsm.ops.cli.client.ApiTransport.Request;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 
 /** Maps a problem document of the API to an exit code and a message. */

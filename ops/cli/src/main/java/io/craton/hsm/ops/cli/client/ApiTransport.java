@@ -6,6 +6,7 @@ import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.EOFException;
 import java.io.IOException;

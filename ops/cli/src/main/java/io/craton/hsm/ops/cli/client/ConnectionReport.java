@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cli.client;
 import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
 import java.net.InetAddress;

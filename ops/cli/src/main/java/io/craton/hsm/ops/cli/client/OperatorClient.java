@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.client;
 
+import io.craton.hsm.ops.program.CliException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,9 @@
 package io.craton.hsm.ops.cli.client;
 
 import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
+import io.craton.hsm.ops.program.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli.client;
 
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.lang.reflect.RecordComponent;
 import java.net.URLEncoder;

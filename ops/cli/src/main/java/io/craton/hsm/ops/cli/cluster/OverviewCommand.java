@@ -3,10 +3,10 @@ package io.craton.hsm.ops.cli.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.AlertText;
 import io.craton.hsm.ops.cli.command.ClusterText;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import picocli.CommandLine.Command;
 

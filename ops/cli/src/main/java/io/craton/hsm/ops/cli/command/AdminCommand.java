@@ -2,11 +2,11 @@ package io.craton.hsm.ops.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.client.SavedSignIn;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cli.command;
 
-import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.Console;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.cli.command;
 
-import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.cli.client.Profile;
 import io.craton.hsm.ops.cli.client.Profiles;
+import io.craton.hsm.ops.program.CliException;
 import java.util.List;
 
 /** The options that every command accepts. */

@@ -2,8 +2,8 @@ package io.craton.hsm.ops.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.program.CliException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cli.command;
 
 import io.craton.hsm.ops.api.PeriodText;
-import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.time.DateTimeException;
 import java.time.Duration;

@@ -2,8 +2,9 @@ package io.craton.hsm.ops.cli.command;
 
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.TokenTarget;
+import io.craton.hsm.ops.program.CliException;
+import io.craton.hsm.ops.program.SecretSource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.core.audit.NoteKey;
-import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.FileErrors;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.InputFiles;
 import io.craton.hsm.ops.cli.command.NodeKeys;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
+import io.craton.hsm.ops.program.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

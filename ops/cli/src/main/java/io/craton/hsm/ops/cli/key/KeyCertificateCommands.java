@@ -2,7 +2,7 @@ package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.ops.api.key.Certificates;
 import io.craton.hsm.ops.api.key.KeyApi;
-import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.CliException;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

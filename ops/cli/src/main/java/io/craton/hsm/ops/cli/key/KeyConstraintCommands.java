@@ -3,7 +3,7 @@ package io.craton.hsm.ops.cli.key;
 import io.craton.hsm.ops.api.key.ConstraintRemoval;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
-import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.CliException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

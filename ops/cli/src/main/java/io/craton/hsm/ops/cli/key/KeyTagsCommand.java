@@ -3,7 +3,7 @@ package io.craton.hsm.ops.cli.key;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
 import io.craton.hsm.ops.api.key.TagChange;
-import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -7,9 +7,9 @@ import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.client.TokenTarget;
+import io.craton.hsm.ops.program.CliException;
 
 /**
  * A key that was found in a token. Requests address it by its handle, so that a confirmation or an approval

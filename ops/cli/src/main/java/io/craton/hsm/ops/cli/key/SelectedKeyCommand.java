@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.cli.key;
 
-import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.TokenLogin;
+import io.craton.hsm.ops.program.CliException;
 import picocli.CommandLine.Mixin;
 
 /** A command for one key of a token. */

@@ -2,11 +2,11 @@ package io.craton.hsm.ops.cli.operator;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.client.SavedSignIn;
 import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.util.Optional;

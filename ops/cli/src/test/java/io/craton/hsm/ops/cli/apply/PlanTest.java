@@ -2,7 +2,7 @@ package io.craton.hsm.ops.cli.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import org.junit.jupiter.api.Test;
 

@@ -11,6 +11,7 @@ import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.cli.TrainingCertificates;
 import io.craton.hsm.ops.cli.TrainingServer;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
+import io.craton.hsm.ops.program.CliException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.craton.hsm.ops.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

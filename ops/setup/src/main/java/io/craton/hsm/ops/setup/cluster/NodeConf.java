@@ -65,7 +65,6 @@ public final class NodeConf {
           console { port = %s }
         }
         jmx { port = %s, passwords = true }
-        grpc { port = %s }
         alerts.plain-key-file = false
         """;
 
@@ -114,10 +113,10 @@ public final class NodeConf {
     static NodeConf demo(String cluster, List<Member> members, Node self) {
         Ports ports = self.ports();
         return parse(common(cluster, "../cluster.key", members, self, "../ca/")
-                + DEMO_ADMIN.formatted(ports.admin(), groups(), ports.console(), ports.jmx(), ports.grpc()));
+                + DEMO_ADMIN.formatted(ports.admin(), groups(), ports.console(), ports.jmx()));
     }
 
-    /** For an installed node. JMX and gRPC are off, and no group has more than one role. */
+    /** For an installed node. JMX is off, and no group has more than one role. */
     public static NodeConf installed(String cluster, List<Member> members, Node self, Installation installation) {
         Ports ports = self.ports();
         return parse(common(cluster, "key/cluster.key", members, self, "")
@@ -234,9 +233,7 @@ public final class NodeConf {
                 "admin.health",
                 ports.health(),
                 "jmx",
-                ports.jmx(),
-                "grpc",
-                ports.grpc());
+                ports.jmx());
         for (Map.Entry<String, Integer> listener : listeners.entrySet()) {
             String host = listener.getKey() + ".host";
             String port = listener.getKey() + ".port";

@@ -31,10 +31,6 @@ public record Ports(int first) {
         return first + 5;
     }
 
-    public int grpc() {
-        return first + 6;
-    }
-
     public int health() {
         return first + 7;
     }

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.setup.commands;
 
-import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.command.SecretSource;
+import io.craton.hsm.ops.program.CliException;
+import io.craton.hsm.ops.program.SecretSource;
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.cluster.Lifetimes;
 import io.craton.hsm.ops.setup.cluster.NodeConf;

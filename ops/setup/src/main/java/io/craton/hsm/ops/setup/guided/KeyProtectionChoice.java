@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.keyring.ProtectionMethod;
-import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.command.SecretSource;
+import io.craton.hsm.ops.program.CliException;
+import io.craton.hsm.ops.program.SecretSource;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
 import io.craton.hsm.ops.setup.cluster.NodeFile;

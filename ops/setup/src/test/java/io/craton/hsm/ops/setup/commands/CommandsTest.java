@@ -91,7 +91,7 @@ class CommandsTest {
         assertThat(program.file("n2/node.conf"))
                 .content()
                 .contains("key-file = key/cluster.key", "data-directory = /var/lib/craton-hsm")
-                .doesNotContain("jmx", "grpc", "administrators");
+                .doesNotContain("jmx", "administrators");
         for (String name : List.of("cluster-admin", "security-officer", "crypto-officer", "auditor")) {
             X509Certificate operator = certificate("operators/" + name + ".pem");
             assertThat(Subject.of(operator).units()).containsExactly(name + "s");

@@ -1,0 +1,52 @@
+package io.craton.hsm.kms.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.kmip.ttlv.ResultReason;
+import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.Ttlv;
+import io.craton.hsm.kmip.ttlv.value.Operation;
+import io.craton.hsm.kmip.ttlv.value.ProtectionStorageMask;
+import io.craton.hsm.kms.KmsFixture;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The contract of KMIP for a token in a device. */
+@org.junit.jupiter.api.Tag("full")
+class DeviceKmipContractTest extends KmipContractTest {
+
+    @RegisterExtension
+    static final TokenDevice DEVICE = new TokenDevice();
+
+    @Override
+    KmsFixture fixture() {
+        return DEVICE.fixture();
+    }
+
+    @Test
+    void keepsKeysOnlyInHardware() {
+        assertThat(owner.attributesOf(id).get(Tag.PROTECTION_STORAGE_MASK))
+                .isEqualTo(ProtectionStorageMask.HARDWARE.item());
+        owner.call(Operation.CREATE, aesIn(ProtectionStorageMask.HARDWARE));
+        assertThat(owner.refused(Operation.CREATE, aesIn(ProtectionStorageMask.SOFTWARE)))
+                .isEqualTo(ResultReason.PROTECTION_STORAGE_UNAVAILABLE);
+    }
+
+    private Ttlv[] aesIn(ProtectionStorageMask storage) {
+        return Stream.concat(Stream.of(owner.aes()), Stream.of(Tag.PROTECTION_STORAGE_MASKS.of(storage.item())))
+                .toArray(Ttlv[]::new);
+    }
+
+    /** A client that hears of a missing or unreadable key may replace it. */
+    @Test
+    void reportsAnOutageAsAGeneralFailure() {
+        assertThat(DEVICE.whileDown(() -> List.of(
+                        owner.refused(Operation.GET, id),
+                        owner.refused(Operation.ENCRYPT, id, GCM, DATA, NONCE),
+                        owner.refused(Operation.REKEY, id),
+                        owner.refused(Operation.CREATE, owner.aes()))))
+                .containsOnly(ResultReason.GENERAL_FAILURE);
+    }
+}

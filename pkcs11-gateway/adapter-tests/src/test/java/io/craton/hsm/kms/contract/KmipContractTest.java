@@ -1,0 +1,186 @@
+package io.craton.hsm.kms.contract;
+
+import static io.craton.hsm.kmip.KmipClient.item;
+import static io.craton.hsm.kmip.KmipClient.name;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.kmip.KmipClient;
+import io.craton.hsm.kmip.ttlv.KmipError;
+import io.craton.hsm.kmip.ttlv.ResultReason;
+import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.Ttlv;
+import io.craton.hsm.kmip.ttlv.value.BatchErrorContinuationOption;
+import io.craton.hsm.kmip.ttlv.value.BlockCipherMode;
+import io.craton.hsm.kmip.ttlv.value.Operation;
+import io.craton.hsm.kmip.ttlv.value.RevocationReasonCode;
+import io.craton.hsm.kms.KmsFixture;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The rules of {@link AdapterContractTest} that fit KMIP. It has no {@link ProtocolClient}, because its clients name one
+ * version of a key, choose their own nonces, and get ciphertexts without a header.
+ */
+class KmipContractTest {
+    static final Ttlv DATA = Tag.DATA.of(new byte[16]);
+    static final Ttlv GCM = Tag.CRYPTOGRAPHIC_PARAMETERS.of(BlockCipherMode.GCM.item(), Tag.TAG_LENGTH.of(16));
+    static final Ttlv NONCE = Tag.IV_COUNTER_NONCE.of(new byte[12]);
+    private static final Ttlv REASON = Tag.REVOCATION_REASON.of(RevocationReasonCode.UNSPECIFIED.item());
+
+    /** Initialised on first use. A subclass that runs earlier in the same JVM replaces the token of the shared node. */
+    private static final class Software {
+        static final KmsFixture FIXTURE = new KmsFixture();
+    }
+
+    private final KmsFixture fixture = fixture();
+    final KmipClient owner = KmipClient.of(fixture);
+    private final String label = "key-" + UUID.randomUUID();
+    final Ttlv id =
+            owner.createAes(name(label), Tag.ACTIVATION_DATE.of(Instant.now().minusSeconds(60)));
+
+    KmsFixture fixture() {
+        return Software.FIXTURE;
+    }
+
+    private Key key() {
+        return fixture.keys().find(KeySelector.name(label));
+    }
+
+    private List<Ttlv> tryEverything(KmipClient client) {
+        Ttlv comment = Tag.NEW_ATTRIBUTE.of(Tag.COMMENT.of("mine"));
+        Stream<Ttlv> plain = Stream.of(
+                        Operation.GET,
+                        Operation.EXPORT,
+                        Operation.GET_ATTRIBUTES,
+                        Operation.GET_ATTRIBUTE_LIST,
+                        Operation.CHECK,
+                        Operation.ACTIVATE,
+                        Operation.REKEY,
+                        Operation.ARCHIVE,
+                        Operation.RECOVER,
+                        Operation.DESTROY)
+                .map(it -> item(it, id));
+        Stream<Ttlv> others = Stream.of(
+                item(Operation.ENCRYPT, id, GCM, DATA, NONCE),
+                item(Operation.MAC, id, DATA),
+                item(Operation.SET_ATTRIBUTE, id, comment),
+                item(Operation.REVOKE, id, REASON),
+                item(Operation.CREATE, client.aes(name(label))),
+                item(Operation.LOCATE, client.attributes(name(label))));
+        return client.batch(
+                List.of(BatchErrorContinuationOption.CONTINUE.item()),
+                Stream.concat(plain, others).toArray(Ttlv[]::new));
+    }
+
+    @Test
+    void deniesEverythingWithoutAValidCredential() {
+        assertThat(tryEverything(KmipClient.of(fixture, "guessed")))
+                .map(it -> it.get(ResultReason.class))
+                .containsOnly(ResultReason.AUTHENTICATION_NOT_SUCCESSFUL);
+    }
+
+    @Test
+    void answersAlikeWhetherOrNotAnUngrantedKeyExists() {
+        KmipClient shop = KmipClient.of(
+                fixture,
+                fixture.application("shop", "slot=0 label=\"shop-*\" allow=use,export,create,destroy,lifecycle"));
+        List<Ttlv> whilePresent = tryEverything(shop);
+
+        owner.call(Operation.REVOKE, id, REASON);
+        owner.call(Operation.DESTROY, id);
+
+        assertThat(tryEverything(shop)).isEqualTo(whilePresent);
+        assertThat(whilePresent.subList(0, whilePresent.size() - 1)).allMatch(it -> it.has(Tag.RESULT_REASON));
+    }
+
+    @Test
+    void answersAlikeWhetherOrNotAnUngrantedTokenExists() {
+        KmipClient client = KmipClient.of(fixture, KmsFixture.OWNER, "/kmip/payroll");
+        List<Ttlv> whileMissing = tryEverything(client);
+
+        fixture.addUnattendedToken(1, "payroll");
+
+        assertThat(tryEverything(client))
+                .isEqualTo(whileMissing)
+                .map(it -> it.get(ResultReason.class))
+                .containsOnly(ResultReason.PERMISSION_DENIED);
+    }
+
+    @Test
+    void namesTheMissingRightAndChangesNothing() {
+        KmipClient sender =
+                KmipClient.of(fixture, fixture.application("sender", "slot=0 keys=all allow=encrypt,decrypt"));
+        Ttlv before = owner.attributesOf(id);
+
+        assertThat(tryEverything(sender))
+                .filteredOn(it -> !it.has(Tag.RESULT_REASON))
+                .map(it -> it.get(Operation.class))
+                .contains(Operation.ENCRYPT)
+                .isSubsetOf(
+                        Operation.ENCRYPT,
+                        Operation.GET_ATTRIBUTES,
+                        Operation.GET_ATTRIBUTE_LIST,
+                        Operation.CHECK,
+                        Operation.LOCATE,
+                        Operation.RECOVER,
+                        Operation.ACTIVATE);
+        assertThatThrownBy(() -> sender.call(Operation.GET, id)).hasMessageContaining("export");
+        assertThatThrownBy(() -> sender.call(Operation.REKEY, id)).hasMessageContaining("lifecycle");
+        assertThatThrownBy(sender::createAes).hasMessageContaining("create");
+        assertThat(owner.attributesOf(id)).isEqualTo(before);
+    }
+
+    @Test
+    void keepsTheFirstKeyIfACreationOrRotationIsRepeated() {
+        Ttlv value = owner.call(Operation.GET, id);
+
+        assertThat(owner.refused(Operation.CREATE, owner.aes(name(label))))
+                .isEqualTo(ResultReason.NON_UNIQUE_NAME_ATTRIBUTE);
+        owner.batch(List.of(), item(Operation.REKEY, id), item(Operation.REKEY, id));
+
+        assertThat(key().versions()).hasSize(2);
+        assertThat(owner.call(Operation.GET, id)).isEqualTo(value);
+    }
+
+    @Test
+    void obeysTheStateOfAKeyAtOnce() {
+        owner.call(Operation.ENCRYPT, id, GCM, DATA, NONCE);
+        owner.call(Operation.GET, id);
+
+        fixture.operatorKeys().states().set(key(), KeyState.SUSPENDED, "test");
+
+        assertThatThrownBy(() -> owner.call(Operation.ENCRYPT, id, GCM, DATA, NONCE))
+                .isInstanceOf(KmipError.class);
+        assertThatThrownBy(() -> owner.call(Operation.GET, id)).isInstanceOf(KmipError.class);
+    }
+
+    @Test
+    void sharesOneLimitWithTheOtherProtocols() {
+        Optional<Long> none = Optional.empty();
+        KeyService keys = fixture.keys();
+        keys.limits()
+                .apply(
+                        keys.object(key().selected()),
+                        new LimitChange.SetLimits(LimitedOperation.ENCRYPT, Optional.of(2L), none, none, none));
+
+        owner.call(Operation.ENCRYPT, id, GCM, DATA, NONCE);
+        ProtocolClient.Protocol.REST
+                .client(fixture, KmsFixture.OWNER, KmsFixture.TOKEN)
+                .encrypt(label, new byte[1], new byte[0])
+                .value();
+
+        assertThatThrownBy(() -> owner.call(Operation.ENCRYPT, id, GCM, DATA, NONCE))
+                .hasMessageContaining("limit");
+    }
+}

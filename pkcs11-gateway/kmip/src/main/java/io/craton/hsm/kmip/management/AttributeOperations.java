@@ -1,0 +1,238 @@
+package io.craton.hsm.kmip.management;
+
+import io.craton.hsm.kmip.AttributeName;
+import io.craton.hsm.kmip.KmipAttributes;
+import io.craton.hsm.kmip.KmipCall;
+import io.craton.hsm.kmip.object.AttributeTable;
+import io.craton.hsm.kmip.object.KmipObject;
+import io.craton.hsm.kmip.ttlv.ItemType;
+import io.craton.hsm.kmip.ttlv.ResultReason;
+import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.Ttlv;
+import io.craton.hsm.kmip.ttlv.Version;
+import io.craton.hsm.kmip.ttlv.value.AdjustmentType;
+import io.craton.hsm.kmip.ttlv.value.State;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Reads and changes attributes. An instance is named by its index in 1.x, and by its value in 2.x. */
+public final class AttributeOperations {
+    private AttributeOperations() {}
+
+    public static List<Ttlv> get(KmipCall call, Ttlv payload, RecentObjects recent) {
+        String id = call.identifier(payload);
+        Optional<KmipObject> object = KmipObject.lookUp(call, id);
+        List<Ttlv> all = attributes(call, id, object, recent);
+        List<AttributeName> names = AttributeName.readAll(payload);
+        Stream<Ttlv> wanted = names.isEmpty()
+                ? all.stream()
+                : names.stream().distinct().flatMap(name -> all.stream().filter(name::names));
+        List<Ttlv> shown = wanted.map(it -> it.is(Tag.DIGEST)
+                        ? object.flatMap(one -> recent.digest(call, one)).orElse(it)
+                        : it)
+                // Before 1.1, a digest must have a value.
+                .filter(it -> !it.is(Tag.DIGEST) || it.has(Tag.DIGEST_VALUE) || call.version() != Version.V1_0)
+                .filter(it -> !names.isEmpty() || PyKmipQuirks.isReadable(call, it))
+                .toList();
+        return answer(id, KmipAttributes.write(call.version(), shown).stream());
+    }
+
+    public static List<Ttlv> list(KmipCall call, Ttlv payload, RecentObjects recent) {
+        String id = call.identifier(payload);
+        return answer(
+                id,
+                attributes(call, id, KmipObject.lookUp(call, id), recent).stream()
+                        .map(AttributeName::of)
+                        .distinct()
+                        .map(it -> it.write(call.version())));
+    }
+
+    private static List<Ttlv> attributes(KmipCall call, String id, Optional<KmipObject> object, RecentObjects recent) {
+        return object.map(KmipObject::attributes)
+                .or(() -> recent.destroyed(call, id))
+                .orElseThrow(KmipObject::notFound);
+    }
+
+    private static List<Ttlv> answer(String id, Stream<Ttlv> items) {
+        return Stream.concat(Stream.of(Tag.UNIQUE_IDENTIFIER.of(id)), items).toList();
+    }
+
+    /** Only 1.x repeats the attribute. */
+    private static List<Ttlv> answer(KmipCall call, KmipObject object, Ttlv attribute, int index) {
+        return answer(
+                object.id(), call.version().is2() ? Stream.empty() : Stream.of(KmipAttributes.named(attribute, index)));
+    }
+
+    public static List<Ttlv> add(KmipCall call, Ttlv payload) {
+        KmipObject object = KmipObject.of(call, payload);
+        Ttlv added = given(payload);
+        AttributeName name = AttributeName.of(added);
+        object.update((present, next) -> {
+            // Products that send this retired attribute send it again after the creation.
+            if (!AttributeTable.is(added.tag(), AttributeTable.Trait.MULTIPLE)
+                    && !instances(present, name).isEmpty()
+                    && !added.is(Tag.OPERATION_POLICY_NAME)) {
+                throw ResultReason.ATTRIBUTE_SINGLE_VALUED.because(
+                        "The object already has " + name + ". Modify it instead.");
+            }
+            next.put(checked(call, present, added, ""));
+        });
+        return answer(
+                call,
+                object,
+                added,
+                AttributeTable.is(added.tag(), AttributeTable.Trait.MULTIPLE)
+                        ? instances(object, name).size()
+                        : 0);
+    }
+
+    public static List<Ttlv> modify(KmipCall call, Ttlv payload) {
+        KmipObject object = KmipObject.of(call, payload);
+        Ttlv after = given(payload);
+        int index = payload.find(Tag.ATTRIBUTE).map(KmipAttributes::index).orElse(0);
+        object.update((present, next) -> {
+            Ttlv checked = checked(call, present, after, present.id());
+            List<Ttlv> instances = instances(present, AttributeName.of(after));
+            next.replace(only(selected(call, payload, instances, index)).orElseThrow(), checked);
+        });
+        return answer(call, object, after, index);
+    }
+
+    public static List<Ttlv> set(KmipCall call, Ttlv payload) {
+        Ttlv after = given(payload);
+        return set(call, payload, AttributeName.of(after), _ -> after);
+    }
+
+    public static List<Ttlv> adjust(KmipCall call, Ttlv payload) {
+        AttributeName name = AttributeName.read(payload.get(Tag.ATTRIBUTE_REFERENCE));
+        require(name, AttributeTable.Trait.CHANGEABLE);
+        return set(call, payload, name, before -> {
+            Ttlv value = before.map(it -> name.isCustom() ? it.get(Tag.ATTRIBUTE_VALUE) : it)
+                    .orElseGet(() -> Tag.ATTRIBUTE_VALUE.of(0));
+            return KmipAttributes.readOne(name.with(adjusted(value, payload)));
+        });
+    }
+
+    private static Ttlv adjusted(Ttlv value, Ttlv payload) {
+        AdjustmentType how = payload.get(AdjustmentType.class);
+        if (how == AdjustmentType.NEGATE && value.type() == ItemType.BOOLEAN) {
+            return value.tag().of(!value.bool());
+        }
+        long step = payload.find(Tag.ADJUSTMENT_VALUE)
+                .map(AttributeOperations::number)
+                .orElse(1L);
+        try {
+            long result = switch (how) {
+                case INCREMENT -> Math.addExact(number(value), step);
+                case DECREMENT -> Math.subtractExact(number(value), step);
+                case NEGATE -> Math.negateExact(number(value));
+            };
+            return value.type() == ItemType.INTEGER
+                    ? value.tag().of(Math.toIntExact(result))
+                    : value.tag().longInteger(result);
+        } catch (ArithmeticException _) {
+            throw ResultReason.NUMERIC_RANGE.because("The result does not fit the attribute.");
+        }
+    }
+
+    private static long number(Ttlv item) {
+        return item.type() == ItemType.INTEGER ? item.integer() : item.longInteger();
+    }
+
+    private static List<Ttlv> set(
+            KmipCall call, Ttlv payload, AttributeName name, Function<Optional<Ttlv>, Ttlv> value) {
+        KmipObject object = KmipObject.of(call, payload);
+        object.update((present, next) -> {
+            Optional<Ttlv> before = only(instances(present, name));
+            Ttlv after = checked(call, present, value.apply(before), present.id());
+            before.ifPresentOrElse(it -> next.replace(it, after), () -> next.put(after));
+        });
+        return List.of(object.identifier());
+    }
+
+    public static List<Ttlv> delete(KmipCall call, Ttlv payload) {
+        KmipObject object = KmipObject.of(call, payload);
+        AttributeName name = AttributeName.readAll(payload).stream()
+                .findFirst()
+                .orElseGet(() -> AttributeName.of(KmipAttributes.readOne(payload.get(Tag.CURRENT_ATTRIBUTE))));
+        int index = KmipAttributes.index(payload);
+        List<Ttlv> deleted = selected(call, payload, instances(object, name), index);
+        require(name, AttributeTable.Trait.DELETABLE);
+        object.update((present, next) -> {
+            checkState(call, present, name.tag());
+            deleted.stream().filter(present.attributes()::contains).forEach(next::remove);
+        });
+        return answer(call, object, deleted.getFirst(), index);
+    }
+
+    private static Ttlv given(Ttlv payload) {
+        Ttlv attribute =
+                KmipAttributes.readOne(payload.find(Tag.NEW_ATTRIBUTE).orElseGet(() -> payload.get(Tag.ATTRIBUTE)));
+        require(AttributeName.of(attribute), AttributeTable.Trait.CHANGEABLE);
+        return attribute;
+    }
+
+    static void require(AttributeName name, AttributeTable.Trait trait) {
+        if (!AttributeTable.is(name.tag(), trait)) {
+            throw ResultReason.ATTRIBUTE_READ_ONLY.because("A client cannot "
+                    + (trait == AttributeTable.Trait.DELETABLE ? "delete " : "change ") + name + ".");
+        }
+    }
+
+    private static List<Ttlv> instances(KmipObject object, AttributeName name) {
+        return object.attributes(name.tag()).stream().filter(name::names).toList();
+    }
+
+    /** Never empty. */
+    private static List<Ttlv> selected(KmipCall call, Ttlv payload, List<Ttlv> instances, int index) {
+        if (instances.isEmpty()) {
+            throw ResultReason.ATTRIBUTE_NOT_FOUND.because("The object does not have this attribute.");
+        }
+        Optional<Ttlv> current = payload.find(Tag.CURRENT_ATTRIBUTE).map(KmipAttributes::readOne);
+        if (current.isEmpty() && call.version().is2()) {
+            return instances;
+        }
+        int at = current.map(instances::indexOf).orElse(index);
+        if (at < 0 || at >= instances.size()) {
+            throw ResultReason.ATTRIBUTE_INSTANCE_NOT_FOUND.because("The attribute has no such instance.");
+        }
+        return List.of(instances.get(at));
+    }
+
+    private static Optional<Ttlv> only(List<Ttlv> instances) {
+        if (instances.size() > 1) {
+            throw ResultReason.MULTI_VALUED_ATTRIBUTE.because(
+                    "The attribute has several instances. Use ModifyAttribute with a Current Attribute.");
+        }
+        return instances.stream().findFirst();
+    }
+
+    private static Ttlv checked(KmipCall call, KmipObject object, Ttlv attribute, String replacedId) {
+        checkState(call, object, attribute.tag());
+        KmipObject.check(call, attribute, replacedId);
+
+        return attribute;
+    }
+
+    /** A restriction that has taken effect stays. */
+    private static void checkState(KmipCall call, KmipObject object, Tag tag) {
+        object.requireOnline();
+        boolean isFixed = switch (tag) {
+            case ACTIVATION_DATE -> object.state() != State.PRE_ACTIVE;
+            case DEACTIVATION_DATE, PROCESS_START_DATE, PROTECT_STOP_DATE ->
+                object.state() == State.COMPROMISED
+                        || object.state() == State.DEACTIVATED
+                        || object.attribute(tag)
+                                .filter(it ->
+                                        it.time().isBefore(call.keys().time().instant()))
+                                .isPresent();
+
+            default -> false;
+        };
+        if (isFixed) {
+            throw ResultReason.WRONG_KEY_LIFECYCLE_STATE.because(AttributeName.of(tag) + " can no longer be changed.");
+        }
+    }
+}

@@ -1,0 +1,230 @@
+package io.craton.hsm.kmip.management;
+
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.managed.ManagedObject;
+import io.craton.hsm.keys.managed.ManagedObjects;
+import io.craton.hsm.kmip.AttributeName;
+import io.craton.hsm.kmip.KmipAttributes;
+import io.craton.hsm.kmip.KmipCall;
+import io.craton.hsm.kmip.material.KeyAlgorithms;
+import io.craton.hsm.kmip.material.Material;
+import io.craton.hsm.kmip.object.AttributeTable;
+import io.craton.hsm.kmip.object.Creation;
+import io.craton.hsm.kmip.object.KmipObject;
+import io.craton.hsm.kmip.ttlv.ResultReason;
+import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.Ttlv;
+import io.craton.hsm.kmip.ttlv.value.KeyFormatType;
+import io.craton.hsm.kmip.ttlv.value.ObjectType;
+import io.craton.hsm.kmip.ttlv.value.ProtectionStorageMask;
+import io.craton.hsm.kmip.ttlv.value.SecretDataType;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Create, CreateKeyPair, ReKey and ReKeyKeyPair. */
+public final class Generation {
+    /** ReKey does not end the use of the old key. The client revokes that when it has replaced it. */
+    private static final Duration OVERLAP = RotationSchedule.LONGEST_OVERLAP;
+
+    private static final List<Tag> DATES =
+            List.of(Tag.ACTIVATION_DATE, Tag.PROCESS_START_DATE, Tag.PROTECT_STOP_DATE, Tag.DEACTIVATION_DATE);
+    private static final Set<Tag> STORAGE = Set.of(
+            Tag.PROTECTION_STORAGE_MASKS,
+            Tag.COMMON_PROTECTION_STORAGE_MASKS,
+            Tag.PRIVATE_PROTECTION_STORAGE_MASKS,
+            Tag.PUBLIC_PROTECTION_STORAGE_MASKS);
+    private static final int QUANTUM_SAFE_BITS = 256;
+
+    private Generation() {}
+
+    public static List<Ttlv> create(KmipCall call, Ttlv payload) {
+        ObjectType type = payload.get(ObjectType.class);
+        checkStorage(call, payload, type);
+        Creation.Part part = new Creation.Part(ObjectClass.SECRET_KEY, KmipAttributes.read(payload));
+        String id = switch (type) {
+            case SYMMETRIC_KEY -> ManagedObject.uniqueId(generate(call, List.of(part)));
+            case SECRET_DATA -> seed(call, part.attributes());
+            default ->
+                throw ResultReason.INVALID_OBJECT_TYPE.because(
+                        "Create makes symmetric keys and secret data. Use CreateKeyPair or Register.");
+        };
+        return List.of(type.item(), Tag.UNIQUE_IDENTIFIER.of(id));
+    }
+
+    private static String seed(KmipCall call, List<Ttlv> attributes) {
+        int bytes = Math.ceilDiv(
+                Tag.ATTRIBUTES.of(attributes).get(Tag.CRYPTOGRAPHIC_LENGTH).integer(), Byte.SIZE);
+        Ttlv seed = Tag.SECRET_DATA.of(
+                SecretDataType.SEED.item(),
+                Tag.KEY_BLOCK.of(
+                        KeyFormatType.OPAQUE.item(),
+                        Tag.KEY_VALUE.of(
+                                Tag.KEY_MATERIAL.of(call.keys().operations().random(bytes)))));
+        try (Material material = Material.read(seed)) {
+            return Creation.store(call, material, attributes);
+        } finally {
+            seed.wipe();
+        }
+    }
+
+    public static List<Ttlv> createKeyPair(KmipCall call, Ttlv payload) {
+        checkStorage(call, payload, ObjectType.PRIVATE_KEY);
+        return identifiers(generate(
+                        call,
+                        List.of(
+                                new Creation.Part(ObjectClass.PRIVATE_KEY, ofHalf(payload, Tag.PRIVATE_KEY_ATTRIBUTES)),
+                                new Creation.Part(ObjectClass.PUBLIC_KEY, ofHalf(payload, Tag.PUBLIC_KEY_ATTRIBUTES))))
+                .selectedVersion());
+    }
+
+    private static List<Ttlv> identifiers(Key.Version pair) {
+        return List.of(
+                Tag.PRIVATE_KEY_UNIQUE_IDENTIFIER.of(
+                        ManagedObject.uniqueId(pair, ObjectClass.PRIVATE_KEY).orElseThrow()),
+                Tag.PUBLIC_KEY_UNIQUE_IDENTIFIER.of(
+                        ManagedObject.uniqueId(pair, ObjectClass.PUBLIC_KEY).orElseThrow()));
+    }
+
+    /** The attributes of one half override the common ones. A common protection of the value is for the private key. */
+    private static List<Ttlv> ofHalf(Ttlv payload, Tag half) {
+        List<Ttlv> own = KmipAttributes.read(payload, half);
+        Set<Tag> overridden = own.stream()
+                .map(Ttlv::tag)
+                .filter(it -> !AttributeTable.is(it, AttributeTable.Trait.MULTIPLE))
+                .collect(Collectors.toSet());
+        return Stream.concat(
+                        own.stream(),
+                        KmipAttributes.read(payload, Tag.COMMON_ATTRIBUTES).stream()
+                                .filter(it -> !overridden.contains(it.tag()))
+                                .filter(it -> half == Tag.PRIVATE_KEY_ATTRIBUTES
+                                        || !(it.is(Tag.SENSITIVE) || it.is(Tag.EXTRACTABLE))))
+                .toList();
+    }
+
+    private static Key generate(KmipCall call, List<Creation.Part> parts) {
+        Ttlv main = Tag.ATTRIBUTES.of(parts.getFirst().attributes());
+        KeySpec spec = spec(main);
+        if (spec.type().isSecret() != (parts.size() == 1)
+                || !spec.equals(spec(Tag.ATTRIBUTES.of(parts.getLast().attributes())))) {
+            throw ResultReason.INVALID_FIELD.because(
+                    "Create needs a symmetric algorithm, and CreateKeyPair the same asymmetric one for both keys.");
+        }
+        if (main.flag(Tag.QUANTUM_SAFE)
+                && (!spec.type().isSecret() || Integer.parseInt(spec.size()) < QUANTUM_SAFE_BITS)) {
+            throw ResultReason.GENERAL_FAILURE.because(spec + " is not quantum safe.");
+        }
+        return Creation.create(call, parts, (label, properties) -> call.keys().generate(label, spec, properties));
+    }
+
+    private static KeySpec spec(Ttlv attributes) {
+        return KeyAlgorithms.spec(
+                attributes.get(Tag.CRYPTOGRAPHIC_ALGORITHM),
+                attributes.find(Tag.CRYPTOGRAPHIC_LENGTH),
+                attributes.find(Tag.CRYPTOGRAPHIC_DOMAIN_PARAMETERS));
+    }
+
+    /** The common masks of a pair are compared with its private key. */
+    static void checkStorage(KmipCall call, Ttlv payload, ObjectType type) {
+        boolean isInDevice = (type == ObjectType.PRIVATE_KEY || type == ObjectType.SYMMETRIC_KEY)
+                && call.keys().device().isPresent();
+        for (Ttlv item : payload.items()) {
+            ProtectionStorageMask actual =
+                    ProtectionStorageMask.of(isInDevice && !item.is(Tag.PUBLIC_PROTECTION_STORAGE_MASKS));
+            if (STORAGE.contains(item.tag()) && item.items().stream().noneMatch(it -> actual.isIn(it.integer()))) {
+                throw ResultReason.PROTECTION_STORAGE_UNAVAILABLE.because(
+                        "The token keeps such objects in " + KeyWords.word(actual) + ".");
+            }
+        }
+    }
+
+    public static List<Ttlv> rekey(KmipCall call, Ttlv payload) {
+        KmipObject old = KmipObject.of(call, payload);
+        List<Ttlv> changes = changes(call, old, payload, KmipAttributes.read(payload));
+        String id = ManagedObject.uniqueId(rotate(call, old, ObjectType.SYMMETRIC_KEY), ObjectClass.SECRET_KEY)
+                .orElseThrow();
+        apply(call, id, changes);
+        return List.of(Tag.UNIQUE_IDENTIFIER.of(id));
+    }
+
+    public static List<Ttlv> rekeyPair(KmipCall call, Ttlv payload) {
+        KmipObject old = KmipObject.withId(call, call.identifier(payload, Tag.PRIVATE_KEY_UNIQUE_IDENTIFIER));
+        KmipObject oldPublic = ManagedObject.uniqueId(old.stored().version(), ObjectClass.PUBLIC_KEY)
+                .map(it -> KmipObject.withId(call, it))
+                .orElse(old);
+        List<Ttlv> ofPrivate = changes(call, old, payload, ofHalf(payload, Tag.PRIVATE_KEY_ATTRIBUTES));
+        List<Ttlv> ofPublic = changes(call, oldPublic, payload, ofHalf(payload, Tag.PUBLIC_KEY_ATTRIBUTES));
+        List<Ttlv> identifiers = identifiers(rotate(call, old, ObjectType.PRIVATE_KEY));
+        // Where the halves share a date, that of the private key stands.
+        apply(call, identifiers.getLast().text(), ofPublic);
+        apply(call, identifiers.getFirst().text(), ofPrivate);
+        return identifiers;
+    }
+
+    private static Key.Version rotate(KmipCall call, KmipObject old, ObjectType expected) {
+        old.requireOnline();
+        if (old.type() != expected) {
+            throw ResultReason.ILLEGAL_OBJECT_TYPE.because(
+                    "ReKey needs a symmetric key, and ReKeyKeyPair a private key.");
+        }
+        int number = old.stored().version().number();
+        return call.keys().rotate(old.stored().key(), OVERLAP).versions().stream()
+                .filter(it -> it.number() > number
+                        && old.stored().key().version(it.number()).isEmpty())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** What the new key gets besides the attributes that it inherits. It is checked before the key is made. */
+    private static List<Ttlv> changes(KmipCall call, KmipObject old, Ttlv payload, List<Ttlv> given) {
+        checkStorage(call, payload, old.type());
+        List<Ttlv> changes = new ArrayList<>(dates(call.keys().time().instant(), old, payload.find(Tag.OFFSET)));
+        for (Ttlv attribute : given) {
+            if (!old.attributes().contains(attribute)
+                    || !AttributeTable.is(attribute.tag(), AttributeTable.Trait.INHERITED)) {
+                AttributeOperations.require(AttributeName.of(attribute), AttributeTable.Trait.CHANGEABLE);
+                KmipObject.check(call, attribute, "");
+                changes.add(attribute);
+            }
+        }
+        if (!changes.isEmpty()) {
+            new ManagedObjects(call.keys()).requireChangeable(old.stored());
+            old.checkAddition(changes);
+        }
+        return changes;
+    }
+
+    /** An offset moves all dates (KMIP 1.4, section 4.4). Without one, those that are still to come are copied. */
+    private static List<Ttlv> dates(Instant now, KmipObject old, Optional<Ttlv> offset) {
+        Stream<Ttlv> dates = DATES.stream().flatMap(it -> old.attribute(it).stream());
+        if (offset.isEmpty()) {
+            return dates.filter(it -> it.time().isAfter(now)).toList();
+        }
+        Instant start = now.plus(offset.get().interval());
+        Duration shift = Duration.between(
+                old.attribute(Tag.ACTIVATION_DATE).map(Ttlv::time).orElse(now), start);
+        // The time of a revocation says nothing about the life of the next key.
+        boolean isRevoked = old.stored().changedTo(KeyState.DEACTIVATED).isPresent();
+        return Stream.concat(
+                        dates.filter(it -> !isRevoked || !it.is(Tag.DEACTIVATION_DATE))
+                                .map(it -> it.tag().of(it.time().plus(shift))),
+                        Stream.of(Tag.ACTIVATION_DATE.of(start)))
+                .toList();
+    }
+
+    private static void apply(KmipCall call, String id, List<Ttlv> changes) {
+        if (!changes.isEmpty()) {
+            KmipObject.withId(call, id).update((_, next) -> changes.forEach(next::put));
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.craton.hsm.kmip.management;
+
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.keys.managed.ManagedObject;
+import io.craton.hsm.keys.managed.ManagedObjects;
+import io.craton.hsm.kmip.KmipAttributes;
+import io.craton.hsm.kmip.KmipCall;
+import io.craton.hsm.kmip.crypto.KeyWrapping;
+import io.craton.hsm.kmip.object.AttributeTable;
+import io.craton.hsm.kmip.object.KmipObject;
+import io.craton.hsm.kmip.object.RecordedAttributes;
+import io.craton.hsm.kmip.object.UsageLimit;
+import io.craton.hsm.kmip.ttlv.KmipError;
+import io.craton.hsm.kmip.ttlv.ResultReason;
+import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.Ttlv;
+import io.craton.hsm.kmip.ttlv.value.ObjectType;
+import io.craton.hsm.kmip.ttlv.value.State;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The operations that move values to and from clients: Register, Import, Get and Export. */
+public final class Transfers {
+
+    private Transfers() {}
+
+    public static List<Ttlv> register(KmipCall call, Ttlv payload) {
+        return List.of(Tag.UNIQUE_IDENTIFIER.of(
+                store(call, payload, PyKmipQuirks.withoutDefaultName(call, KmipAttributes.read(payload)))));
+    }
+
+    private static String store(KmipCall call, Ttlv payload, List<Ttlv> attributes) {
+
+        // Import of 1.4 has the type among the attributes.
+        Ttlv type = payload.find(Tag.OBJECT_TYPE)
+                .orElseGet(() -> Tag.ATTRIBUTES.of(KmipAttributes.read(payload)).get(Tag.OBJECT_TYPE));
+        Generation.checkStorage(call, payload, type.as(ObjectType.class));
+        Ttlv value = payload.get(
+                switch (type.as(ObjectType.class)) {
+                    case SYMMETRIC_KEY -> Tag.SYMMETRIC_KEY;
+                    case PRIVATE_KEY -> Tag.PRIVATE_KEY;
+                    case PUBLIC_KEY -> Tag.PUBLIC_KEY;
+                    case CERTIFICATE -> Tag.CERTIFICATE;
+                    case SECRET_DATA -> Tag.SECRET_DATA;
+                    case OPAQUE_DATA -> Tag.OPAQUE_OBJECT;
+                    default ->
+                        throw ResultReason.INVALID_OBJECT_TYPE.because(
+                                "Objects of the type " + type.valueName() + " are not supported.");
+                });
+        return KeyWrapping.store(call, payload, value, attributes);
+    }
+
+    /** An object that is replaced goes last, so that a failure loses nothing. */
+    public static List<Ttlv> importObject(KmipCall call, Ttlv payload) {
+        Ttlv id = payload.get(Tag.UNIQUE_IDENTIFIER);
+        if (id.text().isEmpty()) {
+            throw ResultReason.INVALID_FIELD.because("The Unique Identifier is empty.");
+        }
+        List<ManagedObject> existing = withId(call, id);
+        if (!existing.isEmpty() && !payload.flag(Tag.REPLACE_EXISTING)) {
+            throw alreadyExists();
+        }
+        ManagedObjects objects = new ManagedObjects(call.keys());
+        existing.forEach(objects::requireDestroyable);
+        Ttlv given = Tag.ATTRIBUTES.of(KmipAttributes.read(payload));
+        ManagedObject created = KmipObject.withId(
+                        call,
+                        store(
+                                call,
+                                payload,
+                                imported(id, given, call.keys().time().instant())))
+                .stored();
+        // Of concurrent imports, the first one stands.
+        List<ObjectHandle> replaced =
+                existing.stream().map(ManagedObject::handle).toList();
+        if (withId(call, id).stream()
+                .map(ManagedObject::handle)
+                .anyMatch(it -> it.compareTo(created.handle()) < 0 && !replaced.contains(it))) {
+            objects.destroy(created);
+            throw alreadyExists();
+        }
+        if (given.items().contains(State.COMPROMISED.item())) {
+            objects.setState(created, KeyState.COMPROMISED, "Imported as compromised");
+        }
+        existing.forEach(it -> objects.replace(it, created));
+        return List.of(id);
+    }
+
+    private static List<ManagedObject> withId(KmipCall call, Ttlv id) {
+        return KmipObject.search(call, id.text())
+                .filter(it -> it.hasId(id.text()))
+                .map(KmipObject::stored)
+                .toList();
+    }
+
+    private static KmipError alreadyExists() {
+        return ResultReason.OBJECT_ALREADY_EXISTS.because("An object already has this identifier.");
+    }
+
+    /** Of the attributes that the other server has set, only the state and the count are kept. */
+    private static List<Ttlv> imported(Ttlv id, Ttlv given, Instant now) {
+        List<Ttlv> attributes = new ArrayList<>(given.items());
+        attributes.removeIf(it -> !AttributeTable.isOfClients(it.tag()));
+        attributes.add(id.under(RecordedAttributes.IMPORTED_ID));
+        List<Tag> passed = switch (given.find(State.class).orElse(State.PRE_ACTIVE)) {
+            case PRE_ACTIVE -> List.of();
+            case ACTIVE -> List.of(Tag.ACTIVATION_DATE);
+            default -> List.of(Tag.ACTIVATION_DATE, Tag.DEACTIVATION_DATE);
+        };
+        attributes.removeIf(it -> passed.contains(it.tag()));
+        passed.forEach(date -> attributes.add(
+                given.find(date).filter(it -> it.time().isBefore(now)).orElseGet(() -> date.of(now))));
+        attributes.replaceAll(it -> it.is(Tag.USAGE_LIMITS) ? UsageLimit.remainderOf(it) : it);
+        return attributes;
+    }
+
+    public static List<Ttlv> get(KmipCall call, Ttlv payload) {
+        KmipObject object = KmipObject.of(call, payload);
+        return List.of(object.type().item(), object.identifier(), served(call, object, payload));
+    }
+
+    public static List<Ttlv> export(KmipCall call, Ttlv payload) {
+        KmipObject object = KmipObject.of(call, payload);
+        List<Ttlv> items = new ArrayList<>(List.of(object.type().item(), object.identifier()));
+        items.addAll(KmipAttributes.write(call.version(), object.exported()));
+        items.add(served(call, object, payload));
+        return items;
+    }
+
+    private static Ttlv served(KmipCall call, KmipObject object, Ttlv payload) {
+        Ttlv value = KeyWrapping.read(call, object, payload);
+        if (object.isFresh()) {
+            object.annotate(List.of(Tag.FRESH.of(false)));
+        }
+        return value;
+    }
+}

@@ -1,0 +1,334 @@
+package io.craton.hsm.kmip.object;
+
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.audit.RequestTrace;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.AvailabilityRules;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Obstacle;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
+import io.craton.hsm.keys.managed.ManagedObject;
+import io.craton.hsm.keys.managed.ManagedObjects;
+import io.craton.hsm.kmip.KmipCall;
+import io.craton.hsm.kmip.material.KeyAlgorithms;
+import io.craton.hsm.kmip.material.Material;
+import io.craton.hsm.kmip.ttlv.KmipError;
+import io.craton.hsm.kmip.ttlv.ResultReason;
+import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.Ttlv;
+import io.craton.hsm.kmip.ttlv.value.CryptographicUsageMask;
+import io.craton.hsm.kmip.ttlv.value.LinkType;
+import io.craton.hsm.kmip.ttlv.value.ObjectType;
+import io.craton.hsm.kmip.ttlv.value.State;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A managed object as it was when one operation found it. Methods throw a KmipError or a Refusal. Not thread-safe. */
+public final class KmipObject {
+    private static final Logger LOG = LoggerFactory.getLogger(KmipObject.class);
+
+    /** Each failed attempt means that another change of the same object has succeeded. */
+    private static final int MAX_ATTEMPTS = 64;
+
+    private static final Set<Tag> FORMS = Set.of(
+            Tag.SYMMETRIC_KEY, Tag.PRIVATE_KEY, Tag.PUBLIC_KEY, Tag.CERTIFICATE, Tag.SECRET_DATA, Tag.OPAQUE_OBJECT);
+
+    private final KmipCall call;
+    private final ManagedObjects objects;
+    private final ManagedObject stored;
+    private final List<Ttlv> recorded;
+    private @Nullable List<Ttlv> all;
+
+    private KmipObject(KmipCall call, ManagedObject stored) {
+        this.call = call;
+        this.objects = new ManagedObjects(call.keys());
+        this.stored = stored;
+        this.recorded = RecordedAttributes.read(stored);
+    }
+
+    /** The object of a payload, or of the ID placeholder. */
+    public static KmipObject of(KmipCall call, Ttlv payload) {
+        return withId(call, call.identifier(payload));
+    }
+
+    /** As {@link #of}. The token refuses to use an archived object like any disabled one, but KMIP has its own reason. */
+    public static KmipObject online(KmipCall call, Ttlv payload) {
+        KmipObject object = of(call, payload);
+        object.requireOnline();
+        return object;
+    }
+
+    public static KmipObject withId(KmipCall call, String id) {
+        return lookUp(call, id).orElseThrow(KmipObject::notFound);
+    }
+
+    public static KmipError notFound() {
+        return ResultReason.OBJECT_NOT_FOUND.because(
+                "There is no object with this identifier, or the application has no grant for it.");
+    }
+
+    /** The identifier that the token gave wins, and then the oldest import, so no object can take the place of another. */
+    public static Optional<KmipObject> lookUp(KmipCall call, String id) {
+        if (id.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<KmipObject> found = lookUp(call, id, it -> it.hasId(id))
+                .sorted(Comparator.comparing(it -> !it.stored.uniqueId().equals(id)))
+                .findFirst();
+        RequestTrace.noteKey(found.map(it -> it.stored.key().name()).orElse(id), found.isPresent());
+        return found;
+    }
+
+    /** See {@link ManagedObjects#lookUp}. */
+    public static Stream<KmipObject> lookUp(KmipCall call, String term, Predicate<KmipObject> isWanted) {
+        return new ManagedObjects(call.keys()).lookUp(term, it -> new KmipObject(call, it), isWanted).stream();
+    }
+
+    /** See {@link ManagedObjects#search}. */
+    public static Stream<KmipObject> search(KmipCall call, String term) {
+        return new ManagedObjects(call.keys()).search(term).map(it -> new KmipObject(call, it));
+    }
+
+    /**
+     * Checks an attribute that a client wants to give to an object.
+     *
+     * @param replacedId the object that may have the same name; empty for none
+     */
+    public static void check(KmipCall call, Ttlv attribute, String replacedId) {
+        AttributeTable.check(attribute);
+        Optional<String> name = AttributeTable.term(attribute).filter(_ -> attribute.is(Tag.NAME));
+        if (name.isPresent()
+                && search(call, name.get())
+                        .filter(it -> !it.id().equals(replacedId))
+                        .flatMap(it -> it.recorded.stream())
+                        .anyMatch(
+                                it -> it.is(Tag.NAME) && AttributeTable.term(it).equals(name))) {
+            throw ResultReason.NON_UNIQUE_NAME_ATTRIBUTE.because(
+                    "An object already has the name " + Wording.quote(Printable.shortened(name.get())) + ".");
+        }
+    }
+
+    public String id() {
+        return recorded(RecordedAttributes.IMPORTED_ID).map(Ttlv::text).orElseGet(stored::uniqueId);
+    }
+
+    /** Links to an imported object have the identifier that the token gave it. */
+    public boolean hasId(String id) {
+        return id().equals(id) || stored.uniqueId().equals(id);
+    }
+
+    public Ttlv identifier() {
+        return Tag.UNIQUE_IDENTIFIER.of(id());
+    }
+
+    public ManagedObject stored() {
+        return stored;
+    }
+
+    public ObjectType type() {
+        return switch (stored.objectClass()) {
+            case SECRET_KEY -> ObjectType.SYMMETRIC_KEY;
+            case PRIVATE_KEY -> ObjectType.PRIVATE_KEY;
+            case PUBLIC_KEY -> ObjectType.PUBLIC_KEY;
+            case CERTIFICATE -> ObjectType.CERTIFICATE;
+            default -> recorded(Tag.OPAQUE_OBJECT).isPresent() ? ObjectType.OPAQUE_DATA : ObjectType.SECRET_DATA;
+        };
+    }
+
+    /** KMIP has no state that ends again. A suspended key stays Active, so that no client discards it. */
+    public State state() {
+        return switch (stored.status()
+                .validity()
+                .unconstrainedStateAt(call.keys().time().millis())) {
+            case PRE_ACTIVE -> State.PRE_ACTIVE;
+            case ACTIVE, RESTRICTED, SUSPENDED, DISABLED -> State.ACTIVE;
+            case DEACTIVATED -> State.DEACTIVATED;
+            case COMPROMISED -> State.COMPROMISED;
+            case DESTROYED -> State.DESTROYED;
+        };
+    }
+
+    /** The State that clients see. A key that has expired is not Active, although its expiry can still be moved. */
+    State shownState() {
+        boolean isExpired = AvailabilityRules.ofValidity(
+                        stored.status().validity(), call.keys().time().millis())
+                .contains(Obstacle.EXPIRED);
+        return isExpired && state() == State.ACTIVE ? State.DEACTIVATED : state();
+    }
+
+    /** @param action the end of a sentence, such as {@code be activated} */
+    public void requireState(String action, State... allowed) {
+        if (!List.of(allowed).contains(state())) {
+            throw ResultReason.WRONG_KEY_LIFECYCLE_STATE.because("The object is "
+                    + state().name().toLowerCase(Locale.ROOT).replace('_', '-') + ", so it cannot " + action + ".");
+        }
+    }
+
+    public void requireOnline() {
+        if (stored.isArchived()) {
+            throw ResultReason.OBJECT_ARCHIVED.because("The object is archived. Recover it first.");
+        }
+    }
+
+    /** The Digest has no value here, because that takes a read of the object. */
+    public List<Ttlv> attributes() {
+        return Stream.concat(uncounted().stream(), usageLimit().map(UsageLimit::item).stream())
+                .toList();
+    }
+
+    /** Reading a count makes the nodes return their reserved uses, so operations do without it. */
+    private List<Ttlv> uncounted() {
+        if (all == null) {
+            all = new ServerAttributes(call.keys(), this).with(recorded);
+        }
+        return all;
+    }
+
+    public List<Ttlv> attributes(Tag tag) {
+        if (tag == Tag.USAGE_LIMITS) {
+            return usageLimit().map(UsageLimit::item).stream().toList();
+        }
+        // These are only ever recorded, and are needed often.
+        boolean isRecorded = AttributeTable.is(tag, AttributeTable.Trait.MULTIPLE) && tag != Tag.LINK;
+        return (isRecorded ? recorded : uncounted())
+                .stream().filter(it -> it.is(tag)).toList();
+    }
+
+    public Optional<Ttlv> attribute(Tag tag) {
+        return attributes(tag).stream().findFirst();
+    }
+
+    Optional<Ttlv> recorded(Tag tag) {
+        return recorded.stream().filter(it -> it.is(tag)).findFirst();
+    }
+
+    /** Whether it was made through KMIP, and no client has fetched it. */
+    public boolean isFresh() {
+        return recorded(Tag.FRESH).map(Ttlv::bool).orElse(stored.metadata().revision() > 0);
+    }
+
+    public Optional<KeySpec> spec() {
+        return KeyAlgorithms.specOf(new Key.Part(stored.handle(), stored.attributes()));
+    }
+
+    /** The structure in which it was registered, without the value. */
+    public Optional<Ttlv> form() {
+        return recorded.stream().filter(it -> FORMS.contains(it.tag())).findFirst();
+    }
+
+    /** Reads the value, which the audit log records. The caller closes it. */
+    public Material material() {
+        requireOnline();
+        return Material.of(stored.objectClass(), spec().orElse(null), objects.read(stored), form());
+    }
+
+    /** Tells a client whether the uses that it plans are allowed. It may ask before it activates the object. */
+    public void checkUsages(int mask) {
+        int allowed = attribute(Tag.CRYPTOGRAPHIC_USAGE_MASK).map(Ttlv::integer).orElse(0);
+        if ((mask & ~allowed) != 0 && !CryptographicUsageMask.UNRESTRICTED.isIn(allowed)) {
+            throw ResultReason.INCOMPATIBLE_CRYPTOGRAPHIC_USAGE_MASK.because(
+                    "The Cryptographic Usage Mask of the object does not allow this.");
+        }
+        if (state() != State.PRE_ACTIVE) {
+            UsageMask.operations(mask).forEach(it -> objects.requireInPeriod(stored, it));
+        }
+    }
+
+    /**
+     * The attributes for an Export. Constraints that KMIP does not have become dates that restrict as much, so that an Import keeps them.
+     */
+    public List<Ttlv> exported() {
+        VersionConstraints constraints = stored.constraints();
+        Instant now = call.keys().time().instant();
+        List<Ttlv> stricter = new ArrayList<>();
+        if (state() == State.ACTIVE && constraints.notBeforeMillis() > now.toEpochMilli()) {
+            stricter.add(State.PRE_ACTIVE.item());
+            stricter.add(Tag.ACTIVATION_DATE.of(Instant.ofEpochMilli(constraints.notBeforeMillis())));
+        }
+        if (constraints.minimum() != VersionConstraints.Minimum.MET
+                && constraints.expiresMillis() > now.toEpochMilli()) {
+            stricter.add(Tag.PROTECT_STOP_DATE.of(now));
+        }
+        return Stream.concat(
+                        attributes().stream().filter(it -> stricter.stream().noneMatch(other -> other.is(it.tag()))),
+                        stricter.stream())
+                .toList();
+    }
+
+    /** Asks the token for the present count. */
+    public Optional<UsageLimit> usageLimit() {
+        return UsageLimit.of(call.keys(), stored);
+    }
+
+    public static Ttlv linkTo(LinkType type, String id) {
+        return Tag.LINK.of(type.item(), Tag.LINKED_OBJECT_IDENTIFIER.of(id));
+    }
+
+    /**
+     * Records attributes that only inform, if the caller may change the object. A failure does not fail the operation: a
+     * machine must get its key, and a revocation stands, even if the token has no room for this.
+     */
+    public void annotate(List<Ttlv> attributes) {
+        try {
+            if (objects.isChangeable(stored)) {
+                update((present, next) -> attributes.stream()
+                        .filter(it -> !present.recorded.contains(it))
+                        .forEach(next::put));
+            }
+        } catch (Refusal | KmipError e) {
+            LOG.debug("the attributes {} of an object were not recorded: {}", attributes, e.getMessage());
+        }
+    }
+
+    /** Checks that the object has room for these attributes too, and that they would not weaken it. */
+    public void checkAddition(List<Ttlv> attributes) {
+        RecordedAttributes trial = new RecordedAttributes(stored.objectClass(), stored.limits(), recorded);
+        attributes.forEach(this::checkProtection);
+        attributes.forEach(trial::put);
+        var _ = trial.settings(1, true);
+    }
+
+    private void checkProtection(Ttlv attribute) {
+        if ((attribute.equals(Tag.SENSITIVE.of(false)) && stored.isSensitive())
+                || (attribute.equals(Tag.EXTRACTABLE.of(true)) && !stored.isExtractable())
+                || (attribute.is(Tag.USAGE_LIMITS)
+                        && !stored.limits().with(UsageLimit.parse(attribute)).tighten(stored.limits()))) {
+            throw ResultReason.ATTRIBUTE_READ_ONLY.because("The protection of an object cannot be weakened.");
+        }
+    }
+
+    /** Changes attributes atomically. After a concurrent change, {@code change} gets the object again as it then is. */
+    public void update(BiConsumer<KmipObject, RecordedAttributes> change) {
+        KmipObject present = this;
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            RecordedAttributes next =
+                    new RecordedAttributes(stored.objectClass(), present.stored.limits(), present.recorded);
+            next.put(Tag.FRESH.of(present.isFresh()));
+            next.put(Tag.LAST_CHANGE_DATE.of(call.keys().time().instant()));
+            change.accept(present, next);
+            if (objects.change(
+                    present.stored,
+                    next.settings(present.stored.metadata().revision() + 1, present.stored.isCurrent()))) {
+                return;
+            }
+            present = search(call, stored.uniqueId())
+                    .filter(it -> it.stored.handle().equals(stored.handle()))
+                    .findFirst()
+                    .orElseThrow(KmipObject::notFound);
+        }
+        throw Refusal.conflict("Too many clients are changing the object at the same time. Try again.");
+    }
+}

@@ -1,0 +1,101 @@
+package io.craton.hsm.kmip.server;
+
+import io.craton.hsm.kmip.KmipCall;
+import io.craton.hsm.kmip.crypto.CipherOperations;
+import io.craton.hsm.kmip.crypto.DeriveKey;
+import io.craton.hsm.kmip.crypto.KeylessOperations;
+import io.craton.hsm.kmip.crypto.SignatureOperations;
+import io.craton.hsm.kmip.management.AttributeOperations;
+import io.craton.hsm.kmip.management.Generation;
+import io.craton.hsm.kmip.management.Lifecycle;
+import io.craton.hsm.kmip.management.Locate;
+import io.craton.hsm.kmip.management.RecentObjects;
+import io.craton.hsm.kmip.management.Transfers;
+import io.craton.hsm.kmip.ttlv.KmipError;
+import io.craton.hsm.kmip.ttlv.ResultReason;
+import io.craton.hsm.kmip.ttlv.Ttlv;
+import io.craton.hsm.kmip.ttlv.Version;
+import io.craton.hsm.kmip.ttlv.value.Operation;
+import io.craton.hsm.kms.KmsNode;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** The operations that the server offers. */
+final class Operations {
+    /** Takes a RequestPayload and returns the items of the ResponsePayload, or throws a KmipError or a Refusal. */
+    interface Handler {
+        List<Ttlv> handle(KmipCall call, Ttlv payload);
+    }
+
+    private final Map<Operation, Handler> table = new EnumMap<>(Operation.class);
+    private final RecentObjects recent = new RecentObjects();
+
+    Operations(KmsNode node) {
+        // The server itself.
+        ServerOperations server = new ServerOperations(node, table.keySet());
+        table.put(Operation.DISCOVER_VERSIONS, (_, payload) -> ServerOperations.discoverVersions(payload));
+        table.put(Operation.QUERY, (_, payload) -> server.query(payload));
+        table.put(Operation.INTEROP, (_, payload) -> ServerOperations.interop(payload));
+        table.put(Operation.LOG, server::log);
+        table.put(Operation.PING, (_, _) -> List.of());
+
+        // Objects and their attributes.
+        table.put(Operation.CREATE, Generation::create);
+        table.put(Operation.CREATE_KEY_PAIR, Generation::createKeyPair);
+        table.put(Operation.REKEY, Generation::rekey);
+        table.put(Operation.REKEY_KEY_PAIR, Generation::rekeyPair);
+        table.put(Operation.REGISTER, Transfers::register);
+        table.put(Operation.IMPORT, Transfers::importObject);
+        table.put(Operation.GET, Transfers::get);
+        table.put(Operation.EXPORT, Transfers::export);
+        table.put(Operation.LOCATE, Locate::locate);
+        table.put(Operation.GET_ATTRIBUTES, (call, payload) -> AttributeOperations.get(call, payload, recent));
+        table.put(Operation.GET_ATTRIBUTE_LIST, (call, payload) -> AttributeOperations.list(call, payload, recent));
+        table.put(Operation.ADD_ATTRIBUTE, AttributeOperations::add);
+        table.put(Operation.MODIFY_ATTRIBUTE, AttributeOperations::modify);
+        table.put(Operation.SET_ATTRIBUTE, AttributeOperations::set);
+        table.put(Operation.ADJUST_ATTRIBUTE, AttributeOperations::adjust);
+        table.put(Operation.DELETE_ATTRIBUTE, AttributeOperations::delete);
+        table.put(Operation.ACTIVATE, Lifecycle::activate);
+        table.put(Operation.REVOKE, Lifecycle::revoke);
+        table.put(Operation.DESTROY, (call, payload) -> Lifecycle.destroy(call, payload, recent));
+        table.put(Operation.ARCHIVE, Lifecycle::archive);
+        table.put(Operation.RECOVER, Lifecycle::recover);
+        table.put(Operation.CHECK, Lifecycle::check);
+        table.put(Operation.OBTAIN_LEASE, Lifecycle::obtainLease);
+        table.put(Operation.GET_USAGE_ALLOCATION, Lifecycle::getUsageAllocation);
+
+        // Cryptography.
+        CipherOperations ciphers = new CipherOperations();
+        table.put(Operation.ENCRYPT, ciphers::encrypt);
+        table.put(Operation.DECRYPT, ciphers::decrypt);
+        table.put(Operation.SIGN, SignatureOperations::sign);
+        table.put(Operation.SIGNATURE_VERIFY, SignatureOperations::verify);
+        table.put(Operation.MAC, SignatureOperations::mac);
+        table.put(Operation.MAC_VERIFY, SignatureOperations::verifyMac);
+        table.put(Operation.HASH, KeylessOperations::hash);
+        table.put(Operation.RNG_RETRIEVE, KeylessOperations::random);
+        table.put(Operation.RNG_SEED, (_, payload) -> KeylessOperations.seed(payload));
+        table.put(Operation.DERIVE_KEY, DeriveKey::derive);
+    }
+
+    Handler handler(Ttlv operation, Version version) {
+        return table.entrySet().stream()
+                .filter(it -> operation.is(it.getKey()) && version.knows(it.getKey()))
+                .map(it -> explaining(it.getValue()))
+                .findFirst()
+                .orElseThrow(() -> ResultReason.OPERATION_NOT_SUPPORTED.because(
+                        "The operation " + operation.valueName() + " is not supported in KMIP " + version + "."));
+    }
+
+    private Handler explaining(Handler handler) {
+        return (call, payload) -> {
+            try {
+                return handler.handle(call, payload);
+            } catch (KmipError error) {
+                throw recent.explained(call, payload, error);
+            }
+        };
+    }
+}

@@ -1,0 +1,131 @@
+package io.craton.hsm.kmip.server;
+
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.kmip.ttlv.ItemType;
+import io.craton.hsm.kmip.ttlv.KmipError;
+import io.craton.hsm.kmip.ttlv.ResultReason;
+import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.Ttlv;
+import io.craton.hsm.kmip.ttlv.TtlvCodec;
+import io.craton.hsm.kmip.ttlv.Version;
+import io.craton.hsm.kmip.ttlv.value.ResultStatus;
+import io.craton.hsm.kms.KmsRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A response message while it grows. Closing wipes its secrets. Not thread-safe. */
+final class Response implements AutoCloseable {
+    /** Stands for the batch item of a request that could not be read. */
+    static final Ttlv NO_ITEM = Tag.BATCH_ITEM.of();
+
+    /** Asks for the service indicator. Only such requests get it, because many clients cannot read extensions. */
+    private static final Ttlv INDICATOR = Tag.VENDOR_IDENTIFICATION.of("craton.fips_approved");
+
+    private final Version version;
+    private final List<Ttlv> items = new ArrayList<>();
+    private final List<Ttlv> correlation = new ArrayList<>();
+    private final List<Ttlv> toWipe = new ArrayList<>();
+    private int maxBytes = KmsRequest.MAX_BODY_BYTES;
+    private int itemBytes;
+
+    Response(Version version) {
+        this.version = version;
+    }
+
+    Version version() {
+        return version;
+    }
+
+    /** Takes over what the header of the request says about the response. */
+    void follow(Ttlv header) {
+        // Some clients send 0 for no limit.
+        header.find(Tag.MAXIMUM_RESPONSE_SIZE)
+                .map(Ttlv::integer)
+                .filter(it -> it > 0)
+                .ifPresent(it -> maxBytes = Math.min(maxBytes, it));
+        header.find(Tag.CLIENT_CORRELATION_VALUE)
+                .filter(it -> version.knows(it.tag()))
+                .ifPresent(it -> correlation.add(it.tag().of(it.text())));
+    }
+
+    /** Not earlier, because requests and results can share arrays. */
+    void wipeOnClose(Ttlv item) {
+        toWipe.add(item);
+    }
+
+    int bytes() {
+        return TtlvCodec.HEADER_BYTES + TtlvCodec.size(header()) + itemBytes;
+    }
+
+    /** @throws KmipError if the payload is too long, or cannot be expressed in this version */
+    void succeed(Ttlv request, Ttlv payload, boolean isApproved) {
+        wipeOnClose(payload);
+        Ttlv shown = request.flag(Tag.EPHEMERAL) ? payload.withItems(payload.all(Tag.UNIQUE_IDENTIFIER)) : payload;
+        Ttlv item = item(request, isApproved, ResultStatus.SUCCESS.item(), new VersionFilter(version).payload(shown));
+        if (bytes() + TtlvCodec.size(item) > maxBytes) {
+            throw ResultReason.RESPONSE_TOO_LARGE.because(
+                    "Carried out, but the response exceeds " + maxBytes + " bytes.");
+        }
+        add(item);
+    }
+
+    /** @param failure a KmipError or a Refusal */
+    void fail(Ttlv request, RuntimeException failure) {
+        fail(request, failure, "");
+    }
+
+    void fail(Ttlv request, RuntimeException failure, String note) {
+        KmipError error = failure instanceof Refusal refusal ? Refusals.inKmip(refusal) : (KmipError) failure;
+        KmsRequest.countAs(failure instanceof Refusal refusal ? refusal.kind() : ProblemKind.REFUSED);
+        // PyKMIP cannot read other characters.
+        String text = error.text().replace("…", "...").replaceAll("[^ -~]", "?") + note;
+        add(item(
+                request,
+                false,
+                ResultStatus.OPERATION_FAILED.item(),
+                error.reason().in(version).item(),
+                Tag.RESULT_MESSAGE.of(text)));
+    }
+
+    private Ttlv item(Ttlv request, boolean isApproved, Ttlv... result) {
+        List<Ttlv> fields = new ArrayList<>();
+        request.find(Tag.OPERATION)
+                .filter(new VersionFilter(version)::knowsValue)
+                .ifPresent(fields::add);
+        request.find(Tag.UNIQUE_BATCH_ITEM_ID).ifPresent(fields::add);
+        fields.addAll(List.of(result));
+        if (request.all(Tag.MESSAGE_EXTENSION).stream()
+                .anyMatch(it -> it.type() == ItemType.STRUCTURE && it.items().contains(INDICATOR))) {
+            fields.add(Tag.MESSAGE_EXTENSION.of(
+                    INDICATOR,
+                    Tag.CRITICALITY_INDICATOR.of(false),
+                    Tag.VENDOR_EXTENSION.of(Tag.ATTRIBUTE_VALUE.of(isApproved))));
+        }
+        return Tag.BATCH_ITEM.of(fields);
+    }
+
+    private void add(Ttlv item) {
+        items.add(item);
+        itemBytes += TtlvCodec.size(item);
+    }
+
+    private Ttlv header() {
+        List<Ttlv> fields = new ArrayList<>(List.of(version.item(), Tag.TIME_STAMP.of(TimeOfDay.CLOCK.instant())));
+        fields.addAll(correlation);
+        fields.add(Tag.BATCH_COUNT.of(items.size()));
+        return Tag.RESPONSE_HEADER.of(fields);
+    }
+
+    byte[] encoded() {
+        return TtlvCodec.encode(Tag.RESPONSE_MESSAGE.of(
+                Stream.concat(Stream.of(header()), items.stream()).toList()));
+    }
+
+    @Override
+    public void close() {
+        toWipe.forEach(Ttlv::wipe);
+    }
+}

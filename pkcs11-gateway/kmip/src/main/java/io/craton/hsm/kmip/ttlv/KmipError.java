@@ -1,0 +1,23 @@
+package io.craton.hsm.kmip.ttlv;
+
+/** Ends an operation for a reason that only KMIP distinguishes. Like a refusal, it is an answer and has no stack trace. */
+public final class KmipError extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final ResultReason reason;
+    private final String text;
+
+    KmipError(ResultReason reason, String text) {
+        super(text, null, false, false);
+        this.reason = reason;
+        this.text = text;
+    }
+
+    public ResultReason reason() {
+        return reason;
+    }
+
+    public String text() {
+        return text;
+    }
+}

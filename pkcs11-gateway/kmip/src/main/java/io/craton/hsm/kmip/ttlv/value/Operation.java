@@ -1,0 +1,47 @@
+package io.craton.hsm.kmip.ttlv.value;
+
+import io.craton.hsm.kmip.ttlv.Enumerated;
+
+/** The values of {@code Operation} that the server refers to. */
+public enum Operation implements Enumerated {
+    CREATE,
+    CREATE_KEY_PAIR,
+    REGISTER,
+    REKEY,
+    DERIVE_KEY,
+    LOCATE,
+    CHECK,
+    GET,
+    GET_ATTRIBUTES,
+    GET_ATTRIBUTE_LIST,
+    ADD_ATTRIBUTE,
+    MODIFY_ATTRIBUTE,
+    DELETE_ATTRIBUTE,
+    OBTAIN_LEASE,
+    GET_USAGE_ALLOCATION,
+    ACTIVATE,
+    REVOKE,
+    DESTROY,
+    ARCHIVE,
+    RECOVER,
+    QUERY,
+    REKEY_KEY_PAIR,
+    DISCOVER_VERSIONS,
+    ENCRYPT,
+    DECRYPT,
+    SIGN,
+    SIGNATURE_VERIFY,
+    MAC,
+    MAC_VERIFY,
+    RNG_RETRIEVE,
+    RNG_SEED,
+    HASH,
+    IMPORT,
+    EXPORT,
+    LOG,
+    ADJUST_ATTRIBUTE,
+    SET_ATTRIBUTE,
+    PKCS_11,
+    INTEROP,
+    PING
+}

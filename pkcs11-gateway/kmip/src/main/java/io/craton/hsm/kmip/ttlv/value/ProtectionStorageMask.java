@@ -1,0 +1,14 @@
+package io.craton.hsm.kmip.ttlv.value;
+
+import io.craton.hsm.kmip.ttlv.MaskBit;
+
+/** The bits of {@code ProtectionStorageMask} that the server refers to. */
+public enum ProtectionStorageMask implements MaskBit {
+    SOFTWARE,
+    HARDWARE;
+
+    /** A device counts as hardware. */
+    public static ProtectionStorageMask of(boolean isInDevice) {
+        return isInDevice ? HARDWARE : SOFTWARE;
+    }
+}

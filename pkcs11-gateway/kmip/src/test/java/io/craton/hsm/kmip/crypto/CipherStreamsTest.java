@@ -1,0 +1,64 @@
+package io.craton.hsm.kmip.crypto;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.mechanism.Algorithm;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.explicit.CipherChoice;
+import io.craton.hsm.keys.explicit.CipherStreams;
+import io.craton.hsm.keys.explicit.Padding;
+import io.craton.hsm.keys.explicit.PartOperations;
+import io.craton.hsm.kms.KmsFixture;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class CipherStreamsTest {
+    private static final CipherChoice ECB =
+            new CipherChoice(Algorithm.AES_ECB, MechanismParameters.None.NONE, Padding.NONE, Octets.EMPTY);
+
+    private final AtomicLong nanos = new AtomicLong();
+    private final CipherStreams streams = new CipherStreams(nanos::get);
+    private final KeyService keys = new KmsFixture().keys();
+    private final PartOperations part =
+            new PartOperations(keys, keys.generate("key", KeySpec.named("aes"), KeyProperties.DEFAULT));
+
+    @Test
+    void limitsTheStreamsOfASessionAndReplacesAbandonedOnes() {
+        List<Octets> ids = Stream.generate(this::begin)
+                .limit(CipherStreams.MAX_PER_SESSION)
+                .toList();
+        nanos.addAndGet(CipherStreams.MAX_IDLE.toNanos());
+
+        assertThatThrownBy(this::begin).hasMessageContaining("unfinished");
+        assertThat(next(ids.getLast())).hasSize(16);
+        nanos.incrementAndGet();
+        assertThat(next(begin())).isEqualTo(next(ids.getLast()));
+        assertThatThrownBy(() -> next(ids.getFirst())).hasMessageContaining("Start it again");
+    }
+
+    @Test
+    void endsAStreamWhenItsKeyIsDisabled() {
+        Octets id = begin();
+        keys.setEnabled(part.key(), false);
+
+        assertThatThrownBy(() -> next(id)).isInstanceOf(Refusal.class);
+    }
+
+    private Octets begin() {
+        return streams.begin(part, Operation.ENCRYPT, ECB);
+    }
+
+    private byte[] next(Octets id) {
+        return streams.next(part, Operation.ENCRYPT, id, new byte[16], Octets.EMPTY, false)
+                .output();
+    }
+}

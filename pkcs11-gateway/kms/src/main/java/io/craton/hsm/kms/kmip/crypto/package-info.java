@@ -1,5 +1,0 @@
-/** The cryptographic operations of KMIP, and its key derivation and wrapping. */
-@NullMarked
-package io.craton.hsm.kms.kmip.crypto;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The operations of KMIP on objects and their attributes. */
-@NullMarked
-package io.craton.hsm.kms.kmip.management;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The algorithms and key formats of KMIP. */
-@NullMarked
-package io.craton.hsm.kms.kmip.material;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The objects of a token with the identifiers, states and attributes of KMIP. */
-@NullMarked
-package io.craton.hsm.kms.kmip.object;
-
-import org.jspecify.annotations.NullMarked;

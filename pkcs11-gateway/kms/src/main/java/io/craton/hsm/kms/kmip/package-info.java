@@ -1,5 +1,0 @@
-/** What all KMIP operations share: the call, and the attributes in their two encodings. */
-@NullMarked
-package io.craton.hsm.kms.kmip;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The KMIP server: messages, batches and the table of operations. */
-@NullMarked
-package io.craton.hsm.kms.kmip.server;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.craton.hsm.kms.kmip.ttlv.value;
-
-import io.craton.hsm.kms.kmip.ttlv.Enumerated;
-
-/** The values of {@code CertificateType} that the server refers to. */
-public enum CertificateType implements Enumerated {
-    X_509,
-    PGP
-}

@@ -1,9 +1,0 @@
-package io.craton.hsm.kms.kmip.ttlv.value;
-
-import io.craton.hsm.kms.kmip.ttlv.Enumerated;
-
-/** The values of {@code EncodingOption} that the server refers to. */
-public enum EncodingOption implements Enumerated {
-    NO_ENCODING,
-    TTLV_ENCODING
-}

@@ -1,9 +1,0 @@
-package io.craton.hsm.kms.kmip.ttlv.value;
-
-import io.craton.hsm.kms.kmip.ttlv.Enumerated;
-
-/** The values of {@code NameType} that the server refers to. */
-public enum NameType implements Enumerated {
-    UNINTERPRETED_TEXT_STRING,
-    URI
-}

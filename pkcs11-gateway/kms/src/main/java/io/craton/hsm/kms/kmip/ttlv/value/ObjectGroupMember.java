@@ -1,9 +1,0 @@
-package io.craton.hsm.kms.kmip.ttlv.value;
-
-import io.craton.hsm.kms.kmip.ttlv.Enumerated;
-
-/** The values of {@code ObjectGroupMember} that the server refers to. */
-public enum ObjectGroupMember implements Enumerated {
-    GROUP_MEMBER_FRESH,
-    GROUP_MEMBER_DEFAULT
-}
