@@ -18,8 +18,8 @@
   </licenses>
 
   <modules>
-    <module>ops/test-runner</module>
     <module>cluster-core/domain</module>
+    <module>ops/test-runner</module>
     <module>pkcs11-gateway/client</module>
     <module>raft</module>
     <module>crypto-backend/cryptoki</module>
@@ -56,28 +56,28 @@
     <scala.binary.version>2.13</scala.binary.version>
 
     <accp.version>2.5.0</accp.version>
-    <archunit.version>1.5.0</archunit.version>
-    <assertj.version>3.27.6</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
+    <assertj.version>3.27.7</assertj.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <aws-client.version>0.1.24</aws-client.version>
     <bcfips.version>2.1.3</bcfips.version>
-    <bcprov.version>1.86</bcprov.version>
+    <bcprov.version>1.87</bcprov.version>
     <cyclonedx-schema.version>12.2.0</cyclonedx-schema.version>
     <errorprone.version>2.50.0</errorprone.version>
     <grpc.version>1.85.1</grpc.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <helm-java.version>0.0.21</helm-java.version>
     <htmx.version>2.0.10</htmx.version>
-    <javalin.version>7.2.3</javalin.version>
-    <jetty.version>12.1.12</jetty.version>
-    <jte.version>3.2.3</jte.version>
+    <javalin.version>7.3.0</javalin.version>
+    <jetty.version>12.1.15</jetty.version>
+    <jte.version>3.2.5</jte.version>
     <junit.version>6.1.3</junit.version>
-    <ldapsdk.version>7.0.5</ldapsdk.version>
+    <ldapsdk.version>7.0.6</ldapsdk.version>
     <kubernetes-api.version>27.0.1</kubernetes-api.version>
-    <kryo.version>5.6.2</kryo.version>
-    <logback.version>1.5.18</logback.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <nimbus-oidc.version>11.38.2</nimbus-oidc.version>
+    <kryo.version>5.7.1</kryo.version>
+    <logback.version>1.6.8</logback.version>
+    <micrometer.version>1.18.0</micrometer.version>
+    <nimbus-oidc.version>11.39</nimbus-oidc.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
     <pcollections.version>5.0.0</pcollections.version>
@@ -93,16 +93,23 @@
     <protoc-gen-grpc.version>1.83.0</protoc-gen-grpc.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <ratis.version>3.3.0</ratis.version>
-    <rocksdb.version>10.4.2</rocksdb.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <typesafe-config.version>1.4.9</typesafe-config.version>
+    <rocksdb.version>11.8.1</rocksdb.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <typesafe-config.version>1.4.10</typesafe-config.version>
+    <caffeine.version>3.3.1</caffeine.version>
+    <jacoco.version>0.8.16</jacoco.version>
+    <openapi-generator.version>7.27.0</openapi-generator.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
-    <jackson.version>2.22.1</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <json-schema.version>3.0.9</json-schema.version>
     <picocli.version>4.7.7</picocli.version>
 
     <maven.test.skip>false</maven.test.skip>
+    <!-- For the JVMs of tests. bin/test reads this line too. -->
+    <argLine>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -XX:+UseTransparentHugePages -Xmx1g</argLine>
+    <!-- Maven leaves these to bin/test. CONTRIBUTING.md explains the tags. -->
+    <excludedGroups>full,long,cluster,faults,own-node,own-cluster</excludedGroups>
     <!-- Error Prone and NullAway. Where a build is tried often, -Dcompiler.checks=-Xdiags:compact leaves them out. The tests themselves are checked with
          -Pchecked-tests, which takes a minute more. -->
     <compiler.checks>-Xplugin:ErrorProne ${compiler.warnings} -XepExcludedPaths:.*/target/generated-.*sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:FutureReturnValueIgnored:ERROR -Xep:DefaultCharset:ERROR -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</compiler.checks>
@@ -243,6 +250,14 @@
         <scope>import</scope>
       </dependency>
       <dependency>
+        <!-- Javalin and HTTP/2 must use the same version of Jetty. -->
+        <groupId>org.eclipse.jetty</groupId>
+        <artifactId>jetty-bom</artifactId>
+        <version>${jetty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
@@ -375,6 +390,11 @@
         <version>${logback.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.github.ben-manes.caffeine</groupId>
+        <artifactId>caffeine</artifactId>
+        <version>${caffeine.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.typesafe</groupId>
         <artifactId>config</artifactId>
         <version>${typesafe-config.version}</version>
@@ -398,16 +418,6 @@
         <groupId>io.javalin</groupId>
         <artifactId>javalin</artifactId>
         <version>${javalin.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.eclipse.jetty.http2</groupId>
-        <artifactId>jetty-http2-server</artifactId>
-        <version>${jetty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.eclipse.jetty</groupId>
-        <artifactId>jetty-alpn-java-server</artifactId>
-        <version>${jetty.version}</version>
       </dependency>
       <dependency>
         <groupId>gg.jte</groupId>
@@ -649,6 +659,24 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
           <version>3.1.4</version>
+          <configuration>
+            <!-- Some modules have only tests. -->
+            <allowIncompleteProjects>true</allowIncompleteProjects>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.jacoco</groupId>
+          <artifactId>jacoco-maven-plugin</artifactId>
+          <version>${jacoco.version}</version>
+          <configuration>
+            <!-- Generated code. -->
+            <excludes>
+              <exclude>gg/jte/**</exclude>
+              <exclude>**/proto/**</exclude>
+              <exclude>**/v1/**</exclude>
+              <exclude>**/kubernetes/wire/**</exclude>
+            </excludes>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -756,16 +784,21 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- bin/test runs the tests of all modules out of one queue. -->
+        <!-- Runs the tests that need no node. bin/test skips this, and runs all tests out of one queue. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <phase>none</phase>
-          </execution>
-        </executions>
+        <version>3.6.1</version>
+        <configuration>
+          <includes>
+            <include>**/*Test.java</include>
+          </includes>
+          <forkCount>2</forkCount>
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
+          <!-- So that -Dtest=CLASS works from the root. -->
+          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+          <!-- Tests start further JVMs with their own class path. -->
+          <useManifestOnlyJar>false</useManifestOnlyJar>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

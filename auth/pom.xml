@@ -34,6 +34,10 @@
       <groupId>io.nayuki</groupId>
       <artifactId>qrcodegen</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -59,6 +59,16 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Tests load the providers as nodes do, each with a class loader of its own. -->
+          <classpathDependencyExcludes>
+            <exclude>software.amazon.cryptools:AmazonCorrettoCryptoProvider</exclude>
+            <exclude>org.bouncycastle:bcprov-jdk18on</exclude>
+          </classpathDependencyExcludes>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>

@@ -231,8 +231,8 @@
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
-                <!-- Tests run this S3 server as a program: its libraries conflict with those of a node. -->
-                <id>s3-server</id>
+                <!-- Tests run these as programs: their libraries conflict with those of a node. -->
+                <id>test-programs</id>
                 <phase>generate-test-resources</phase>
                 <goals>
                   <goal>copy</goal>
@@ -245,6 +245,12 @@
                       <version>${s3proxy.version}</version>
                       <classifier>jar-with-dependencies</classifier>
                       <destFileName>s3proxy.jar</destFileName>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.openapitools</groupId>
+                      <artifactId>openapi-generator-cli</artifactId>
+                      <version>${openapi-generator.version}</version>
+                      <destFileName>openapi-generator.jar</destFileName>
                     </artifactItem>
                   </artifactItems>
                   <outputDirectory>${project.build.directory}/test-programs</outputDirectory>

@@ -17,4 +17,41 @@
   <properties>
     <automatic.module.name>io.craton.hsm.testrun</automatic.module.name>
   </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.craton.hsm</groupId>
+      <artifactId>cluster-core-domain</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- For the option of bin/test that measures coverage. -->
+      <groupId>org.jacoco</groupId>
+      <artifactId>org.jacoco.agent</artifactId>
+      <version>${jacoco.version}</version>
+      <classifier>runtime</classifier>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- A build without tests (bin/craton) makes no jar of them. -->
+      <id>fixtures</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.craton.hsm</groupId>
+          <artifactId>cluster-core-domain</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

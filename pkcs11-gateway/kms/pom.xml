@@ -12,7 +12,7 @@
 
   <artifactId>pkcs11-gateway-kms</artifactId>
   <name>Craton HSM :: pkcs11-gateway :: kms</name>
-  <description>The listener for applications, with the native API and the Vault API.</description>
+  <description>The listener for applications, with the native, Vault, AWS and Azure APIs.</description>
 
   <properties>
     <automatic.module.name>io.craton.hsm.kms</automatic.module.name>

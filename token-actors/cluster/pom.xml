@@ -16,8 +16,6 @@
 
   <properties>
     <automatic.module.name>io.craton.hsm.actors</automatic.module.name>
-    <!-- PIN key derivation takes seconds without the C2 compiler. -->
-    <test.jvm.compiler>-XX:+TieredCompilation</test.jvm.compiler>
   </properties>
 
   <dependencies>

@@ -42,8 +42,7 @@ public final class Fuzzers {
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Xmx1g",
                 // The fuzzer has another working directory than the tests.
-                "-Dcraton.backends="
-                        + Path.of("../../crypto-backend/module/target/backends").toAbsolutePath(),
+                "-Dcraton.backends=" + Repository.BACKENDS,
                 "-cp",
                 System.getProperty("java.class.path"),
                 "com.code_intelligence.jazzer.Jazzer",

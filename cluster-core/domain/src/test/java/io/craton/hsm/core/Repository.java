@@ -11,6 +11,9 @@ import java.util.regex.Pattern;
 public final class Repository {
     public static final Path ROOT = findRoot();
 
+    /** Where the build puts the jars of the cryptographic providers. */
+    public static final Path BACKENDS = resolve("crypto-backend/module/target/backends");
+
     private Repository() {}
 
     /** Returns the absolute path of a file, given its path relative to the root. */

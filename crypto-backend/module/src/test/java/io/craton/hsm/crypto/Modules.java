@@ -1,5 +1,6 @@
 package io.craton.hsm.crypto;
 
+import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -17,8 +18,7 @@ import java.util.stream.Stream;
  * and are never closed.
  */
 public final class Modules {
-    public static final CryptoSettings SETTINGS =
-            new CryptoSettings(Optional.of(Path.of(System.getProperty("craton.backends", "target/backends"))));
+    public static final CryptoSettings SETTINGS = new CryptoSettings(Optional.of(Repository.BACKENDS));
 
     private static final CryptoModule ALL = CryptoModule.open(SETTINGS);
     private static final CryptoModule JDK = only(BackendLoader.Known.JDK);

@@ -2,6 +2,7 @@ package io.craton.hsm.crypto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.Repository;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ class RemainsTest {
                         System.getProperty("java.class.path"),
                         RemainsProbe.class.getName(),
                         backend.name(),
-                        System.getProperty("craton.backends", "target/backends"))
+                        Repository.BACKENDS.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         String output = new String(probe.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -1,11 +1,11 @@
 package io.craton.hsm.crypto;
 
+import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.crypto.backend.Backend;
 import io.craton.hsm.crypto.seal.StorageCrypto;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.nio.file.Path;
 import java.security.ProviderException;
 import java.security.SecureRandom;
 import java.util.Optional;
@@ -19,10 +19,7 @@ public final class ValidatedStorage implements AutoCloseable {
 
     public ValidatedStorage() {
         CryptoSettings settings = new CryptoSettings(
-                Optional.of(Path.of("../../crypto-backend/module/target/backends")),
-                false,
-                BackendChoice.AUTO,
-                MechanismPolicy.APPROVED);
+                Optional.of(Repository.BACKENDS), false, BackendChoice.AUTO, MechanismPolicy.APPROVED);
         Backend module =
                 ((BackendLoader.Loaded.Ready) BackendLoader.load(BackendLoader.Known.BCFIPS, settings)).backend();
         StorageCrypto.use((Backend) Proxy.newProxyInstance(

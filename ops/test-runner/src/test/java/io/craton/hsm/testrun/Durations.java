@@ -10,22 +10,26 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The duration of each test class in its last run, stored as lines of {@code SECONDS TAB CLASS}. The resource {@code
- * seconds.tsv} has estimates for slow classes that have not run on this machine yet.
+ * How long each test class takes, stored as lines of {@code SECONDS TAB CLASS}. The resource {@code seconds.tsv} has the
+ * durations of the slow classes on two cores.
  */
 final class Durations {
-    private final Path file;
     private final Map<String, Double> seconds = new TreeMap<>();
 
-    private Durations(Path file) {
-        this.file = file;
-    }
+    private Durations() {}
 
-    static Durations read(Path file) throws IOException {
-        Durations durations = new Durations(file);
+    /** The durations in the resource, which are the same on every machine. */
+    static Durations published() throws IOException {
+        Durations durations = new Durations();
         try (InputStream known = Durations.class.getResourceAsStream("seconds.tsv")) {
             durations.add(new String(Objects.requireNonNull(known).readAllBytes(), StandardCharsets.UTF_8));
         }
+        return durations;
+    }
+
+    /** The published durations, corrected by those that earlier runs have written to the file. */
+    static Durations read(Path file) throws IOException {
+        Durations durations = published();
         if (Files.exists(file)) {
             durations.add(Files.readString(file));
         }
@@ -46,12 +50,12 @@ final class Durations {
         seconds.put(test.name(), taken);
     }
 
-    void write() throws IOException {
+    void write(Path file) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.write(
                 file,
                 seconds.entrySet().stream()
-                        .map(each -> each.getValue() + "\t" + each.getKey())
+                        .map(each -> Math.round(each.getValue()) + "\t" + each.getKey())
                         .toList());
     }
 }

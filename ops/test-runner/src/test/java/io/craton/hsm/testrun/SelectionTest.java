@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 
 class SelectionTest {
     private static final Path NODE = Path.of("ops/system-tests");
-    private static final Set<Part> ALL = Set.of(Part.values());
 
     private static final TestClass SHORT = new TestClass(Path.of("raft"), "a.ShortTest", Set.of());
     private static final TestClass BROWSER = new TestClass(NODE, "a.BrowserIT", Set.of("cluster", "full"));
@@ -24,38 +23,31 @@ class SelectionTest {
 
     @Test
     void eachTierAddsToTheOneBefore() {
-        assertThat(included(Selection.of(List.of(), Tier.DEFAULT, ALL))).containsExactly(SHORT);
-        assertThat(included(Selection.of(List.of(), Tier.FULL, ALL))).containsExactly(SHORT, BROWSER, OWN);
-        assertThat(included(Selection.of(List.of(), Tier.LONG, ALL))).containsExactly(SHORT, BROWSER, OWN, LONG);
+        assertThat(included(Selection.of(List.of(), Tier.DEFAULT))).containsExactly(SHORT);
+        assertThat(included(Selection.of(List.of(), Tier.FULL))).containsExactly(SHORT, BROWSER, OWN);
+        assertThat(included(Selection.of(List.of(), Tier.LONG))).containsExactly(SHORT, BROWSER, OWN, LONG);
     }
 
     @Test
     void leavesOutTheMethodsOfLaterTiers() {
-        assertThat(Selection.of(List.of(), Tier.DEFAULT, ALL).excludedTags(SHORT))
-                .containsExactly("full", "long");
-        assertThat(Selection.of(List.of(), Tier.FULL, ALL).excludedTags(SHORT)).containsExactly("long");
-        assertThat(Selection.of(List.of(), Tier.LONG, ALL).excludedTags(SHORT)).isEmpty();
+        assertThat(Selection.of(List.of(), Tier.DEFAULT).excludedTags(SHORT)).containsExactly("full", "long");
+        assertThat(Selection.of(List.of(), Tier.FULL).excludedTags(SHORT)).containsExactly("long");
+        assertThat(Selection.of(List.of(), Tier.LONG).excludedTags(SHORT)).isEmpty();
     }
 
     @Test
     void runsANamedClassCompletely() {
-        Selection named = Selection.of(List.of("LongIT"), Tier.DEFAULT, ALL);
+        Selection named = Selection.of(List.of("LongIT"), Tier.DEFAULT);
 
         assertThat(included(named)).containsExactly(LONG);
         assertThat(named.excludedTags(LONG)).isEmpty();
     }
 
     @Test
-    void thePartsTogetherRunEveryClassOnce() {
-        assertThat(ALL.stream().flatMap(part -> included(Selection.of(List.of(), Tier.LONG, Set.of(part)))))
-                .containsExactlyInAnyOrder(SHORT, BROWSER, OWN, LONG);
-    }
-
-    @Test
     void acceptsModulesAndOneMethod() {
-        assertThat(included(Selection.of(List.of("raft"), Tier.FULL, ALL))).containsExactly(SHORT);
-        assertThat(included(Selection.of(List.of("ops"), Tier.FULL, ALL))).containsExactly(BROWSER, OWN);
-        assertThat(Selection.of(List.of("ShortTest#works"), Tier.DEFAULT, ALL))
-                .isEqualTo(new Selection(List.of("ShortTest"), "works", Tier.DEFAULT, ALL));
+        assertThat(included(Selection.of(List.of("raft"), Tier.FULL))).containsExactly(SHORT);
+        assertThat(included(Selection.of(List.of("ops"), Tier.FULL))).containsExactly(BROWSER, OWN);
+        assertThat(Selection.of(List.of("ShortTest#works"), Tier.DEFAULT))
+                .isEqualTo(new Selection(List.of("ShortTest"), "works", Tier.DEFAULT));
     }
 }

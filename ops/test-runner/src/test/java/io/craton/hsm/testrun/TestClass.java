@@ -40,6 +40,8 @@ record TestClass(Path module, String name, Set<String> tags) {
         SHARED,
         /** Stops or reconfigures nodes, so no other class uses it meanwhile. */
         EXCLUSIVE,
+        /** Starts a single node, which needs no elections, so two such classes can run together. */
+        OWN_NODE,
         /** Starts a cluster of its own. Other classes beside it would delay its elections until tests fail. */
         OWN
     }
@@ -113,7 +115,7 @@ record TestClass(Path module, String name, Set<String> tags) {
         if (tags.contains(Tier.LONG.tag())) {
             return Tier.LONG;
         }
-        return tags.contains(Tier.FULL.tag()) || cluster() == Cluster.OWN ? Tier.FULL : Tier.DEFAULT;
+        return tags.contains(Tier.FULL.tag()) || hasOwnNodes() ? Tier.FULL : Tier.DEFAULT;
     }
 
     Cluster cluster() {
@@ -123,7 +125,23 @@ record TestClass(Path module, String name, Set<String> tags) {
         if (tags.contains("own-cluster")) {
             return Cluster.OWN;
         }
+        if (tags.contains("own-node")) {
+            return Cluster.OWN_NODE;
+        }
         return tags.contains("cluster") ? Cluster.SHARED : Cluster.UNUSED;
+    }
+
+    boolean hasOwnNodes() {
+        return cluster() == Cluster.OWN || cluster() == Cluster.OWN_NODE;
+    }
+
+    /** How many classes of its kind run together on two cores. */
+    int classesAtOnce() {
+        return switch (cluster()) {
+            case UNUSED, SHARED -> 3;
+            case OWN_NODE -> 2;
+            case EXCLUSIVE, OWN -> 1;
+        };
     }
 
     /** Where the output and the results of its latest run are. */

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Orders test classes. Those that {@linkplain TestClass#computes compute} come first: they run beside the build, and
  * never beside the others, whose timers they would delay. Then come the integration tests, because they mostly wait:
- * those on the shared cluster, and then those that need it exclusively. Those with their own cluster run last, and
- * alone. Within a group, the longest class is first. Not thread-safe.
+ * those on the shared cluster, and then those that need it exclusively. Those with their own nodes run last:
+ * two at a time if they have a single node, and otherwise alone. Within a group, the longest class is first. Not thread-safe.
  */
 final class TestQueue {
     private final Comparator<TestClass> order;
@@ -39,7 +39,8 @@ final class TestQueue {
             case SHARED -> 0;
             case EXCLUSIVE -> 1;
             case UNUSED -> test.computes() ? -1 : test.isIntegrationTest() ? 2 : 3;
-            case OWN -> 4;
+            case OWN_NODE -> 4;
+            case OWN -> 5;
         };
     }
 
@@ -105,6 +106,10 @@ final class TestQueue {
             case UNUSED -> true;
             case SHARED -> running.stream().noneMatch(other -> other.cluster() == Cluster.EXCLUSIVE);
             case EXCLUSIVE -> running.stream().allMatch(other -> other.cluster() == Cluster.UNUSED);
+            case OWN_NODE ->
+                !needsCluster()
+                        && running.size() < test.classesAtOnce()
+                        && waiting.getFirst().cluster() == Cluster.OWN_NODE;
             case OWN -> running.isEmpty() && waiting.getFirst().cluster() == Cluster.OWN;
         };
     }

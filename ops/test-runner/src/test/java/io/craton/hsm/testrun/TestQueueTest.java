@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TestQueueTest {
@@ -135,5 +136,28 @@ class TestQueueTest {
         assertThat(queue.needsCluster()).isTrue();
         queue.ended(KILLING);
         assertThat(queue.needsCluster()).isFalse();
+    }
+
+    @Test
+    void runsTwoClassesWithASingleNodeTogetherButNotBesideACluster() {
+        List<TestClass> single = Stream.of("AIT", "BIT", "CIT")
+                .map(name -> new TestClass(OPS, name, Set.of("own-node")))
+                .toList();
+        TestClass three = new TestClass(OPS, "ThreeIT", Set.of("own-cluster"));
+        TestQueue queue = queue(three, single.get(0), single.get(1), single.get(2), SHARING);
+
+        assertThat(queue.take(null)).contains(SHARING);
+        assertThat(queue.take(null)).isEmpty();
+        queue.ended(SHARING);
+
+        assertThat(queue.take(null)).contains(single.get(0));
+        assertThat(queue.take(null)).contains(single.get(1));
+        assertThat(queue.take(null)).isEmpty();
+        queue.ended(single.get(0));
+        assertThat(queue.take(null)).contains(single.get(2));
+        queue.ended(single.get(1));
+        assertThat(queue.take(null)).isEmpty();
+        queue.ended(single.get(2));
+        assertThat(queue.take(null)).contains(three);
     }
 }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs test classes of built modules concurrently and prints their results.
  *
- * <p>Arguments: {@code [--full | --long] [--part=N] [--watch] [--train] [--changed] REPOSITORY [MODULE | CLASS[#METHOD]]...}. With {@code
+ * <p>Arguments: {@code [--full | --long] [--shard=I/N] [--watch] [--train] [--changed] REPOSITORY [MODULE | CLASS[#METHOD]]...}. With {@code
  * --changed}, standard input lists changed files, and only the tests they can affect are run. With {@code --train}, the
  * start-up cache of nodes is created while the first tests run. If the build is still running, each module is tested as
  * soon as it is built. System properties that begin with {@code craton.} are passed to the tests. The exit code is 1 if
@@ -84,7 +84,7 @@ public final class TestRun {
         this.repository = repository;
         this.selection = selection;
         this.watched = watched;
-        this.durations = Durations.read(repository.resolve("target").resolve("test-seconds.tsv"));
+        this.durations = Durations.read(measured());
         this.queue = new TestQueue(durations::seconds);
     }
 
@@ -95,21 +95,28 @@ public final class TestRun {
                         new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
         Deque<String> words = new ArrayDeque<>(Arrays.asList(arguments));
         Tier tier = takeTier(words);
-        Set<Part> parts = takeParts(words);
+        Shard shard = takeShard(words);
         boolean watched = words.remove("--watch");
         boolean changed = words.remove("--changed");
         boolean train = words.remove("--train");
         Path repository = Path.of(words.remove()).toAbsolutePath().normalize();
-        Selection selection = Selection.of(List.copyOf(words), tier, parts);
+        Selection selection = Selection.of(List.copyOf(words), tier);
         TestRun run = new TestRun(repository, selection, watched);
         Build build = new Build(Path.of(System.getProperty("craton.test.run", "")));
-        Predicate<TestClass> isAffected = changed ? affectedBy(repository, readLines(System.in)) : _ -> true;
-        run.add(build, isAffected);
+        Predicate<TestClass> wanted = changed ? affectedBy(repository, readLines(System.in)) : _ -> true;
+        if (!shard.equals(Shard.WHOLE)) {
+            wanted = Set.copyOf(shard.select(run.selected(wanted), Durations.published()::seconds))::contains;
+        }
+        run.add(build, wanted);
         if (changed && run.total == 0) {
             System.out.println("The changes affect no test.");
             return;
         }
-        System.exit(run.runAll(train, build, isAffected) ? 0 : 1);
+        System.exit(run.runAll(train, build, wanted) ? 0 : 1);
+    }
+
+    private Path measured() {
+        return repository.resolve("target").resolve("test-seconds.tsv");
     }
 
     private static Tier takeTier(Deque<String> words) {
@@ -119,12 +126,12 @@ public final class TestRun {
                 .orElse(Tier.DEFAULT);
     }
 
-    private static Set<Part> takeParts(Deque<String> words) {
-        return Stream.of(Part.values())
-                .filter(part -> words.remove("--part=" + (part.ordinal() + 1)))
-                .findFirst()
-                .map(Set::of)
-                .orElse(Set.of(Part.values()));
+    private static Shard takeShard(Deque<String> words) {
+        String option = "--shard=";
+        Optional<String> given =
+                words.stream().filter(word -> word.startsWith(option)).findFirst();
+        given.ifPresent(words::remove);
+        return given.map(word -> Shard.parse(word.substring(option.length()))).orElse(Shard.WHOLE);
     }
 
     private static List<String> readLines(InputStream in) {
@@ -145,16 +152,27 @@ public final class TestRun {
         boolean isLast = build.isOver();
         for (Path module : modules(repository)) {
             if (build.has(module) && added.add(module)) {
-                String name = repository.relativize(module).toString();
-                List<TestClass> classes = TestClass.of(module).stream()
-                        .filter(test -> selection.includes(name, test) && wanted.test(test))
-                        .toList();
+                List<TestClass> classes = selected(module, wanted);
                 queue.add(classes);
                 total += classes.size();
             }
         }
         allAdded = isLast;
         notifyAll();
+    }
+
+    /** The selected tests of all modules, after the build has ended. */
+    private List<TestClass> selected(Predicate<TestClass> wanted) throws IOException {
+        return modules(repository).stream()
+                .flatMap(module -> selected(module, wanted).stream())
+                .toList();
+    }
+
+    private List<TestClass> selected(Path module, Predicate<TestClass> wanted) {
+        String name = repository.relativize(module).toString();
+        return TestClass.of(module).stream()
+                .filter(test -> selection.includes(name, test) && wanted.test(test))
+                .toList();
     }
 
     /** The directories of modules, which the build has given a class path for their tests. */
@@ -194,7 +212,7 @@ public final class TestRun {
         for (Thread worker : workers) {
             worker.join();
         }
-        durations.write();
+        durations.write(measured());
         return report();
     }
 
@@ -305,9 +323,6 @@ public final class TestRun {
         System.getProperties().stringPropertyNames().stream()
                 .filter(name -> name.startsWith("craton."))
                 .forEach(name -> properties.put(name, System.getProperty(name)));
-        properties.put(
-                "craton.backends",
-                repository.resolve("crypto-backend/module/target/backends").toString());
         properties.put("craton.long", String.valueOf(selection.tier() == Tier.LONG));
         properties.put(Worker.WATCHED, String.valueOf(watched));
         return properties;

@@ -10,10 +10,8 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.MethodFilter;
 import org.junit.platform.launcher.TagFilter;
@@ -38,15 +36,11 @@ final class Worker {
     /** System property: write the output of tests to standard output, not to a file. */
     static final String WATCHED = "craton.test.watched";
 
-    /** How long a test waits for a condition by default. Only a failing test waits this long. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-
     private static final int STACK_FRAMES_MAX = 40;
 
     private Worker() {}
 
     public static void main(String[] arguments) throws IOException {
-        Awaitility.setDefaultTimeout(PATIENCE);
         PrintStream answers = System.out;
         BufferedReader tasks = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String task = tasks.readLine(); task != null; task = tasks.readLine()) {

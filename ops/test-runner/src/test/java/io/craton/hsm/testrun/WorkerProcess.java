@@ -1,5 +1,7 @@
 package io.craton.hsm.testrun;
 
+import io.craton.hsm.core.Repository;
+import io.craton.hsm.core.TestEnvironment;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.File;
@@ -15,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A JVM that runs test classes of one module; see {@link Worker}. Used by one thread. */
@@ -33,16 +37,11 @@ final class WorkerProcess implements AutoCloseable {
     private static final List<String> CRYPTOGRAPHIC_MODULES = List.of(
             "crypto-backend/module", "token-actors/keys", "auth", "ops/admin", "ops/console", "ops/certification");
 
-    private static final List<String> FLAGS = List.of(
-            "--sun-misc-unsafe-memory-access=allow",
-            "--enable-native-access=ALL-UNNAMED",
-            "-XX:+EnableDynamicAgentLoading",
-            "-XX:+UseTransparentHugePages",
-            "-Xmx1g");
+    /** Maven and IDEs read the same flags. */
+    private static final Pattern FLAGS_IN_POM = Pattern.compile("<argLine>(.*)</argLine>");
 
-    /** The beginnings of the environment variables that configure tests; {@code bin/test --help} lists them. */
-    private static final List<String> TEST_SETTINGS = List.of(
-            "CRATON_VECTORS", "CRATON_ACVPTOOL", "CRATON_PACKAGE_CACHE", "CRATON_PROGRAM_CACHE", "CRATON_FUZZ_");
+    /** System property: one more flag for the JVMs, such as the agent that measures coverage. */
+    private static final String EXTRA_FLAG = "craton.test.flag";
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -85,7 +84,7 @@ final class WorkerProcess implements AutoCloseable {
         // starve.
         command.add("setsid");
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(FLAGS);
+        command.addAll(flags());
         command.addAll(
                 CRYPTOGRAPHIC_MODULES.stream().anyMatch(module::endsWith) ? LATE_OPTIMISER : List.of(NO_OPTIMISER));
         properties.forEach((name, value) -> command.add("-D" + name + "=" + value));
@@ -99,16 +98,20 @@ final class WorkerProcess implements AutoCloseable {
         command.add(Worker.class.getName());
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(module.toFile()).redirectErrorStream(true);
-        builder.environment().keySet().removeIf(name -> !isInherited(name));
+        builder.environment().keySet().removeIf(name -> !TestEnvironment.isAllowed(name));
         builder.environment().put("CRATON_NODE_JAVA_OPTS", NO_OPTIMISER);
         // A build or a training that a test starts by accident would disturb all other tests.
         builder.environment().put("CRATON_NO_BUILD", "1");
         return new WorkerProcess(module, builder.start());
     }
 
-    /** After {@code eval "$(bin/craton env)"}, other variables would send tests to the user's own cluster. */
-    static boolean isInherited(String variable) {
-        return !variable.startsWith("CRATON_") || TEST_SETTINGS.stream().anyMatch(variable::startsWith);
+    private static List<String> flags() throws IOException {
+        Matcher flags = FLAGS_IN_POM.matcher(Files.readString(Repository.resolve("pom.xml")));
+        if (!flags.find()) {
+            throw new IOException("pom.xml has no argLine");
+        }
+        return Stream.concat(Stream.of(flags.group(1).split(" ")), Stream.ofNullable(System.getProperty(EXTRA_FLAG)))
+                .toList();
     }
 
     Path module() {

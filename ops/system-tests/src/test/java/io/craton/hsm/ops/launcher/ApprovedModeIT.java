@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Enables and inspects approved mode as described in docs/fips/approved-mode.md, using a copy of the installation. */
 @Timeout(500)
-@Tag("own-cluster")
+@Tag("own-node")
 class ApprovedModeIT {
     private static final String SIGNED = """
         eval "$("$0" env --for aws)"

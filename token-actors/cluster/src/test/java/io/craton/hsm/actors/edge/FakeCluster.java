@@ -26,6 +26,7 @@ import io.craton.hsm.actors.shard.ToSlot;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.TestCluster;
 import io.craton.hsm.actors.token.WholeTokens;
+import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -170,7 +171,7 @@ public final class FakeCluster implements AutoCloseable {
     }
 
     private static CryptoModule module(MechanismPolicy policy) {
-        Path backends = Path.of(System.getProperty("craton.backends", "../../crypto-backend/module/target/backends"));
+        Path backends = Repository.BACKENDS;
         return CryptoModule.open(new CryptoSettings(Optional.of(backends), false, BackendChoice.AUTO, policy));
     }
 

@@ -19,6 +19,7 @@ import io.craton.hsm.actors.token.WholeTokens;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.actors.view.ApplicationView;
 import io.craton.hsm.actors.view.TokenDescription;
+import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
@@ -107,7 +108,7 @@ public final class InMemoryNode {
 
     private InMemoryNode(MechanismPolicy policy, TokenPolicy policyOfNewTokens) {
         this.policyOfNewTokens = policyOfNewTokens;
-        Path backends = Path.of(System.getProperty("craton.backends", "../../crypto-backend/module/target/backends"));
+        Path backends = Repository.BACKENDS;
         CryptoModule crypto =
                 CryptoModule.open(new CryptoSettings(Optional.of(backends), false, BackendChoice.AUTO, policy));
         CheapPinDerivation.installIn(crypto);

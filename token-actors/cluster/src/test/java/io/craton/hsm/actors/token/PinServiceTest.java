@@ -10,6 +10,7 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.seal.LoginKeys;
 import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -37,7 +38,6 @@ import io.craton.hsm.crypto.seal.LoginSecrets;
 import io.craton.hsm.crypto.seal.PinWrap;
 import io.craton.hsm.crypto.seal.Purpose;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,8 +59,7 @@ class PinServiceTest {
     private static final ApplicationId OFFICER = new ApplicationId(Octets.ofHex("01".repeat(ApplicationId.BYTES)));
     private static final Pin ELSEWHERE = new Pin(new SlotId(9), Role.USER);
     private static final long USE = 7;
-    private static final CryptoModule CRYPTO =
-            CryptoModule.open(new CryptoSettings(Optional.of(Path.of(System.getProperty("craton.backends")))));
+    private static final CryptoModule CRYPTO = CryptoModule.open(new CryptoSettings(Optional.of(Repository.BACKENDS)));
     private static final WrappedSecret USER_PIN = wrapped("right pin");
 
     private final ClusterKey clusterKey = ClusterKey.of(new byte[ClusterKey.BYTES]);

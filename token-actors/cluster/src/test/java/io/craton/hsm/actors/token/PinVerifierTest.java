@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.seal.LoginKeys;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
@@ -21,13 +22,11 @@ import io.craton.hsm.crypto.seal.DataKey;
 import io.craton.hsm.crypto.seal.LoginSecrets;
 import io.craton.hsm.crypto.seal.PinWrap;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PinVerifierTest {
-    private static final CryptoModule CRYPTO =
-            CryptoModule.open(new CryptoSettings(Optional.of(Path.of(System.getProperty("craton.backends")))));
+    private static final CryptoModule CRYPTO = CryptoModule.open(new CryptoSettings(Optional.of(Repository.BACKENDS)));
     private static final SlotId SLOT = new SlotId(1);
     private static final Cause CAUSE =
             new Cause(new RequestId(new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES])), 1), 1);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Renews the certificates of operators and applications without their CAs, and replaces these CAs, on a running node. */
 @Tag("full")
-@Tag("own-cluster")
+@Tag("own-node")
 class ClientCertificatesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final TestCluster CLUSTER = TestCluster.up(1);

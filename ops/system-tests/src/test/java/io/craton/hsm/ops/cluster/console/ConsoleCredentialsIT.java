@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The credentials for the KMS listener in the console. It has its own cluster, because it adds an approval rule. */
-@Tag("own-cluster")
+@Tag("own-node")
 @Tag("full")
 @Timeout(600)
 class ConsoleCredentialsIT {

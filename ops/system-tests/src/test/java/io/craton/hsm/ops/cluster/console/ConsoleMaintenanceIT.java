@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prepares a new cluster for production and maintains it, all in the console. */
-@Tag("own-cluster")
+@Tag("own-node")
 @Timeout(600)
 class ConsoleMaintenanceIT {
     private static final String PASSPHRASE = "correct horse battery staple";

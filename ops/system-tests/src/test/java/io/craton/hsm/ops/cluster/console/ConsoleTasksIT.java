@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A working day in the console, in which each role does its part. Then every page is checked for each role. */
-@Tag("own-cluster")
+@Tag("own-node")
 @Timeout(900)
 class ConsoleTasksIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);

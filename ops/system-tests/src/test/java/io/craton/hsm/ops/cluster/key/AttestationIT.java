@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the pages on attestation and transfer on one node, and checks the statements with other programs. */
-@Tag("own-cluster")
+@Tag("own-node")
 @Timeout(400)
 @SuppressWarnings("NullAway.Init")
 class AttestationIT {

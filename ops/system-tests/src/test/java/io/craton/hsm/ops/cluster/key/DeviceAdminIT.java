@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Administers a device through the command line and the console of a real node. */
-@Tag("own-cluster")
+@Tag("own-node")
 @Timeout(500)
 public class DeviceAdminIT {
 

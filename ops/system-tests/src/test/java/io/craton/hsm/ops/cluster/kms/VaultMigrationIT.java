@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows docs/operate/migrate-from-vault.md with a real Vault, and uses every type of key crosswise. */
 @Tag("full")
-@Tag("own-cluster")
+@Tag("own-node")
 @Timeout(600)
 class VaultMigrationIT {
     private static final ObjectMapper JSON = new ObjectMapper();

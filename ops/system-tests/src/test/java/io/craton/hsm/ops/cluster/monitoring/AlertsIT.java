@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A warning and a critical alert on one node, in all interfaces. {@link EveryAlertIT} triggers the others. */
-@Tag("own-cluster")
+@Tag("own-node")
 @Timeout(500)
 class AlertsIT {
     private final Promtool promtool = new Promtool();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of docs/operate/backups.md on one node, and restores a token from another cluster. */
-@Tag("own-cluster")
+@Tag("own-node")
 @Timeout(400)
 class BackupsIT {
     private static final Pattern BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests docs/operate/cluster-key-protection.md on one node. Blocks that name a language are not run. */
-@Tag("own-cluster")
+@Tag("own-node")
 @Timeout(600)
 class KeyProtectionPageIT {
     @Test

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * certificates. A sample of this build is checked in the same way, and is saved with {@code -Dcraton.sample=VERSION}.
  * The samples in {@code refused} are from before 1.0.0, and must not be read.
  */
-@Tag("own-cluster")
+@Tag("own-node")
 @Timeout(600)
 class ReleaseSamplesIT {
     private static final Path SAMPLES =

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A restore must not give back the access that was taken away after its backup. */
-@Tag("own-cluster")
+@Tag("own-node")
 @Tag("full")
 class RestoredRevocationsIT {
     @TempDir
