@@ -21,6 +21,10 @@
   <dependencies>
     <dependency>
       <groupId>io.craton.hsm</groupId>
+      <artifactId>cluster-core-formats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.craton.hsm</groupId>
       <artifactId>cluster-core-domain</artifactId>
     </dependency>
     <dependency>

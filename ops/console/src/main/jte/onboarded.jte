@@ -22,7 +22,7 @@
   !{SecretKind kind = client.api().secret().orElseThrow();}
   <section aria-labelledby="secret">
     <h2 id="secret">${kind.title()}</h2>
-    <p>This is the content of <code>${kind.fileName()}</code>. It expires on @template.ui.time(frame = frame, at = secret.expiresAt()).</p>
+    <p>This is the content of <code>${kind.fileName()}</code>. It expires on @template.ui.time(frame = frame, at = secret.expiresAt().toString()).</p>
     @template.ui.text(value = kind.file(secret.id(), secret.secret()), what = "the " + kind.noun())
   </section>
 @endif

@@ -1,10 +1,10 @@
 package io.craton.hsm.ops;
 
+import io.craton.hsm.ops.api.status.NodeReport;
+import io.craton.hsm.ops.api.status.ReportJson;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.status.ClusterHome;
 import io.craton.hsm.ops.status.LocalNodes;
-import io.craton.hsm.ops.status.NodeReport;
-import io.craton.hsm.ops.status.ReportJson;
 import io.craton.hsm.ops.status.ReportTable;
 import io.craton.hsm.ops.status.StatusSockets;
 import java.io.IOException;

@@ -11,7 +11,7 @@ import io.craton.hsm.crypto.seal.OpenKeyFile;
 import io.craton.hsm.crypto.seal.ProtectedKeyFile;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.KeyFileAccess;
-import io.craton.hsm.ops.node.ClusteredNode;
+import io.craton.hsm.ops.node.NodeFoundation;
 import io.craton.hsm.ops.node.NodeStartException;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.SecretSource;
@@ -35,7 +35,7 @@ final class UnsealOptions {
     private List<String> sources = new ArrayList<>();
 
     KeyFileAccess open(NodeConfiguration configuration) throws NodeStartException {
-        ClusteredNode.prepareCrypto(configuration);
+        NodeFoundation.prepareCrypto(configuration);
         KeyFileAccess access = KeyFileAccess.plain(configuration);
         String context = "cannot open the protected cluster key file "
                 + configuration.cluster().keyFile() + ": ";

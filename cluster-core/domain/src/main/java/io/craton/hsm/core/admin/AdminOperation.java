@@ -1057,7 +1057,7 @@ public enum AdminOperation {
             GET,
             "/api/v1/audit/following",
             READ_AUDIT,
-            "Follow the audit log of this node (gRPC only)",
+            "Wait for new records in the audit log of this node",
             NONE),
     AUDIT_LIST_FILES(
             "audit.list-files", GET, "/api/v1/audit/files", VERIFY_AUDIT, "List the audit log files of a node", NONE),

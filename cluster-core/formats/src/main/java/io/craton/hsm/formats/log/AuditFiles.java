@@ -240,9 +240,27 @@ public final class AuditFiles {
         return last.getAsLong();
     }
 
-    /** Follows this node's log, starting with the record after {@code after}. */
-    public Follower follow(Search search, long after) {
-        return new Follower(new LogReader(directory), last, search, after);
+    /** @param reached the number of the last record that was examined */
+    public record Following(List<AuditRecord> records, long reached) {}
+
+    /**
+     * The matching ones among the next {@code count} durable records after a number, oldest first.
+     *
+     * @throws AuditLogException if a line is not a valid record
+     */
+    public Following after(Search search, long after, int count) throws IOException, AuditLogException {
+        long reached = Math.min(last(), after + count);
+        List<AuditRecord> records = new ArrayList<>();
+        if (reached > after) {
+            new LogReader(directory)
+                    .read(
+                            after + 1,
+                            reached,
+                            (_, line) -> AuditRecord.parse(line)
+                                    .filter(it -> search.matches(it) && !search.hides(it))
+                                    .ifPresent(records::add));
+        }
+        return new Following(records, reached);
     }
 
     /** Reads up to {@code maxBytes} starting at {@code offset}; empty if the file does not exist. */

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.http;
 
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -9,12 +10,13 @@ import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.random.RandomFailureException;
 import io.craton.hsm.ops.api.NotCached;
 import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.audit.OperatorTrail;
+import io.craton.hsm.ops.api.Problem;
+import io.craton.hsm.ops.api.cluster.Health;
+import io.craton.hsm.ops.api.operator.PendingApproval;
 import io.craton.hsm.ops.route.Access;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.OperatorInterface;
-import io.craton.hsm.ops.route.PendingApproval;
-import io.craton.hsm.ops.route.Problem;
+import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.RequestLogin;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteAudit;
@@ -258,7 +260,7 @@ final class Dispatcher {
             return mark.header(response.status())
                     .map(it -> response.with(IndicatorMark.HEADER, it))
                     .orElse(response);
-        } catch (ApiJson.MalformedException e) {
+        } catch (RequestJson.MalformedException e) {
             if (route.method().changes()) {
                 operator.ifPresent(it -> audit.refused(route, unread(request, id, it), ProblemKind.MALFORMED_REQUEST));
             }
@@ -271,19 +273,19 @@ final class Dispatcher {
         try {
             resolved = route.resolver().apply(call);
         } catch (Refusal refusal) {
-            return audit.handle(route.handledBy(_ -> new RouteResult.Refused<>(Problem.of(refusal))), call);
+            return audit.handle(route.handledBy(_ -> new RouteResult.Refused<>(Refusals.problem(refusal))), call);
         }
         return audit.handle(route, resolved);
     }
 
     private static <Q extends Record> Q read(Route<Q, ?> route, ApiRequest request, RequestPins pins)
-            throws ApiJson.MalformedException {
+            throws RequestJson.MalformedException {
         if (!route.method().hasBody()) {
-            return ApiJson.readQuery(request.query(), route.request());
+            return RequestJson.readQuery(request.query(), route.request());
         }
         return route.isForm()
-                ? ApiJson.readForm(request.body(), route.request())
-                : ApiJson.readBody(request.body(), route.request(), pins);
+                ? RequestJson.readForm(request.body(), route.request())
+                : RequestJson.readBody(request.body(), route.request(), pins);
     }
 
     private static boolean isOf(Optional<String> contentType, String expected) {
@@ -296,7 +298,11 @@ final class Dispatcher {
     private static <R> ApiResponse written(Route<?, R> route, RouteResult<R> answer, String id) {
         return switch (answer) {
             case RouteResult.Value<R>(R value) ->
-                json(value instanceof Route.WithStatus own ? own.status() : route.status(), value);
+                json(
+                        value instanceof Health health && !health.ok()
+                                ? ProblemKind.UNAVAILABLE.httpStatus()
+                                : route.status(),
+                        value);
             case RouteResult.Refused<R>(Problem problem) -> problem(problem, id);
             case RouteResult.Pending<R>(PendingApproval approval) -> json(PendingApproval.STATUS, approval);
             case RouteResult.Approved<R> approved -> written(route, approved.answer(), id);
@@ -307,11 +313,11 @@ final class Dispatcher {
         return switch (value) {
             case Route.Text text ->
                 new ApiResponse(status, text.contentType(), text.text().getBytes(StandardCharsets.UTF_8), Map.of());
-            case Object other -> new ApiResponse(status, "application/json", ApiJson.write(other), Map.of());
+            case Object other -> new ApiResponse(status, "application/json", RequestJson.write(other), Map.of());
         };
     }
 
     private static ApiResponse problem(Problem problem, String id) {
-        return new ApiResponse(problem.status(), Problem.CONTENT_TYPE, ApiJson.write(problem.about(id)), Map.of());
+        return new ApiResponse(problem.status(), Problem.CONTENT_TYPE, RequestJson.write(problem.about(id)), Map.of());
     }
 }

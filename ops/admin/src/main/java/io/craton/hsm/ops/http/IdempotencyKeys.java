@@ -2,7 +2,7 @@ package io.craton.hsm.ops.http;
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.crypto.random.ModuleRandom;
-import io.craton.hsm.ops.route.PendingApproval;
+import io.craton.hsm.ops.api.operator.PendingApproval;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

@@ -1,12 +1,13 @@
 package io.craton.hsm.ops.jmx;
 
-import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.audit.OperatorTrail;
+import io.craton.hsm.listener.ListenerSettings;
+import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.http.CallerGate;
-import io.craton.hsm.listener.ListenerSettings;
 import io.craton.hsm.ops.metrics.Readings;
 import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.ServingServices;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.PlatformManagedObject;
@@ -60,7 +61,8 @@ public final class JmxEndpoint implements AutoCloseable {
         registerPlatformBeans(server);
         boolean passwords =
                 configuration.jmx().map(NodeConfiguration.Jmx::passwords).orElse(false);
-        JmxAuthenticator authenticator = new JmxAuthenticator(gate, readings.node()::operators, passwords);
+        JmxAuthenticator authenticator =
+                new JmxAuthenticator(gate, () -> readings.node().ifServing(ServingServices::signIn), passwords);
         String advertisedHost = configuration.advertisedHost(
                 configuration.jmx().map(NodeConfiguration.Jmx::host).orElse(listener.host()));
         JmxServer remote = JmxServer.start(
@@ -70,7 +72,7 @@ public final class JmxEndpoint implements AutoCloseable {
                 CallGuard.before(server, authenticator::caller, trail, operations),
                 authenticator);
         LOG.info("JMX listens on {}:{}", listener.host(), remote.port());
-        return new JmxEndpoint(remote, readings.node().alerts(), new Notifier(readings, beans));
+        return new JmxEndpoint(remote, readings.node().local().alerts(), new Notifier(readings, beans));
     }
 
     private static void registerPlatformBeans(MBeanServer server) {

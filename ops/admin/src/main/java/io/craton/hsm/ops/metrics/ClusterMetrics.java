@@ -14,10 +14,10 @@ import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.core.hsm.TokenView.PinStanding;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.metrics.Metric.Unit;
 import io.craton.hsm.ops.metrics.MetricGroup.Instance;
 import io.craton.hsm.ops.metrics.MetricGroup.Label;
-import io.craton.hsm.ops.route.cluster.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -97,15 +97,13 @@ public final class ClusterMetrics {
             .with(flag(
                     "serving",
                     "Whether the node serves applications.",
-                    it -> Boolean.TRUE.equals(it.node().serving())))
+                    it -> it.node().serving()))
             .with(flag(
-                    "draining",
-                    "Whether the node is drained.",
-                    it -> Boolean.TRUE.equals(it.node().draining())))
+                    "draining", "Whether the node is drained.", it -> it.node().draining()))
             .with(flag(
                     "recovering",
                     "Whether the node started without data and does not count towards a quorum yet.",
-                    it -> Boolean.TRUE.equals(it.node().recovering())))
+                    it -> it.node().recovering()))
             .with(text(
                     "leads",
                     "Raft groups that the node leads, separated by spaces.",
@@ -214,21 +212,20 @@ public final class ClusterMetrics {
 
         Optional<Long> lastContactSeconds() {
             return Optional.ofNullable(node.lastContact())
-                    .map(last -> Math.max(
-                            0, Duration.between(Instant.parse(last), now).toSeconds()));
+                    .map(last -> Math.max(0, Duration.between(last, now).toSeconds()));
         }
 
         Map<String, Long> expiryByUse() {
             return node.certificates().stream()
                     .collect(toMap(
-                            ClusterView.Certificate::use,
-                            it -> Instant.parse(it.notAfter()).getEpochSecond()));
+                            ClusterView.Certificate::use, it -> it.notAfter().getEpochSecond()));
         }
 
         String earliestExpiry() {
             return node.certificates().stream()
                     .map(ClusterView.Certificate::notAfter)
-                    .min(Comparator.comparing(Instant::parse))
+                    .min(Comparator.naturalOrder())
+                    .map(Instant::toString)
                     .orElse("");
         }
     }

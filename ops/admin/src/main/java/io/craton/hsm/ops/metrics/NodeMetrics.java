@@ -21,7 +21,7 @@ import io.craton.hsm.ops.metrics.Metric.Unit;
 import io.craton.hsm.ops.metrics.MetricGroup.Instance;
 import io.craton.hsm.ops.metrics.MetricGroup.Label;
 import io.craton.hsm.ops.operators.SignInCount;
-import io.craton.hsm.ops.route.cluster.MechanismView;
+import io.craton.hsm.ops.route.cluster.MechanismResource;
 import io.craton.hsm.ops.route.cluster.Quantiles;
 import java.time.Duration;
 import java.time.Instant;
@@ -217,7 +217,7 @@ public final class NodeMetrics {
                 .flatMap(mechanism ->
                         Stream.of(Operation.values()).map(operation -> new Crypto(mechanism, operation, node)))
                 .filter(it -> it.mechanism().does(it.operation()) || it.use().isPresent())
-                .map(it -> Instance.of(it, it.mechanism().name(), MechanismView.word(it.operation())))
+                .map(it -> Instance.of(it, it.mechanism().name(), MechanismResource.word(it.operation())))
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.ServingServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,9 +46,9 @@ public final class SlotReadings {
 
     /** The slots with tokens, in order. Asks the leaders only after a change, and then blocks for at most a second. */
     synchronized List<SlotId> slots() {
-        OptionalLong change = OptionalLong.of(node.tokenChanges());
+        OptionalLong change = OptionalLong.of(node.local().status().tokenChanges());
         if (!change.equals(listedAtChange) && System.nanoTime() - listedNanos >= MAX_AGE_NANOS) {
-            node.admin().ifPresent(admin -> {
+            node.ifServing(ServingServices::admin).ifPresent(admin -> {
                 TokenSlots listed = admin.tokenSlots(System.nanoTime() + DEADLINE_NANOS);
                 used.addAll(listed.all());
                 used.retainAll(listed.all());
@@ -72,7 +73,8 @@ public final class SlotReadings {
         if (known != null && System.nanoTime() - known.nanos() < MAX_AGE_NANOS) {
             return known.token();
         }
-        Optional<TokenDescription> token = node.admin().flatMap(admin -> fetch(admin, slot));
+        Optional<TokenDescription> token =
+                node.ifServing(ServingServices::admin).flatMap(admin -> fetch(admin, slot));
         readings.put(slot, new Reading(token, System.nanoTime()));
         if (isEmpty(token)) {
             used.remove(slot);

@@ -9,12 +9,13 @@ import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.ops.alerts.AlertBoard;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.backup.BackupRuns;
-import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.devices.DeviceService;
 import io.craton.hsm.ops.operators.SignInCount;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.cluster.ClusterView;
+import io.craton.hsm.ops.route.ServingServices;
+import io.craton.hsm.ops.route.cluster.ClusterViews;
 import io.craton.hsm.raft.StorageStatus;
 import java.time.Instant;
 import java.util.HashMap;
@@ -38,10 +39,10 @@ public final class Snapshot {
         NodeAccess node = readings.node();
         this.readings = readings;
         this.time = readings.clock().instant();
-        this.self = node.self();
-        this.alerts = node.alerts().latest();
-        this.cluster = node.admin()
-                .map(admin -> ClusterView.of(
+        this.self = node.local().status().describe();
+        this.alerts = node.local().alerts().latest();
+        this.cluster = node.ifServing(ServingServices::admin)
+                .map(admin -> ClusterViews.of(
                         readings.clusterName(), admin.self(), admin.lastKnown(), alerts.alerts(), node.sealedNodes()));
     }
 
@@ -59,7 +60,7 @@ public final class Snapshot {
     }
 
     BackupRuns backupRuns() {
-        return readings.node().backups().map(BackupScheduler::latest).orElse(BackupRuns.NONE);
+        return readings.node().local().backups().latest();
     }
 
     NodeDescription self() {
@@ -67,15 +68,15 @@ public final class Snapshot {
     }
 
     Optional<ClusterTime> clusterTime() {
-        return readings.node().admin().map(AdminService::time);
+        return readings.node().ifServing(ServingServices::admin).map(AdminService::time);
     }
 
     List<DeviceService.Use> devices() {
-        return readings.node().devices().map(DeviceService::uses).orElse(List.of());
+        return readings.node().local().devices().uses();
     }
 
-    Optional<StorageStatus> storage() {
-        return readings.node().storage();
+    StorageStatus storage() {
+        return readings.node().local().status().storage();
     }
 
     List<SignInCount> signIns() {
@@ -83,16 +84,19 @@ public final class Snapshot {
     }
 
     Optional<NodeMemory> memory() {
-        return readings.node().memory();
+        return readings.node().ifServing(ServingServices::memory);
     }
 
     Optional<KeyUseCollector> keyUses() {
-        return readings.node().keyUses();
+        return readings.node().ifServing(ServingServices::keyUses);
     }
 
     /** The busiest first. */
     List<ApplicationCounts> applications() {
-        return readings.node().applicationCounts();
+        return readings.node()
+                .ifServing(ServingServices::traffic)
+                .map(it -> it.counts())
+                .orElse(List.of());
     }
 
     /** The slots with tokens. Blocks for at most one second. */

@@ -39,6 +39,6 @@ final class StorageMetrics {
     private StorageMetrics() {}
 
     private static List<Instance<StorageStatus>> status(Snapshot snapshot) {
-        return snapshot.storage().stream().map(status -> Instance.of(status)).toList();
+        return List.of(Instance.of(snapshot.storage()));
     }
 }

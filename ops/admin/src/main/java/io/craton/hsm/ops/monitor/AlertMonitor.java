@@ -12,13 +12,13 @@ import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.alerts.AlertLog;
 import io.craton.hsm.ops.alerts.SharedAlerts;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.config.AlertSettings;
 import io.craton.hsm.ops.config.NodeConfiguration;
-import io.craton.hsm.ops.devices.DeviceService;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
-import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.cluster.ClusterView;
+import io.craton.hsm.ops.route.ServingServices;
+import io.craton.hsm.ops.route.cluster.ClusterViews;
 import io.craton.hsm.ops.route.token.DeviceViews;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -110,13 +109,12 @@ public final class AlertMonitor implements AutoCloseable {
         this.tracker = new AlertTracker(settings.delay(), nanos);
         this.exchange = new AlertExchange(self, nanos);
         this.pins = new PinCheck(
-                () -> node.admin().map(PinCheck::slots),
-                slot -> node.admin().flatMap(admin -> PinCheck.read(admin, slot)),
+                () -> node.ifServing(ServingServices::admin).map(PinCheck::slots),
+                slot -> node.ifServing(ServingServices::admin).flatMap(admin -> PinCheck.read(admin, slot)),
                 nanos);
         this.rotations = new RotationScheduler(
-                () -> node.hsm()
-                        .flatMap(hsm -> node.admin()
-                                .map(admin -> new RotationScheduler.Tokens(hsm, admin::tokenSlots, node.keyGrants()))),
+                () -> node.ifServing(
+                        it -> new RotationScheduler.Tokens(it.hsm(), it.admin()::tokenSlots, it.keyGrants())),
                 task -> Thread.ofPlatform().daemon().name("craton-rotation").start(task),
                 nanos);
         this.disk = new DiskCheck(self, configuration.node().dataDirectory(), settings);
@@ -141,7 +139,7 @@ public final class AlertMonitor implements AutoCloseable {
     }
 
     public void start() {
-        node.alerts().subscribe(AlertLog::write);
+        node.local().alerts().subscribe(AlertLog::write);
         var _ = worker.scheduleWithFixedDelay(this::poll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -165,13 +163,15 @@ public final class AlertMonitor implements AutoCloseable {
 
     private void step() {
         Optional<AgreedState<SharedAlerts, AlertEvent>> available = state.get().filter(exchange::refresh);
-        available.flatMap(_ -> node.clientCertificates()).ifPresent(ClientCertificateService::refresh);
-        pins.refresh(node.tokenChanges(), System.nanoTime());
-        rotations.poll(node.tokenChanges(), isMetaLeader, System.nanoTime());
-        keyCertificates.poll(node.tokenChanges(), System.nanoTime());
-        lostKeys.poll(
-                node.tokenChanges(), node.devices().map(DeviceService::lostKeys).orElse(Set.of()), System.nanoTime());
-        nodes = node.admin().map(AdminService::lastKnown).orElse(nodes);
+        available.ifPresent(_ -> node.local().clientCertificates().refresh());
+        long changes = node.local().status().tokenChanges();
+        pins.refresh(changes, System.nanoTime());
+        rotations.poll(changes, isMetaLeader, System.nanoTime());
+        keyCertificates.poll(changes, System.nanoTime());
+        lostKeys.poll(changes, node.local().devices().lostKeys(), System.nanoTime());
+        nodes = node.ifServing(ServingServices::admin)
+                .map(AdminService::lastKnown)
+                .orElse(nodes);
         Inputs inputs = new Inputs(
                 nodes,
                 pins.findings(),
@@ -188,14 +188,15 @@ public final class AlertMonitor implements AutoCloseable {
         evaluated = inputs;
         evaluatedNanos = nanos;
         Instant now = TimeOfDay.CLOCK.instant();
-        ClusterView cluster = ClusterView.of(clusterName, self, nodes, List.of(), node.sealedNodes());
+        ClusterView cluster = ClusterViews.of(clusterName, self, nodes, List.of(), node.sealedNodes());
 
         isMetaLeader = leadsMeta(cluster);
         Optional<DiskSpace> space = disk.measure();
-        available.flatMap(_ -> node.attestation()).ifPresent(expiry::refresh);
+        available.flatMap(_ -> node.ifServing(ServingServices::attestation)).ifPresent(expiry::refresh);
         tracker.update(findings(cluster, space, now, nanos), exchange.startTimes(), now, nanos);
         List<String> members = nodes.stream().map(NodeAnswer::node).toList();
-        node.alerts()
+        node.local()
+                .alerts()
                 .post(new AlertBoard.Evaluation(all(members), exchange.known().lastBackup(), space));
         // Until all tokens have been read, a report would drop their alerts and lose the start times.
         Optional<List<Alert>> shared = isMetaLeader && pins.isComplete() && rotations.isComplete()
@@ -210,45 +211,43 @@ public final class AlertMonitor implements AutoCloseable {
         found.addAll(ClusterChecks.ofSymptoms(symptoms.get()));
         ClusterChecks.ofBackup(clusterName, exchange.known(), settings.backupAge(), now)
                 .ifPresent(found::add);
-        node.backups()
-                .map(backups -> backups.latest().problem())
-                .filter(problem -> !problem.isEmpty())
-                .ifPresent(problem -> found.add(Finding.shared(AlertKind.BACKUP_FAILED, clusterName, problem + ".")));
+        String backupProblem = node.local().backups().latest().problem();
+        if (!backupProblem.isEmpty()) {
+            found.add(Finding.shared(AlertKind.BACKUP_FAILED, clusterName, backupProblem + "."));
+        }
         found.addAll(pins.findings());
         found.addAll(DeviceChecks.of(new DeviceViews(node), pins.devices()));
         found.addAll(lostKeys.findings());
         found.addAll(KeyScheduleCheck.of(rotations.overdue()));
         space.flatMap(disk::check).ifPresent(found::add);
-        node.memory()
+        node.ifServing(ServingServices::memory)
                 .flatMap(memory -> MemoryCheck.of(self, memory, pins::token))
                 .ifPresent(found::add);
         found.addAll(replicaFindings());
         found.addAll(storage.ofFiles(now));
         found.addAll(expiry.check(now));
         found.addAll(keyCertificates.findings());
-        node.clientCertificates().ifPresent(clients -> found.addAll(expiry.check(clients, now)));
-        node.applications()
+        found.addAll(expiry.check(node.local().clientCertificates(), now));
+        node.ifServing(ServingServices::applications)
                 .ifPresent(it -> found.addAll(CredentialCheck.of(it.current().applications(), now)));
         if (settings.plainKeyFile()
-                && node.keyProtection()
+                && node.ifServing(ServingServices::keyProtection)
                         .filter(KeyProtectionService::hasPlainFile)
                         .isPresent()) {
             found.add(Finding.local(
                     AlertKind.PLAIN_KEY_FILE, self, "Its disk opens every token that is unattended or logged in."));
         }
-        node.admin()
+        node.ifServing(ServingServices::admin)
                 .flatMap(admin -> ClockCheck.of(
                         self, admin.time(), cluster.failureTolerance().quorum()))
                 .ifPresent(found::add);
         found.addAll(rejections.check(rejectedCalls.get(), nanos));
-        found.addAll(ClusterChecks.ofAudit(node.audit().problems(), cluster));
+        found.addAll(ClusterChecks.ofAudit(node.local().audit().problems(), cluster));
         return found;
     }
 
     private List<Finding> replicaFindings() {
-        return node.storage()
-                .map(it -> storage.ofReplicas(it, TimeOfDay.CLOCK.instant()))
-                .orElse(List.of());
+        return storage.ofReplicas(node.local().status().storage(), TimeOfDay.CLOCK.instant());
     }
 
     /** The alerts of the whole cluster. Those that several nodes report are combined. */

@@ -2,14 +2,14 @@ package io.craton.hsm.ops.monitor;
 
 import static io.craton.hsm.ops.monitor.Finding.shared;
 
+import io.craton.hsm.audit.AuditProblem;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.alerts.SharedAlerts;
-import io.craton.hsm.audit.AuditProblem;
-import io.craton.hsm.ops.route.cluster.ClusterView;
-import io.craton.hsm.ops.route.cluster.ClusterView.Member;
-import io.craton.hsm.ops.route.cluster.ClusterView.Node;
-import io.craton.hsm.ops.route.cluster.ClusterView.Replica;
+import io.craton.hsm.ops.api.cluster.ClusterView;
+import io.craton.hsm.ops.api.cluster.ClusterView.Member;
+import io.craton.hsm.ops.api.cluster.ClusterView.Node;
+import io.craton.hsm.ops.api.cluster.ClusterView.Replica;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -69,9 +69,8 @@ final class ClusterChecks {
     }
 
     private static String silence(Node node, ClusterView cluster) {
-        String last = node.lastContact();
-        return "It has not responded to " + cluster.answeredBy()
-                + (last == null ? "." : " since " + time(Instant.parse(last)) + ".");
+        Instant last = node.lastContact();
+        return "It has not responded to " + cluster.answeredBy() + (last == null ? "." : " since " + time(last) + ".");
     }
 
     /** Reports causes rather than their effects: a failed or leaving node also drains and closes its gateway. */
@@ -92,10 +91,10 @@ final class ClusterChecks {
         if (!node.name().equals(cluster.answeredBy()) && node.groups().stream().anyMatch(replica -> !replica.alive())) {
             found.add(shared(AlertKind.STORAGE_FAULT, node.name(), "One of its replicas has stopped."));
         }
-        if (Boolean.TRUE.equals(node.draining())) {
+        if (node.draining()) {
             found.add(shared(AlertKind.NODE_DRAINED, node.name(), "It accepts no leadership and reports not ready."));
         }
-        if (Boolean.FALSE.equals(node.serving()) && cluster.failureTolerance().quorum()) {
+        if (node.answers() && !node.serving() && cluster.failureTolerance().quorum()) {
             found.add(
                     shared(
                             AlertKind.NODE_NOT_SERVING,
@@ -106,7 +105,7 @@ final class ClusterChecks {
     }
 
     private static Optional<Finding> ofLag(Node node, long maxLagEntries) {
-        if (Boolean.TRUE.equals(node.recovering())) {
+        if (node.recovering()) {
             return Optional.of(shared(
                     AlertKind.NODE_LAGGING,
                     node.name(),

@@ -15,6 +15,7 @@ import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.ServingServices;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -59,7 +60,8 @@ final class KeyCertificateCheck {
 
     /** @param change increases with every change of a token */
     void poll(long change, long nanos) {
-        node.admin().ifPresent(admin -> scan.poll(new Seen(change, admin.time().today()), nanos));
+        node.ifServing(ServingServices::admin)
+                .ifPresent(admin -> scan.poll(new Seen(change, admin.time().today()), nanos));
     }
 
     private Optional<Finding> check(KeyService keys) {

@@ -11,6 +11,7 @@ import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.keys.KeyCaller;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.ServingServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -74,8 +75,8 @@ final class TokenScan {
 
     /** @param inputs everything that the findings depend on; they are not read again while it stays equal */
     void poll(Record inputs, long nanos) {
-        HsmService hsm = node.hsm().orElse(null);
-        AdminService admin = node.admin().orElse(null);
+        HsmService hsm = node.ifServing(ServingServices::hsm).orElse(null);
+        AdminService admin = node.ifServing(ServingServices::admin).orElse(null);
         if (hsm == null || admin == null || nanos - nextNanos < 0) {
             return;
         }

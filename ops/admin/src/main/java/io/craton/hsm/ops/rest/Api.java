@@ -3,7 +3,6 @@ package io.craton.hsm.ops.rest;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.admin.TrafficHistory;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.backup.TokenBackupFiles;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
@@ -11,6 +10,7 @@ import io.craton.hsm.ops.route.Access;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.Route.Text;
+import io.craton.hsm.ops.route.ServingServices;
 import io.craton.hsm.ops.route.TokenResolver;
 import io.craton.hsm.ops.route.UnknownOutcome;
 import io.craton.hsm.ops.route.application.ApplicationResource;
@@ -57,8 +57,13 @@ import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
 import io.craton.hsm.ops.route.token.TokenResource;
 import io.craton.hsm.ops.route.token.UnattendedResource;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -101,7 +106,8 @@ public final class Api {
                         new ClusterKeyResource(node).routes(),
                         new KeyProtectionResource(node).routes(),
                         new CeremonyResource(node).routes(),
-                        UnsealResource.routes(() -> node.keyProtection().map(KeyProtectionService::unsealing)),
+                        UnsealResource.routes(() ->
+                                node.ifServing(ServingServices::keyProtection).map(KeyProtectionService::unsealing)),
                         new ClientCertificateResource(node).routes(),
                         new NodeResource(node, cluster).routes(),
                         new BackupResource(node).routes(),
@@ -143,22 +149,20 @@ public final class Api {
                 .flatMap(List::stream)
                 .<Route<?, ?>>map(route -> tokens.before(approvals.before(UnknownOutcome.reportedBy(route))))
                 .toList());
-        routes.add(new Route<>(
+        routes.add(Route.ofText(
                 AdminOperation.METRICS_READ,
                 openMetrics ? Access.Open.OPEN : Access.of(AdminOperation.METRICS_READ),
-                Nothing.class,
-                Text.class,
-                _ -> metrics.get(),
-                200));
-        List<Route<?, ?>> documented = new ArrayList<>(routes);
-        documented.add(document(""));
-        String document = OpenApi.text(OpenApi.document(documented, version));
-        routes.add(document(document));
+                metrics));
+        routes.add(Route.ofText(AdminOperation.API_DESCRIBE, Access.Open.OPEN, Api::document));
         return List.copyOf(routes);
     }
 
-    private static Route<Nothing, Text> document(String text) {
-        return new Route<>(
-                AdminOperation.API_DESCRIBE, Nothing.class, Text.class, _ -> new Text("application/json", text));
+    /** The build copies the document from {@code docs/reference}, where {@code OpenApiTest} keeps it current. */
+    private static Text document() {
+        try (InputStream in = Objects.requireNonNull(Api.class.getResourceAsStream("admin-api.openapi.json"))) {
+            return new Text("application/json", new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -1,12 +1,11 @@
 package io.craton.hsm.ops.rest;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.cluster.Health;
 import io.craton.hsm.ops.keyring.unseal.UnsealService;
 import io.craton.hsm.ops.route.Access;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.Route.Text;
-import io.craton.hsm.ops.route.cluster.HealthResource.Health;
 import io.craton.hsm.ops.route.cluster.UnsealResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +30,7 @@ public final class SealedApi {
     public static List<Route<?, ?>> healthRoutes(Supplier<String> waitingFor) {
         return Stream.of(AdminOperation.values())
                 .filter(operation -> operation.path().startsWith(Api.HEALTH))
-                .<Route<?, ?>>map(operation -> new Route<>(operation, Nothing.class, Health.class, _ -> {
+                .<Route<?, ?>>map(operation -> Route.of(Health.endpoint(operation), _ -> {
                     boolean ok =
                             operation == AdminOperation.HEALTH_LIVE || operation == AdminOperation.HEALTH_SAFE_TO_STOP;
                     return new Health(ok, "sealed: " + waitingFor.get());
@@ -42,13 +41,10 @@ public final class SealedApi {
     public static List<Route<?, ?>> routes(UnsealService service, Supplier<String> waitingFor) {
         List<Route<?, ?>> routes = new ArrayList<>(healthRoutes(waitingFor));
         routes.addAll(UnsealResource.routes(() -> Optional.of(service)));
-        routes.add(new Route<>(
+        routes.add(Route.ofText(
                 AdminOperation.METRICS_READ,
                 Access.Open.OPEN,
-                Nothing.class,
-                Text.class,
-                _ -> new Text("text/plain; version=0.0.4; charset=utf-8", METRICS),
-                200));
+                () -> new Text("text/plain; version=0.0.4; charset=utf-8", METRICS)));
         return List.copyOf(routes);
     }
 }

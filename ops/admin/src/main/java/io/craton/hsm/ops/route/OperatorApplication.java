@@ -45,13 +45,13 @@ public final class OperatorApplication {
 
     /** Closes the application's session, logs it out on all nodes and removes its state from the token. */
     public void leave(NodeAccess node, SlotId slot, long deadlineNanos) {
-        node.admin().ifPresent(admin -> {
+        node.ifServing(ServingServices::admin).ifPresent(admin -> {
             if (admin.evictApplication(slot, application, request(), deadlineNanos)
                     instanceof Outcome.Refused<Outcome.Unit>(Fault fault, var _)) {
                 LOG.warn("failed to close an operator's session in slot {}: {}", slot.value(), fault);
             }
         });
-        node.hsm().ifPresent(hsm -> hsm.applicationEnded(application));
+        node.ifServing(ServingServices::hsm).ifPresent(hsm -> hsm.applicationEnded(application));
     }
 
     /** The key service for one call without a login. It reads keys, and changes their states and limits. */
@@ -71,9 +71,9 @@ public final class OperatorApplication {
 
     static KeyService keys(NodeAccess node, KeyCaller caller) {
         return new KeyService(
-                node.hsm().orElseThrow(ServingNode::starting),
-                node.admin().orElseThrow(ServingNode::starting).time(),
-                node.keyGrants(),
+                node.serving().hsm(),
+                node.serving().admin().time(),
+                node.serving().keyGrants(),
                 caller);
     }
 }

@@ -21,6 +21,11 @@ public final class Periods {
 
     /** A time in ISO 8601, to the second. */
     public static String time(long millis) {
-        return Instant.ofEpochSecond(millis / 1_000).toString();
+        return instant(millis).toString();
+    }
+
+    /** The time, to the second. */
+    public static Instant instant(long millis) {
+        return Instant.ofEpochSecond(Math.floorDiv(millis, 1_000L));
     }
 }

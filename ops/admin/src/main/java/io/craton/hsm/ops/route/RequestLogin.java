@@ -14,6 +14,7 @@ import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.keys.KeyCaller;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.Problem;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -29,7 +30,7 @@ public final class RequestLogin implements AutoCloseable {
 
     private record Session(NodeAccess node, OperatorApplication caller, SessionHandle handle) {
         static Session open(NodeAccess node, ApiCall<?> api, SlotId slot, Consumer<Session> logIn) {
-            HsmService hsm = ServingNode.hsm(node);
+            HsmService hsm = node.serving().hsm();
             OperatorApplication caller =
                     new OperatorApplication(hsm, api.caller().id());
             try {
@@ -48,7 +49,7 @@ public final class RequestLogin implements AutoCloseable {
         }
 
         Outcome<Outcome.Unit> ask(ApiCall<?> api, HsmRequest<Outcome.Unit> request) {
-            return call(api, call -> ServingNode.hsm(node).ask(call, request));
+            return call(api, call -> node.serving().hsm().ask(call, request));
         }
 
         synchronized <T> T call(ApiCall<?> api, Function<Call, T> request) {
@@ -127,7 +128,7 @@ public final class RequestLogin implements AutoCloseable {
             }
             case TokenCredential.UserPin pin -> {
                 Secret copy =
-                        pin.copyInto(ServingNode.hsm(opened.node()).secrets()).orElseThrow(RequestLogin::pinRequired);
+                        pin.copyInto(opened.node().serving().hsm().secrets()).orElseThrow(RequestLogin::pinRequired);
                 Outcome<Outcome.Unit> login = opened.ask(api, new HsmRequest.Login(opened.handle(), Role.USER, copy));
                 if (login.isRefused(Fault.PIN_INCORRECT) || login.isRefused(Fault.PIN_LOCKED)) {
                     // Further requests with it would lock the PIN for everyone.
@@ -155,7 +156,7 @@ public final class RequestLogin implements AutoCloseable {
                         new HsmRequest.Login(
                                 opened.handle(),
                                 Role.SECURITY_OFFICER,
-                                pin.into(ServingNode.hsm(node).secrets())))));
+                                pin.into(node.serving().hsm().secrets())))));
         try {
             return work.apply(session.keys(api));
         } finally {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -9,9 +10,11 @@ import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.TokenSelector;
 import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.api.Digested;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.Unrecorded;
+import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.net.URLEncoder;
@@ -58,6 +61,18 @@ public record RequestText(String shown, List<Pin> secrets) {
         List<Pin> secrets = new ArrayList<>();
         JsonNode fields = json(request, secrets);
         return new RequestText(visible(route.method() + " " + path + (fields.isEmpty() ? "" : " " + fields)), secrets);
+    }
+
+    /** The fields in a {@link #shown} text. */
+    public static Map<String, Object> fieldsIn(String shown) {
+        String[] parts = shown.split(" ", 3);
+        try {
+            return parts.length < 3
+                    ? Map.of()
+                    : ApiJson.MAPPER.readerForMapOf(Object.class).readValue(parts[2]);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The text to store for this request. */

@@ -5,7 +5,10 @@ import io.craton.hsm.core.admin.HttpMethod;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.FormEncoded;
+import io.craton.hsm.ops.api.Nothing;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -30,55 +33,39 @@ public record Route<Q extends Record, R>(
         @Nullable Function<ApiCall<Q>, ChangeSummary> describer,
         @Nullable Function<ApiCall<Q>, Impact> assessor,
         UnaryOperator<ApiCall<Q>> resolver) {
-    /** A route that responds with status 200. */
+    /** @param handler returns the response or throws a {@link Refusal}; blocks at most until the call's deadline */
     public static <Q extends Record, R extends Record> Route<Q, R> of(
             Endpoint<Q, R> endpoint, Function<ApiCall<Q>, R> handler) {
-        return new Route<>(endpoint.operation(), endpoint.request(), endpoint.response(), handler);
-    }
-
-    /** A route that responds with status 200. */
-    public Route(AdminOperation operation, Class<Q> request, Class<R> response, Function<ApiCall<Q>, R> handler) {
-        this(operation, request, response, handler, 200);
-    }
-
-    public Route(
-            AdminOperation operation,
-            Class<Q> request,
-            Class<R> response,
-            Function<ApiCall<Q>, R> handler,
-            int status) {
-        this(operation, Access.of(operation), request, response, handler, status);
-    }
-
-    /** @param handler returns the response or throws a {@link Refusal}; blocks at most until the call's deadline */
-    public Route(
-            AdminOperation operation,
-            Access access,
-            Class<Q> request,
-            Class<R> response,
-            Function<ApiCall<Q>, R> handler,
-            int status) {
-        this(
+        AdminOperation operation = endpoint.operation();
+        return new Route<>(
                 operation,
-                access,
-                request,
-                response,
+                Access.of(operation),
+                endpoint.request(),
+                endpoint.response(),
                 call -> new RouteResult.Value<>(handler.apply(call)),
-                status,
+                200,
                 null,
                 null,
                 UnaryOperator.identity());
     }
 
-    /**
-     * Marks a request whose body is a form ({@code application/x-www-form-urlencoded}) instead of JSON. Unknown fields
-     * are ignored.
-     */
-    public interface FormEncoded {}
+    /** A route whose response is not JSON, and so has no {@link Endpoint}. */
+    public static Route<Nothing, Text> ofText(AdminOperation operation, Access access, Supplier<Text> text) {
+        return new Route<>(
+                operation,
+                access,
+                Nothing.class,
+                Text.class,
+                _ -> new RouteResult.Value<>(text.get()),
+                200,
+                null,
+                null,
+                UnaryOperator.identity());
+    }
 
-    /** A response that chooses its own HTTP status, such as a failed health check. */
-    public interface WithStatus {
-        int status();
+    /** Returns this route with the status 201 for success. */
+    public Route<Q, R> creating() {
+        return new Route<>(operation, access, request, response, handler, 201, describer, assessor, resolver);
     }
 
     /** A response that is not JSON. */
@@ -95,7 +82,7 @@ public record Route<Q extends Record, R>(
         try {
             return handler.handle(call);
         } catch (Refusal refusal) {
-            return new RouteResult.Refused<>(Problem.of(refusal));
+            return new RouteResult.Refused<>(Refusals.problem(refusal));
         }
     }
 

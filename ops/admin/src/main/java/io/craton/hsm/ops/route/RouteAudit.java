@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route;
 
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
@@ -8,9 +9,10 @@ import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.Problem;
 import io.craton.hsm.ops.api.ResultOnRecord;
 import io.craton.hsm.ops.api.Verdict;
-import io.craton.hsm.audit.OperatorTrail;
+import io.craton.hsm.ops.api.operator.PendingApproval;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -169,7 +171,8 @@ public final class RouteAudit {
 
     private static List<Act.Detail> details(Map<String, ?> values) {
         List<Act.Detail> details = new ArrayList<>();
-        values.forEach((name, value) -> details.add(Act.detail(name, value)));
+        values.forEach((name, value) -> details.addAll(
+                value instanceof Record nested ? details(withoutSecrets(nested)) : List.of(Act.detail(name, value))));
         return details;
     }
 

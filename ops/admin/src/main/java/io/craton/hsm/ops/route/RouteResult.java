@@ -2,6 +2,8 @@ package io.craton.hsm.ops.route;
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.Problem;
+import io.craton.hsm.ops.api.operator.PendingApproval;
 import java.util.List;
 
 /**

@@ -64,7 +64,7 @@ public final class TokenResolver {
      * while others have no leader. Applications can give two tokens the same label.
      */
     SlotId labelled(String label, SlotSet own, ApiCall<?> call) {
-        TokenSlots used = ServingNode.admin(node).tokenSlots(deadline(call));
+        TokenSlots used = node.serving().admin().tokenSlots(deadline(call));
         long deadline = deadline(call);
         Map<SlotId, Outcome<String>> labels = used.found().stream()
                 .filter(own::has)
@@ -88,7 +88,8 @@ public final class TokenResolver {
 
     /** Empty for an empty slot. */
     Outcome<String> label(SlotId slot, long deadlineNanos) {
-        return ServingNode.admin(node)
+        return node.serving()
+                .admin()
                 .token(slot, deadlineNanos)
                 .map(token -> token.view().initialized() ? token.view().label() : "");
     }

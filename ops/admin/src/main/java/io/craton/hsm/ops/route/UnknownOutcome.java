@@ -5,6 +5,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.Problem;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

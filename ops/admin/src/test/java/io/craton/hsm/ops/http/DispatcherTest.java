@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -21,16 +22,18 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.FormEncoded;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.Problem;
 import io.craton.hsm.ops.api.Verdict;
-import io.craton.hsm.audit.MemoryTrail;
+import io.craton.hsm.ops.api.operator.PendingApproval;
 import io.craton.hsm.ops.http.CallerGate.Decision;
-import io.craton.hsm.ops.route.PendingApproval;
-import io.craton.hsm.ops.route.Problem;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.TokenCredential;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +58,7 @@ class DispatcherTest {
     private final Dispatcher dispatcher = new Dispatcher((_, _) -> caller, trail.operators());
 
     private final Route<Order, Receipt> plainOrder =
-            new Route<>(AdminOperation.TOKEN_INIT, Order.class, Receipt.class, call -> {
+            Route.of(new Endpoint<>(AdminOperation.TOKEN_INIT, Order.class, Receipt.class), call -> {
                 lastPin = call.request().pin();
                 return switch (call.request().name()) {
                     case "refused" -> Refusal.valueOf(Outcome.<Receipt>refused(Fault.PIN_LOCKED));
@@ -71,8 +74,8 @@ class DispatcherTest {
     private final Route<Order, Receipt> order =
             plainOrder.handledBy(call -> switch (call.request().name()) {
                 case "waits" ->
-                    new RouteResult.Pending<>(
-                            new PendingApproval("a1", "Drain", 2, carriedOut.get(), "2026-12-21T10:00:00Z", "Wait."));
+                    new RouteResult.Pending<>(new PendingApproval(
+                            "a1", "Drain", 2, carriedOut.get(), Instant.parse("2026-12-21T10:00:00Z"), "Wait."));
                 case "approved" ->
                     new RouteResult.Approved<>(
                             new RouteResult.Value<>(new Receipt(carriedOut.incrementAndGet(), "")),
@@ -81,10 +84,8 @@ class DispatcherTest {
                 default -> plainOrder.handle(call);
             });
 
-    private final Route<Query, Receipt> query = new Route<>(
-            AdminOperation.TOKEN_LIST,
-            Query.class,
-            Receipt.class,
+    private final Route<Query, Receipt> query = Route.of(
+            new Endpoint<>(AdminOperation.TOKEN_LIST, Query.class, Receipt.class),
             call -> new Receipt(
                     call.request().limit() == null ? -1 : call.request().limit(), ""));
 
@@ -121,8 +122,8 @@ class DispatcherTest {
     @Test
     void auditsAFailedTestAsAFailure() {
         for (String failure : List.of("", "The server does not answer.")) {
-            Route<Order, Tested> test =
-                    new Route<>(AdminOperation.TOKEN_INIT, Order.class, Tested.class, _ -> new Tested(failure));
+            Route<Order, Tested> test = Route.of(
+                    new Endpoint<>(AdminOperation.TOKEN_INIT, Order.class, Tested.class), _ -> new Tested(failure));
             ApiRequest request = request("{\"name\":\"x\",\"pin\":\"1234\"}", "application/json", null);
             assertThat(dispatcher.serve(test, request).status()).isEqualTo(200);
         }
@@ -343,8 +344,9 @@ class DispatcherTest {
 
     @Test
     void readsAFormIfARouteTakesOneAndPassesOverWhatItDoesNotName() throws IOException {
-        Route<Told, Told> form =
-                new Route<>(AdminOperation.SIGN_IN_BACK_CHANNEL_LOGOUT, Told.class, Told.class, call -> call.request());
+        Route<Told, Told> form = Route.of(
+                new Endpoint<>(AdminOperation.SIGN_IN_BACK_CHANNEL_LOGOUT, Told.class, Told.class),
+                call -> call.request());
         String type = "application/x-www-form-urlencoded; charset=utf-8";
         ApiResponse answer = dispatcher.serve(form, request("other=1&word=a%20b+c&other=2", type, null));
         assertThat(json(answer).get("word").asText()).isEqualTo("a b c");
@@ -360,7 +362,7 @@ class DispatcherTest {
                 "wrong-content-type");
     }
 
-    record Told(String word) implements Route.FormEncoded {}
+    record Told(String word) implements FormEncoded {}
 
     @Test
     void wipesTheBody() {
@@ -377,8 +379,8 @@ class DispatcherTest {
         }
         byte[] refused = "{\"pin\":\"1234\",\"name\":\"x\",\"count\":\"many\"}".getBytes(UTF_8);
         RequestPins pins = new RequestPins();
-        assertThatThrownBy(() -> ApiJson.readBody(refused, Order.class, pins))
-                .isInstanceOf(ApiJson.MalformedException.class);
+        assertThatThrownBy(() -> RequestJson.readBody(refused, Order.class, pins))
+                .isInstanceOf(RequestJson.MalformedException.class);
         assertThat(pins)
                 .extracting("pins", list(Pin.class))
                 .singleElement()

@@ -3,13 +3,14 @@ package io.craton.hsm.ops.http;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
-import io.craton.hsm.audit.MemoryTrail;
-import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.listener.ListenerSettings;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.route.Route;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,8 +49,8 @@ class HeldConnectionsTest {
     void start() throws IOException {
         TlsFiles files = TestAuthority.create(directory, "ca").issue("n1");
         tls = TestAuthority.foreign(files);
-        Route<Said, Said> echo =
-                new Route<>(AdminOperation.SIGN_IN_PASSWORD, Said.class, Said.class, call -> call.request());
+        Route<Said, Said> echo = Route.of(
+                new Endpoint<>(AdminOperation.SIGN_IN_PASSWORD, Said.class, Said.class), call -> call.request());
 
         listener = ApiListener.start(
                 "test",

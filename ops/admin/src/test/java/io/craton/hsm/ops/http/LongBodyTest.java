@@ -2,6 +2,7 @@ package io.craton.hsm.ops.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -9,11 +10,11 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.listener.ListenerSettings;
 import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.token.TokenBackupApi;
-import io.craton.hsm.audit.MemoryTrail;
-import io.craton.hsm.listener.ListenerSettings;
 import io.craton.hsm.ops.route.Route;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -41,8 +42,9 @@ class LongBodyTest {
                                 ? new CallerGate.Decision.Known(officer)
                                 : CallerGate.Decision.Anonymous.ANONYMOUS,
                         new MemoryTrail().operators(),
-                        List.of(new Route<>(
-                                AdminOperation.TOKEN_BACKUP_UPLOAD, Nothing.class, Done.class, _ -> Done.DONE)));
+                        List.of(Route.of(
+                                new Endpoint<>(AdminOperation.TOKEN_BACKUP_UPLOAD, Nothing.class, Done.class),
+                                _ -> Done.DONE)));
                 HttpClient client =
                         HttpClient.newBuilder().sslContext(tls.context()).build()) {
             HttpRequest.Builder request = HttpRequest.newBuilder(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -13,7 +14,6 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.Verdict;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.rest.Api;
@@ -68,7 +68,7 @@ class RoutePermissionTest {
 
     @BeforeEach
     void declareRoutes() throws Exception {
-        NodeAccess away = FakeNode.AWAY;
+        NodeAccess away = new FakeNode();
         routes = Api.routes(
                 new NodeFiles(directory).load(), away, () -> new Route.Text("text/plain", "numbers"), "test");
     }

@@ -4,19 +4,19 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.settings.ApprovalRules;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.Authentication;
-import io.craton.hsm.ops.api.Done;
-import io.craton.hsm.audit.MemoryTrail;
+import io.craton.hsm.ops.api.cluster.NodeApi;
+import io.craton.hsm.ops.api.operator.PendingApproval;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.metrics.GeneratedSection;
 import io.craton.hsm.ops.metrics.Readings;
@@ -24,15 +24,14 @@ import io.craton.hsm.ops.metrics.SlotReadings;
 import io.craton.hsm.ops.rest.Api;
 import io.craton.hsm.ops.route.ClusterOfTwo;
 import io.craton.hsm.ops.route.FakeNode;
-import io.craton.hsm.ops.route.PendingApproval;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.management.JMX;
@@ -58,8 +57,7 @@ class ClusterOperationsTest {
     }
 
     private final ClusterOfTwo cluster = new ClusterOfTwo();
-    private FakeNode node = new FakeNode(
-            Optional.of(cluster.admin()), Optional.empty(), Optional.empty(), cluster.self(), MemoryTrail.service());
+    private final FakeNode node = new FakeNode(cluster.admin(), cluster.self());
     private final MemoryTrail trail = new MemoryTrail();
 
     @TempDir
@@ -167,7 +165,7 @@ class ClusterOperationsTest {
     /** This node cannot file approval requests, so the approval gate fails closed. */
     @Test
     void refusesAChangeThatOthersHaveToApproveAndNoOther() throws Exception {
-        node = node.with(ApprovalRules.NONE.with(Effect.CLUSTER, 2));
+        node.with(ApprovalRules.NONE.with(Effect.CLUSTER, 2));
         routes = routes(new NodeFiles(directory));
 
         assertThatThrownBy(() -> as(Role.CLUSTER_ADMIN).removeNode("n2", true))
@@ -182,8 +180,8 @@ class ClusterOperationsTest {
     @Test
     void doesNotReportAPendingApprovalAsSuccess() {
         PendingApproval pending =
-                new PendingApproval("00ff", "Drain", 2, 0, "tomorrow", "Request 00ff needs approval.");
-        routes = List.of(new Route<Removal, Done>(AdminOperation.NODE_REMOVE, Removal.class, Done.class, _ -> Done.DONE)
+                new PendingApproval("00ff", "Drain", 2, 0, Instant.MAX, "Request 00ff needs approval.");
+        routes = List.of(Route.of(NodeApi.REMOVE, _ -> new NodeApi.MemberChange("n2", false, ""))
                 .handledBy(_ -> new RouteResult.Pending<>(pending)));
 
         assertThatThrownBy(() -> as(Role.CLUSTER_ADMIN).removeNode("n2", true))

@@ -7,11 +7,11 @@ import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.NodeDescription.Counter;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.actors.view.OperationUse;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.metrics.Metric;
 import io.craton.hsm.ops.metrics.NodeMetrics;
 import io.craton.hsm.ops.metrics.PrometheusExporter;
@@ -94,8 +94,7 @@ class FigureNamesTest {
                 Optional.empty(),
                 new NodeDescription.CryptoStatus(false, ""),
                 List.of());
-        NodeAccess node = new FakeNode(
-                Optional.of(cluster.admin()), Optional.empty(), Optional.empty(), busy, MemoryTrail.service());
+        NodeAccess node = new FakeNode(cluster.admin(), busy);
         return readings(node);
     }
 
@@ -238,7 +237,7 @@ class FigureNamesTest {
 
     @Test
     void aRejoiningNodeReportsNothingAboutTheCluster() {
-        Readings rejoining = readings(FakeNode.AWAY);
+        Readings rejoining = readings(new FakeNode());
         MBeanServer server = MBeanServerFactory.newMBeanServer(Names.DOMAIN);
         var _ = register(server, rejoining, "n1");
 

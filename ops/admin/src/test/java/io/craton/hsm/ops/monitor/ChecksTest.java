@@ -7,6 +7,7 @@ import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.NodeDescription.Role;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
+import io.craton.hsm.audit.AuditProblem;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.application.ApplicationInterface;
@@ -29,9 +30,9 @@ import io.craton.hsm.ops.alerts.AlertBoard.DiskSpace;
 import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.alerts.SharedAlerts;
-import io.craton.hsm.audit.AuditProblem;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.config.AlertSettings;
-import io.craton.hsm.ops.route.cluster.ClusterView;
+import io.craton.hsm.ops.route.cluster.ClusterViews;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,7 +88,7 @@ class ChecksTest {
     }
 
     private static List<String> found(NodeAnswer... nodes) {
-        return ClusterChecks.of(ClusterView.of("prod", "n1", List.of(nodes), List.of()), 100).stream()
+        return ClusterChecks.of(ClusterViews.of("prod", "n1", List.of(nodes), List.of()), 100).stream()
                 .map(it -> it.kind().id() + " " + it.subject())
                 .toList();
     }
@@ -171,7 +172,7 @@ class ChecksTest {
 
     @Test
     void theSilenceOfARemovedNodeIsNoAuditProblem() {
-        ClusterView cluster = ClusterView.of("prod", "n1", List.of(leader(2), silent("n2")), List.of());
+        ClusterView cluster = ClusterViews.of("prod", "n1", List.of(leader(2), silent("n2")), List.of());
         List<AuditProblem> problems = List.of(
                 new AuditProblem(AuditProblem.Kind.FILLING, "n1", "Filling."),
                 new AuditProblem(AuditProblem.Kind.SILENT, "n2", "Silent."),

@@ -17,13 +17,11 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.tls.PemText;
-import io.craton.hsm.ops.route.FakeNode;
+import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.KeyFixture;
-import io.craton.hsm.ops.route.NodeAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -109,17 +107,18 @@ class KeyCertificateCheckTest {
 
     @Test
     void pausesLongerAfterALongScanEvenIfItFails() {
-        NodeAccess node = keys.node();
-        HsmService failing = new ForwardingHsm(node.hsm().orElseThrow()) {
+        Fixture node = keys.node();
+        HsmService failing = new ForwardingHsm(node.hsm) {
             @Override
             public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
                 return Outcome.refused(Fault.DEVICE_ERROR);
             }
         };
         AtomicLong nanos = new AtomicLong();
+        node.served = failing;
         AtomicInteger rounds = new AtomicInteger();
         KeyCertificateCheck slow = new KeyCertificateCheck(
-                new FakeNode(node.admin(), Optional.of(failing), Optional.empty(), node.self(), node.audit()),
+                node,
                 Duration.ofDays(30),
                 round -> {
                     rounds.incrementAndGet();

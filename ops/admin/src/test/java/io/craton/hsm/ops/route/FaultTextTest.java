@@ -10,7 +10,8 @@ class FaultTextTest {
     @Test
     void everyFaultHasACauseAndANextStep() {
         assertThat(Fault.values())
-                .allSatisfy(fault -> assertThat(Problem.of(Refusal.of(fault)).detail())
-                        .matches("[A-Z].+ \\(" + fault + "\\)\\. [A-Z].+\\."));
+                .allSatisfy(
+                        fault -> assertThat(Refusals.problem(Refusal.of(fault)).detail())
+                                .matches("[A-Z].+ \\(" + fault + "\\)\\. [A-Z].+\\."));
     }
 }

@@ -2,37 +2,30 @@ package io.craton.hsm.ops.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.edge.InMemoryNode;
-import io.craton.hsm.auth.Operator;
-import io.craton.hsm.auth.Operator.SecondFactorUse;
-import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Role;
-import io.craton.hsm.auth.settings.ApprovalRules;
-import io.craton.hsm.core.access.AccessPolicy;
-import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.crypto.custody.SoftwareCustodian;
-import io.craton.hsm.crypto.seal.PinWrap;
-import io.craton.hsm.keys.KeyGrants;
-import io.craton.hsm.keys.attest.AttestationService;
-import io.craton.hsm.ops.alerts.AlertBoard;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.Pin;
-import io.craton.hsm.ops.applications.ApplicationService;
-import io.craton.hsm.ops.approvals.ApprovalService;
-import io.craton.hsm.audit.AuditLogService;
 import io.craton.hsm.audit.AuditedHsm;
 import io.craton.hsm.audit.KeyUses;
 import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.audit.RecordNames;
 import io.craton.hsm.audit.Recorder;
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.Operator.SecondFactorUse;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.approval.InMemoryApprovalState;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.crypto.custody.SoftwareCustodian;
+import io.craton.hsm.crypto.seal.PinWrap;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.Problem;
+import io.craton.hsm.ops.api.operator.PendingApproval;
+import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.backup.TokenBackups;
-import io.craton.hsm.ops.keyring.KeyReplacement;
+import io.craton.hsm.ops.operators.MemorySettings;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
-import io.craton.hsm.ops.operators.OperatorSignInService;
-import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -40,14 +33,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** API resources backed by in-memory tokens. */
-public final class Fixture implements NodeAccess, AutoCloseable {
+public final class Fixture extends FakeNode implements AutoCloseable {
     public final InMemoryNode node = InMemoryNode.blank();
     public final HsmService hsm = node.service();
-    private HsmService served = hsm;
     public final FakeAdmin admin = new FakeAdmin(node);
 
     /** What {@link #call} offers to tokens. */
@@ -58,116 +49,22 @@ public final class Fixture implements NodeAccess, AutoCloseable {
     /** The role of that operator. */
     public Role role = Role.CRYPTO_OFFICER;
 
-    public Optional<OperatorSignInService> service = Optional.empty();
-    public Optional<ApplicationService> applications = Optional.empty();
-    public final Map<String, AccessPolicy> policies = new ConcurrentHashMap<>();
-    public int selfTests;
-    public Optional<ApprovalService> approvals = Optional.empty();
+    private final OperatorSettingsService.Following following = settings.follow(new MemorySettings());
 
-    @Override
-    public Optional<AdminService> admin() {
-        return Optional.of(admin);
-    }
-
-    @Override
-    public Optional<HsmService> hsm() {
-        return Optional.of(served);
-    }
-
-    /** Audits what the routes do on tokens from now on. */
-    public void auditIn(MemoryTrail trail) {
-        served = new AuditedHsm(
-                hsm, new Recorder(trail, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> "", true)));
-    }
-
-    @Override
-    public Optional<ApprovalService> approvals() {
-        return approvals;
-    }
-
-    @Override
-    public Optional<ApplicationService> applications() {
-        return applications;
-    }
-
-    @Override
-    public KeyGrants keyGrants() {
-        return new KeyGrants(() -> policies);
-    }
-
-    @Override
-    public Optional<TokenBackups> tokenBackups() {
+    public Fixture() {
+        adminService = admin;
+        served = hsm;
+        approvals = new ApprovalService(new InMemoryApprovalState(), new MemoryTrail().operators(), Clock.systemUTC());
         InMemoryNode.Internals it = node.internals();
-        return Optional.of(new TokenBackups(
+        tokenBackups = new TokenBackups(
                 it.tokens(),
                 it.crypto(),
                 new SoftwareCustodian(it.crypto()),
                 it.key(),
                 "test",
                 "1",
-                PinWrap.MIN_ITERATIONS));
-    }
-
-    @Override
-    public AuditLogService audit() {
-        return MemoryTrail.service();
-    }
-
-    @Override
-    public Optional<KeyReplacement> keys() {
-        return Optional.empty();
-    }
-
-    @Override
-    public Optional<ClusterUpgrade> upgrade() {
-        return Optional.empty();
-    }
-
-    Optional<AttestationService> attestation = Optional.empty();
-
-    @Override
-    public Optional<AttestationService> attestation() {
-        return attestation;
-    }
-
-    public Optional<OperatorSettingsService> settings = Optional.empty();
-
-    @Override
-    public Optional<OperatorSettingsService> operatorSettings() {
-        return settings;
-    }
-
-    /** They apply while there are no settings. */
-    public ApprovalRules rules = ApprovalRules.STANDARD;
-
-    @Override
-    public ApprovalRules approvalRules() {
-        return settings.isPresent() ? NodeAccess.super.approvalRules() : rules;
-    }
-
-    @Override
-    public Optional<OperatorSignInService> operators() {
-        return service;
-    }
-
-    @Override
-    public void repeatSelfTests() {
-        selfTests++;
-    }
-
-    @Override
-    public AlertBoard alerts() {
-        return new AlertBoard();
-    }
-
-    @Override
-    public long tokenChanges() {
-        return 0;
-    }
-
-    @Override
-    public NodeDescription self() {
-        return new NodeDescription(
+                PinWrap.MIN_ITERATIONS);
+        self = new NodeDescription(
                 "n1",
                 "1",
                 new NodeDescription.Levels(2, 2),
@@ -178,6 +75,12 @@ public final class Fixture implements NodeAccess, AutoCloseable {
                 List.of(),
                 List.of(),
                 List.of());
+    }
+
+    /** Audits what the routes do on tokens from now on. */
+    public void auditIn(MemoryTrail trail) {
+        served = new AuditedHsm(
+                hsm, new Recorder(trail, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> "", true)));
     }
 
     /**
@@ -254,5 +157,6 @@ public final class Fixture implements NodeAccess, AutoCloseable {
     @Override
     public void close() {
         credential.close();
+        following.close();
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -35,7 +36,6 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.attest.AttestationService;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.key.InventoryResource;
@@ -133,7 +133,7 @@ public final class KeyFixture implements AutoCloseable {
     }
 
     public void attestWith(AttestationService service) {
-        fixture.attestation = Optional.of(service);
+        fixture.attestation = service;
     }
 
     public Reply asSecurityOfficer(AdminOperation operation, Map<String, ?> fields) {
@@ -175,7 +175,7 @@ public final class KeyFixture implements AutoCloseable {
                         Rates.UNLIMITED));
     }
 
-    public NodeAccess node() {
+    public Fixture node() {
         return fixture;
     }
 

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Credentials;
 import io.craton.hsm.auth.approval.InMemoryApprovalState;
@@ -10,7 +11,6 @@ import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.approvals.ApprovalService;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.http.RouteCaller;
@@ -54,7 +54,7 @@ public final class SettingsNode implements AutoCloseable {
         certificates = CertificateProvider.of(configuration.admin().orElseThrow(), settings);
         routes = Api.routes(
                 configuration,
-                FakeNode.with(signIn, approvals).with(settings),
+                new FakeNode(signIn, approvals).with(settings),
                 () -> new Route.Text("text/plain", ""),
                 "test");
     }

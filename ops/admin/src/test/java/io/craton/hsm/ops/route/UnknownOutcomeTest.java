@@ -3,15 +3,16 @@ package io.craton.hsm.ops.route;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.Problem;
 import io.craton.hsm.ops.api.key.StateRequest;
 import io.craton.hsm.ops.api.token.TokenApi.CreateRequest;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.token.TokenResource;
 import java.time.Duration;
@@ -111,7 +112,7 @@ class UnknownOutcomeTest {
 
     @Test
     void aNodeThatIsStartingKnowsThatItChangedNothing() {
-        assertThat(refusal(new TokenResource(FakeNode.AWAY).routes(), AdminOperation.TOKEN_CREATE, newToken())
+        assertThat(refusal(new TokenResource(new FakeNode()).routes(), AdminOperation.TOKEN_CREATE, newToken())
                         .kind())
                 .isEqualTo("UNAVAILABLE");
         assertThat(trail.entries).extracting(AuditEntry::result).containsExactly("UNAVAILABLE");

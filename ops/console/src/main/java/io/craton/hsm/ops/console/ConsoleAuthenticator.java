@@ -6,6 +6,7 @@ import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.listener.HttpsServer;
 import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.Response;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -13,8 +14,8 @@ import io.craton.hsm.ops.console.page.Times;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.SessionGate;
-import io.craton.hsm.listener.HttpsServer;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.ServingServices;
 import io.javalin.http.Context;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.cert.X509Certificate;
@@ -116,7 +117,7 @@ final class ConsoleAuthenticator implements AutoCloseable {
         Cookies.SESSION.token(context).ifPresent(old -> {
             try (old) {
                 sessions.end(old.hash());
-                node.operators().ifPresent(service -> service.signOut(old));
+                node.ifServing(ServingServices::signIn).ifPresent(service -> service.signOut(old));
             }
         });
     }
@@ -125,7 +126,8 @@ final class ConsoleAuthenticator implements AutoCloseable {
         try {
             Set<Octets> open = sessions.withTokens();
             if (!open.isEmpty()) {
-                node.operators().ifPresent(service -> service.over(open).forEach(sessions::end));
+                node.ifServing(ServingServices::signIn)
+                        .ifPresent(service -> service.over(open).forEach(sessions::end));
             }
         } catch (OperatorStateUnavailableException e) {
             LOG.info("cannot check for ended console sign-ins, will retry: {}", e.getMessage());

@@ -22,6 +22,7 @@ import io.craton.hsm.ops.http.RateLimit;
 import io.craton.hsm.ops.http.SessionGate;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.ServingServices;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.net.URI;
@@ -233,7 +234,7 @@ final class SignInSteps {
             Response.text(context, 429, "Too many requests. Try again in a second.");
             return;
         }
-        Optional<OperatorSignInService> service = node.operators();
+        Optional<OperatorSignInService> service = node.ifServing(ServingServices::signIn);
         if (service.isEmpty()) {
             Response.text(context, 503, "This node is starting or rejoining the cluster. Try another node.");
             return;

@@ -3,6 +3,8 @@ package io.craton.hsm.ops.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.audit.AuditLog;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -10,8 +12,6 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
-import io.craton.hsm.audit.AuditLog;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.console.key.KeyUsagePages;
 import io.craton.hsm.ops.console.page.Assets;
@@ -25,7 +25,6 @@ import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.rest.Api;
 import io.craton.hsm.ops.route.FakeNode;
-import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -68,7 +67,8 @@ class AuditPagesTest {
                             "")))
                     .isTrue();
         }
-        NodeAccess node = FakeNode.with(MemoryTrail.service(directory.resolve("audit")));
+        FakeNode node = new FakeNode();
+        node.audit = MemoryTrail.service(directory.resolve("audit"));
         RouteCaller api = new RouteCaller(
                 Api.routes(new NodeFiles(directory).load(), node, () -> new Route.Text("text/plain", ""), "test"),
                 new MemoryTrail().operators());

@@ -2,8 +2,6 @@ package io.craton.hsm.ops.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.actors.admin.AdminService;
-import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.auth.Credentials.ClientCertificate;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.SessionToken;
@@ -11,18 +9,13 @@ import io.craton.hsm.auth.SignIn;
 import io.craton.hsm.auth.TestPki;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.auth.state.InMemoryOperatorState;
-import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.ops.alerts.AlertBoard;
-import io.craton.hsm.ops.approvals.ApprovalService;
-import io.craton.hsm.audit.AuditLogService;
 import io.craton.hsm.ops.http.CertificateGate;
 import io.craton.hsm.ops.http.SessionGate;
-import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.operators.CertificateProvider;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.operators.TestSignInService;
-import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.upgrade.ClusterUpgrade;
+import io.craton.hsm.ops.route.FakeNode;
+import io.craton.hsm.ops.route.ServingServices;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -41,7 +34,7 @@ class ConsoleAuthenticatorTest {
     private static List<X509Certificate> vera;
 
     private OperatorSignInService service;
-    private Optional<OperatorSignInService> present;
+    private final FakeNode node = new FakeNode();
     private ConsoleAuthenticator authenticator;
     private SessionToken token;
 
@@ -56,9 +49,12 @@ class ConsoleAuthenticatorTest {
     void signIn() {
         CertificateProvider certificates = TestSignInService.certificates(SecondFactorPolicy.NONE);
         service = TestSignInService.of(new InMemoryOperatorState(), certificates);
-        present = Optional.of(service);
+        node.signIn = service;
         authenticator = new ConsoleAuthenticator(
-                new SessionGate(() -> present, new CertificateGate(certificates, () -> present)), new Node());
+                new SessionGate(
+                        () -> node.ifServing(ServingServices::signIn),
+                        new CertificateGate(certificates, () -> node.ifServing(ServingServices::signIn))),
+                node);
         token = ((SignIn.Accepted) service.signIn(new ClientCertificate(olga), new SourceAddress(HERE))).token();
     }
 
@@ -85,7 +81,7 @@ class ConsoleAuthenticatorTest {
     @Test
     void acceptsAKnownCertificateWhileTheSignInStateIsUnavailable() {
         assertThat(nameOf(olga)).contains("olga");
-        present = Optional.empty();
+        node.signIn = null;
         assertThat(nameOf(olga)).contains("olga");
         assertThat(nameOf(vera)).isEmpty();
         assertThat(nameOf(List.of())).isEmpty();
@@ -93,62 +89,7 @@ class ConsoleAuthenticatorTest {
 
     @Test
     void rejectsAnUnknownSignInWhileTheSignInStateIsUnavailable() {
-        present = Optional.empty();
+        node.signIn = null;
         assertThat(nameOf(olga)).isEmpty();
-    }
-
-    private final class Node implements NodeAccess {
-        @Override
-        public Optional<AdminService> admin() {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<HsmService> hsm() {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<ApprovalService> approvals() {
-            return Optional.empty();
-        }
-
-        @Override
-        public AuditLogService audit() {
-            throw new AssertionError("not used in this test");
-        }
-
-        @Override
-        public Optional<KeyReplacement> keys() {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<ClusterUpgrade> upgrade() {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<OperatorSignInService> operators() {
-            return present;
-        }
-
-        @Override
-        public void repeatSelfTests() {}
-
-        @Override
-        public AlertBoard alerts() {
-            return new AlertBoard();
-        }
-
-        @Override
-        public long tokenChanges() {
-            throw new AssertionError("not used in this test");
-        }
-
-        @Override
-        public NodeDescription self() {
-            throw new AssertionError("not used in this test");
-        }
     }
 }

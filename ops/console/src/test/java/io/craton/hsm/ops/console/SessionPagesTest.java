@@ -2,12 +2,13 @@ package io.craton.hsm.ops.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.audit.MemoryTrail;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.PageRequest;
@@ -32,17 +33,15 @@ class SessionPagesTest {
 
     @Test
     void keepsTheChosenPageSizeForTheSessionsOfAProcess() throws IOException {
-        Route<Question, Sessions> list = new Route<>(
-                AdminOperation.SESSION_LIST,
-                Question.class,
-                Sessions.class,
+        Route<Question, Sessions> list = Route.of(
+                new Endpoint<>(AdminOperation.SESSION_LIST, Question.class, Sessions.class),
                 call -> new Sessions(Collections.nCopies(call.request().limit(), new Session("7")), "more"));
         RouteCaller api = new RouteCaller(List.of(list), new MemoryTrail().operators());
         RouteCaller.Caller caller = new RouteCaller.Caller(
                 new Operator(new OperatorId("ldap", "anne"), Set.of(Role.values()), SecondFactorUse.NOT_REQUIRED),
                 "192.0.2.1");
 
-        String page = new SessionPages(api, new PageWriter(FakeNode.AWAY, "test", Assets.load()))
+        String page = new SessionPages(api, new PageWriter(new FakeNode(), "test", Assets.load()))
                 .sessions(
                         new SignedInRequest(new ConsoleSession(caller, "form"), caller),
                         new PageRequest(Map.of(), Map.of("process", "web", "size", "50"), false))

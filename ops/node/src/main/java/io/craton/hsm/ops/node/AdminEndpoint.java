@@ -27,6 +27,7 @@ import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.ops.rest.Api;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.ServingServices;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -62,12 +63,12 @@ final class AdminEndpoint implements AutoCloseable {
             throws NodeStartException {
         Admin admin = configuration.admin().orElseThrow();
         try (CloseStack started = new CloseStack()) {
-            OperatorSettingsService settings = node.operatorSettings().orElseThrow();
+            OperatorSettingsService settings = node.local().operatorSettings();
             CertificateProvider provider = CertificateProvider.of(admin, settings);
             tls.alsoTrust(new HandshakeTrust(settings.certificates(), System::nanoTime));
-            CertificateGate certificates =
-                    new CertificateGate(() -> provider.under(settings.current()), node::operators);
-            SessionGate gate = new SessionGate(node::operators, certificates);
+            CertificateGate certificates = new CertificateGate(
+                    () -> provider.under(settings.current()), () -> node.ifServing(ServingServices::signIn));
+            SessionGate gate = new SessionGate(() -> node.ifServing(ServingServices::signIn), certificates);
             Readings readings = new Readings(
                     node,
                     configuration.cluster().name(),
@@ -78,7 +79,9 @@ final class AdminEndpoint implements AutoCloseable {
             PrometheusExporter metrics = started.add(new PrometheusExporter(readings));
             TrafficRecorder traffic = started.add(TrafficRecorder.start(
                     configuration.node().dataDirectory(),
-                    () -> node.admin().map(AdminService::lastKnown).orElse(List.of())));
+                    () -> node.ifServing(ServingServices::admin)
+                            .map(AdminService::lastKnown)
+                            .orElse(List.of())));
             List<Route<?, ?>> routes =
                     Api.routes(configuration, node, metrics::scrape, ProgramVersion.number(), traffic.history());
             ApiListener listener = started.add(
@@ -127,7 +130,7 @@ final class AdminEndpoint implements AutoCloseable {
     private static List<SignInCount> signIns(NodeAccess node, CertificateGate certificates) {
         return Stream.concat(
                         Stream.of(certificates.count()),
-                        node.operators().stream().flatMap(signIn -> signIn.counts().stream()))
+                        node.ifServing(ServingServices::signIn).stream().flatMap(signIn -> signIn.counts().stream()))
                 .toList();
     }
 

@@ -23,6 +23,14 @@ final class CloseStack implements AutoCloseable {
         parts.clear();
     }
 
+    /** Like {@link #keep}, but returns a stack that closes the components later. */
+    CloseStack handOver() {
+        CloseStack next = new CloseStack();
+        next.parts.addAll(parts);
+        keep();
+        return next;
+    }
+
     @Override
     public void close() {
         while (!parts.isEmpty()) {

@@ -1,67 +1,42 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.actors.access.ApplicationCounts;
-import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeAnswer;
-import io.craton.hsm.actors.admin.NodeDescription;
-import io.craton.hsm.actors.admin.NodeDescription.Counter;
+import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedState;
-import io.craton.hsm.actors.memory.NodeMemory;
-import io.craton.hsm.actors.usage.KeyUseCollector;
-import io.craton.hsm.actors.view.OperationUse;
-import io.craton.hsm.auth.signin.OperatorRegister;
-import io.craton.hsm.auth.state.OperatorState;
+import io.craton.hsm.audit.AuditLogService;
+import io.craton.hsm.audit.AuditTreeUpdater;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
-import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.time.TimeOfDay;
-import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFilesException;
-import io.craton.hsm.crypto.ApprovedProcess;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.ModuleState;
 import io.craton.hsm.crypto.backend.CryptoStartException;
-import io.craton.hsm.crypto.memory.SecretMemory;
 import io.craton.hsm.crypto.memory.SecretMemoryException;
-import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.random.RandomFailureException;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.crypto.seal.OpenKeyFile;
-import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.ops.admin.Drain;
 import io.craton.hsm.ops.admin.LocalNode;
 import io.craton.hsm.ops.alerts.AlertBoard;
-import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.alerts.SharedAlerts;
-import io.craton.hsm.ops.applications.ApplicationService;
-import io.craton.hsm.ops.approvals.ApprovalService;
-import io.craton.hsm.audit.AuditLogService;
-import io.craton.hsm.audit.DiskReserve;
+import io.craton.hsm.ops.api.status.NodeReport;
 import io.craton.hsm.ops.backup.BackupScheduler;
-import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.config.NodeConfiguration;
-import io.craton.hsm.ops.devices.DeviceService;
 import io.craton.hsm.ops.keyring.KeyFileAccess;
-import io.craton.hsm.ops.keyring.KeyProtectionService;
-import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.members.MemberKeyService;
 import io.craton.hsm.ops.members.MemberKeysFile;
+import io.craton.hsm.ops.members.PendingMembers;
 import io.craton.hsm.ops.monitor.AlertMonitor;
 import io.craton.hsm.ops.node.restore.PendingRevocations;
-import io.craton.hsm.ops.operators.ClientCertificateService;
-import io.craton.hsm.ops.operators.OperatorSettingsService;
-import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.program.ProgramVersion;
+import io.craton.hsm.ops.route.LocalServices;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.status.NodeReport;
-import io.craton.hsm.ops.upgrade.ClusterUpgrade;
-import io.craton.hsm.raft.GroupId;
+import io.craton.hsm.ops.route.ServingServices;
 import io.craton.hsm.raft.RaftStartException;
-import io.craton.hsm.raft.StorageStatus;
 import io.craton.hsm.raft.replica.RaftNode;
 import java.io.IOException;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,20 +44,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A running cluster node: the {@link NodeFoundation} and, on top of it, the {@link ServingParts}. If the other nodes
  * mark this node as down because it was paused or partitioned, its actor system terminates. The serving parts are then
  * restarted within the same process. Thread-safe.
  */
-public final class ClusteredNode implements NodeAssembly.Running {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusteredNode.class);
-    private static final long WATCH_MILLIS = 1_000;
-    private static final Duration TOKEN_TIMEOUT = Duration.ofSeconds(1);
+public final class ClusteredNode implements NodeAssembly.Running, NodeAccess {
 
     private final NodeConfiguration configuration;
     private final NodeFoundation foundation;
@@ -97,23 +67,15 @@ public final class ClusteredNode implements NodeAssembly.Running {
     private final Drain drain;
     private final BackupScheduler backups;
     private final LocalNode local;
-    private final AlertBoard alerts = new AlertBoard();
-    private final ClientCertificateService clientCertificates;
+    private final NodeStatus status;
+    private final LocalServices localServices;
     private final AlertMonitor monitor;
     private final CompletableFuture<String> failure = new CompletableFuture<>();
-    private final CompletableFuture<String> restart = new CompletableFuture<>();
-    private final DataDisk disk;
+    private final ReplicaWatch replicas;
     private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-watch").factory());
 
-    /** Null during a restart. Written while holding this object's lock. */
-    private volatile @Nullable ServingParts serving;
-
-    /** Replaced together with {@link #serving}. */
-    private volatile TokenProbe tokens = new TokenProbe();
-
-    /** Whether this node has reacted to a stopped replica. Used only by {@link #watch}. */
-    private boolean handedOver;
+    private final Rejoiner serving = new Rejoiner(this::startServing, watch, failure::complete);
 
     /** Null if the API is disabled. Written before the node is published. */
     private @Nullable AdminEndpoint api;
@@ -130,24 +92,23 @@ public final class ClusteredNode implements NodeAssembly.Running {
         this.audit = foundation.audit();
         this.crypto = foundation.crypto();
         this.raft = foundation.raft();
-        this.disk = DataDisk.of(configuration);
+        DataDisk disk = DataDisk.of(configuration);
         this.groups = new GroupReports(raft);
         this.majority = new Majority(raft.groups(), System::nanoTime);
         raft.addListener(majority);
-        this.health = new HealthMonitor(
-                raft, audit::backlog, () -> Optional.ofNullable(serving).map(ServingParts::health));
+        this.health = new HealthMonitor(raft, audit::backlog, () -> parts().map(ServingParts::health));
         this.membership = new NodeMembership(
                 raft,
                 new MemberKeyService(
                         raft,
                         foundation.certificates().node(),
                         new MemberKeysFile(configuration.node().dataDirectory()),
-                        () -> Optional.ofNullable(serving).map(ServingParts::memberKeys)),
+                        () -> agreed(MemberKeyService.KIND)),
                 groups,
                 NodeFoundation.peers(configuration),
                 configuration.node().dataDirectory(),
                 this::knownNodes,
-                () -> Optional.ofNullable(serving).map(ServingParts::pendingMembers),
+                () -> agreed(PendingMembers.KIND),
                 this::auditTree);
         this.handOver = new LeadershipHandOver(raft, health::verdict, this::knownNodes, this::isDraining);
         this.drain = new Drain(handOver::all);
@@ -162,33 +123,35 @@ public final class ClusteredNode implements NodeAssembly.Running {
                 membership.reconciler(),
                 membership.service(),
                 handOver::transfer,
-                this::serving,
-                this::gatewayCounts,
-                this::operations,
-                group -> Optional.ofNullable(serving)
-                        .flatMap(parts -> parts.keys().left(group)),
+                this::isServing,
+                () -> parts().map(it -> it.listeners().counts()).orElse(List.of()),
+                () -> parts().map(it -> it.node().operations()).orElse(List.of()),
+                group -> ifServing(ServingServices::keyReplacement).flatMap(keys -> keys.left(group)),
                 configuration.gateway().network().map(NodeConfiguration.Network::advertised),
                 configuration.kmsUrl(),
                 configuration.kmipAddress());
-        this.clientCertificates = foundation.watchClients(configuration, () -> Optional.ofNullable(serving));
+        this.replicas = new ReplicaWatch(raft, groups, disk, membership::isLeaving, handOver, this::closeListeners);
+        this.status = new NodeStatus(foundation, local, groups, health, disk, this::parts);
+        this.backups = NodeBackups.scheduler(configuration, foundation, this::parts, groups, this::backupMade);
+        this.localServices = new LocalServices(
+                configuration.node().name(),
+                status,
+                foundation.operatorSettings(),
+                foundation.watchClients(configuration, this::parts),
+                backups,
+                foundation.devices(),
+                new AlertBoard(),
+                new AuditLogService(audit.files(), audit.cluster(), audit.exports(), this::auditTree, audit::problems));
         this.monitor = new AlertMonitor(
                 configuration,
-                access(),
-                this::sharedAlerts,
-                this::rejectedCalls,
+                this,
+                () -> agreed(SharedAlerts.KIND),
+                () -> ifServing(it -> it.traffic().rejectedCalls()).orElse(Map.of()),
                 () -> health.verdict().cluster().symptoms());
-        this.backups =
-                NodeBackups.scheduler(configuration, foundation, () -> Optional.ofNullable(serving), groups, monitor);
     }
 
     private List<NodeAnswer> knownNodes() {
-        ServingParts parts = serving;
-        return parts == null ? List.of() : parts.admin().lastKnown();
-    }
-
-    /** A stopped replica counts at once, because it no longer learns who leads its group. */
-    private boolean isCutOff() {
-        return raft.isCutOff() || groups.dead().isPresent() || health.fault().isPresent();
+        return ifServing(it -> it.admin().lastKnown()).orElse(List.of());
     }
 
     private boolean isDraining() {
@@ -197,37 +160,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
 
     /** Whether load balancers should send requests to this node. */
     private boolean isReady() {
-        return !closed && serving() && !isDraining();
-    }
-
-    private List<Counter> gatewayCounts() {
-        ServingParts parts = serving;
-        return parts == null ? List.of() : parts.gatewayCounts();
-    }
-
-    private List<OperationUse> operations() {
-        ServingParts parts = serving;
-        return parts == null ? List.of() : parts.operations();
-    }
-
-    /** Must precede the first use of secret memory or random bytes. Idempotent. */
-    static void prepare(NodeConfiguration configuration) throws NodeStartException {
-        NodeMembership.requireNotRemoved(
-                configuration.node().name(), configuration.node().dataDirectory());
-        prepareCrypto(configuration);
-    }
-
-    /** The part of {@link #prepare} that commands without a running node need too. */
-    public static void prepareCrypto(NodeConfiguration configuration) throws NodeStartException {
-        ModuleRandom.personalize(configuration.node().name());
-        if (configuration.crypto().allowUnlockedMemory()) {
-            SecretMemory.allowUnlocked();
-        }
-        try {
-            ApprovedProcess.enter(NodeFoundation.cryptoSettings(configuration));
-        } catch (CryptoStartException | RandomFailureException e) {
-            throw new NodeStartException(String.valueOf(e.getMessage()), e);
-        }
+        return !closed && isServing() && !isDraining();
     }
 
     /** Starts all components of a node whose key file is not protected; see {@link NodeAssembly#start}. */
@@ -236,7 +169,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
     }
 
     static ClusteredNode start(NodeConfiguration configuration, KeyFileAccess keyFile) throws NodeStartException {
-        prepare(configuration);
+        NodeFoundation.prepare(configuration);
         try (CloseStack started = new CloseStack()) {
             NodeFoundation foundation = NodeFoundation.start(configuration, keyFile, started);
             ClusteredNode node = new ClusteredNode(configuration, foundation);
@@ -246,15 +179,14 @@ public final class ClusteredNode implements NodeAssembly.Running {
             // Until the revocations of a restore are repeated, the API would accept revoked operators.
             boolean isRestored = PendingRevocations.existIn(DisasterRecovery.raftDirectory(configuration));
             if (isRestored) {
-                started.add(node.startServing());
+                started.add(node.serving).start();
             }
             Optional<RenewableTls> admin = foundation.certificates().admin();
             if (admin.isPresent()) {
-                node.api = started.add(
-                        AdminEndpoint.start(configuration, admin.get(), node.access(), node.audit.operators()));
+                node.api = started.add(AdminEndpoint.start(configuration, admin.get(), node, node.audit.operators()));
             }
             if (!isRestored) {
-                node.startServing();
+                node.serving.start();
             }
             node.module = started.add(
                     new SelfTestMonitor(node.crypto, configuration.crypto().selfTestEvery(), node::stepAside));
@@ -263,8 +195,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
             node.raft.startScrub();
             started.add(node.monitor).start();
             started.add(node.backups).start();
-            var unused =
-                    node.watch.scheduleWithFixedDelay(node::poll, WATCH_MILLIS, WATCH_MILLIS, TimeUnit.MILLISECONDS);
+            node.replicas.start(node.watch);
             started.keep();
             return node;
         } catch (SecretMemoryException
@@ -278,291 +209,58 @@ public final class ClusteredNode implements NodeAssembly.Running {
         }
     }
 
-    private synchronized ServingParts startServing() throws NodeStartException {
-        KmsEndpoint kms = new KmsEndpoint(configuration, foundation, this::isReady);
-        ServingParts parts = ServingParts.start(
+    private ServingParts startServing() throws NodeStartException {
+        return ServingParts.start(
                 configuration,
                 foundation,
                 membership,
                 majority,
-                this::isCutOff,
+                status::isCutOff,
                 name -> health.verdict().cluster().hasLost(name),
                 local,
-                kms,
+                new KmsEndpoint(configuration, foundation, this::isReady),
                 failure::complete);
-        tokens = new TokenProbe();
-        serving = parts;
-        watch.execute(() -> askTokens(parts));
-        var _ = parts.ended().thenRunAsync(this::restartServing, watch);
-        return parts;
-    }
-
-    private synchronized void restartServing() {
-        ServingParts ended = serving;
-        if (closed || ended == null) {
-            return;
-        }
-        LOG.warn("the other nodes marked this node as down; rejoining the cluster");
-        serving = null;
-        CloseStack.close(ended);
-        rejoin(NodeStarter.FIRST_PAUSE);
-    }
-
-    /** @param pause the delay before the next attempt if this one fails temporarily */
-    private synchronized void rejoin(Duration pause) {
-        if (closed) {
-            return;
-        }
-        try {
-            startServing();
-        } catch (NodeStartException | RuntimeException e) {
-            if (e instanceof NodeStartException refused && refused.isTemporary()) {
-                LOG.warn("cannot rejoin the cluster yet, will retry: {}", e.getMessage());
-                var _ = watch.schedule(
-                        () -> rejoin(NodeStarter.pauseAfter(pause)), pause.toMillis(), TimeUnit.MILLISECONDS);
-            } else {
-                failure.complete("the node could not rejoin the cluster: " + e.getMessage());
-            }
-        }
-    }
-
-    /** Asks every token again and again, so that a node whose tokens cannot be loaded does not report that it serves. */
-    private void askTokens(ServingParts parts) {
-        TokenProbe probe = tokens;
-        if (!parts.equals(serving)) {
-            return;
-        }
-        boolean isFirst = !probe.hasEverAnswered();
-        Duration pause = probe.record(parts.tokensAnswer(TOKEN_TIMEOUT), System.nanoTime());
-        if (isFirst && probe.hasEverAnswered()) {
-            Thread.ofVirtual().name("craton-break-glass").start(() -> ensureBreakGlass(parts));
-        }
-        if (!watch.isShutdown()) {
-            var _ = watch.schedule(() -> askTokens(parts), pause.toMillis(), TimeUnit.MILLISECONDS);
-        }
-    }
-
-    /** The first node to get here creates the account for the whole cluster, if its configuration has a verifier. */
-    private void ensureBreakGlass(ServingParts parts) {
-        try {
-            if (configuration
-                    .admin()
-                    .flatMap(admin -> admin.operators().breakGlass())
-                    .filter(new OperatorRegister(parts.operators(), TimeOfDay.CLOCK)::createBreakGlass)
-                    .isPresent()) {
-                LOG.info("created the break-glass account");
-            }
-        } catch (OperatorState.OperatorStateUnavailableException e) {
-            LOG.warn("cannot check yet whether the break-glass account exists: {}", e.getMessage());
-        }
     }
 
     private Optional<AgreedState<AuditTree, AuditTreeEvent>> auditTree() {
-        return Optional.ofNullable(serving).map(ServingParts::auditTree);
+        return agreed(AuditTreeUpdater.KIND);
     }
 
-    private Optional<AgreedState<SharedAlerts, AlertEvent>> sharedAlerts() {
-        return Optional.ofNullable(serving).map(ServingParts::alerts);
+    private <S, E> Optional<AgreedState<S, E>> agreed(AgreedKind<S, E> kind) {
+        return parts().map(parts -> parts.agreed().state(kind));
     }
 
-    private Map<String, Long> rejectedCalls() {
-        return Optional.ofNullable(serving).map(ServingParts::rejectedCalls).orElseGet(Map::of);
+    @Override
+    public LocalServices local() {
+        return localServices;
     }
 
-    private NodeAccess access() {
-        return new NodeAccess() {
-            @Override
-            public Optional<String> whyNotServing() {
-                return ClusteredNode.this.whyNotServing();
-            }
+    @Override
+    public <T> Optional<T> ifServing(Function<ServingServices, T> service) {
+        return parts().map(ServingParts::services).map(service);
+    }
 
-            @Override
-            public String authorities() {
-                return CertificatesPem.write(
-                        foundation.certificates().node().current().authorities());
-            }
+    private Optional<ServingParts> parts() {
+        return serving.parts();
+    }
 
-            @Override
-            public Optional<AdminService> admin() {
-                return Optional.ofNullable(serving).map(ServingParts::admin);
-            }
-
-            @Override
-            public Optional<HsmService> hsm() {
-                return Optional.ofNullable(serving).map(ServingParts::service);
-            }
-
-            @Override
-            public Optional<OperatorSignInService> operators() {
-                return Optional.ofNullable(serving).map(ServingParts::signIn);
-            }
-
-            @Override
-            public Optional<OperatorSettingsService> operatorSettings() {
-                return Optional.of(foundation.operatorSettings());
-            }
-
-            @Override
-            public Optional<BackupScheduler> backups() {
-                return Optional.of(backups);
-            }
-
-            @Override
-            public Optional<TokenBackups> tokenBackups() {
-                return Optional.ofNullable(serving)
-                        .map(parts -> NodeBackups.ofTokens(configuration, foundation, parts));
-            }
-
-            @Override
-            public Optional<DeviceService> devices() {
-                return Optional.of(foundation.devices());
-            }
-
-            @Override
-            public Optional<StorageStatus> storage() {
-                return Optional.of(raft.storage());
-            }
-
-            @Override
-            public AlertBoard alerts() {
-                return alerts;
-            }
-
-            @Override
-            public Optional<ClientCertificateService> clientCertificates() {
-                return Optional.of(clientCertificates);
-            }
-
-            @Override
-            public void repeatSelfTests() {
-                crypto.repeatSelfTests();
-            }
-
-            @Override
-            public Optional<ClusterUpgrade> upgrade() {
-                return Optional.ofNullable(serving).map(ServingParts::upgrade);
-            }
-
-            @Override
-            public Optional<AttestationService> attestation() {
-                return Optional.ofNullable(serving).map(ServingParts::attestation);
-            }
-
-            @Override
-            public Optional<ApprovalService> approvals() {
-                return Optional.ofNullable(serving).map(ServingParts::approvals);
-            }
-
-            @Override
-            public Optional<ApplicationService> applications() {
-                return Optional.ofNullable(serving).map(ServingParts::applications);
-            }
-
-            @Override
-            public AuditLogService audit() {
-                return new AuditLogService(
-                        audit.files(),
-                        audit.cluster(),
-                        audit.exports(),
-                        ClusteredNode.this::auditTree,
-                        audit::problems);
-            }
-
-            @Override
-            public Optional<NodeMemory> memory() {
-                return Optional.ofNullable(serving).map(ServingParts::memory);
-            }
-
-            @Override
-            public Optional<KeyUseCollector> keyUses() {
-                return Optional.ofNullable(serving).map(ServingParts::keyUses);
-            }
-
-            @Override
-            public List<ApplicationCounts> applicationCounts() {
-                return Optional.ofNullable(serving)
-                        .map(ServingParts::applicationCounts)
-                        .orElseGet(List::of);
-            }
-
-            @Override
-            public Optional<KeyReplacement> keys() {
-                return Optional.ofNullable(serving).map(ServingParts::keys);
-            }
-
-            @Override
-            public Optional<KeyProtectionService> keyProtection() {
-                return Optional.ofNullable(serving).map(ServingParts::keyProtection);
-            }
-
-            @Override
-            public long tokenChanges() {
-                return raft.groups().stream()
-                        .filter(group -> !group.equals(GroupId.META))
-                        .mapToLong(raft::lastChange)
-                        .sum();
-            }
-
-            @Override
-            public NodeDescription self() {
-                return local.describe();
-            }
-
-            @Override
-            public boolean isReady() {
-                return ClusteredNode.this.isReady();
-            }
-        };
+    private void backupMade(Instant time) {
+        monitor.backupMade(time);
     }
 
     /** Drains this node and closes its gateway, so that applications fail over to another node. */
     private void stepAside() {
         var _ = local.drain(true);
-        ServingParts parts = serving;
-        if (parts != null) {
-            parts.closeGateway();
-        }
+        closeListeners();
     }
 
-    private void poll() {
-        try {
-            if (!membership.isLeaving() && groups.dead().isPresent()) {
-                handleStoppedReplica();
-            }
-            handOver.rebalance();
-        } catch (RuntimeException e) {
-            LOG.warn("the periodic check of the replicas failed: {}", e.toString());
-        }
-    }
-
-    /** Until a restart can help, the node stays up without applications, so that it can report the fault. */
-    private void handleStoppedReplica() {
-        StorageStatus storage = raft.storage();
-        if (storage.needsRestart() && disk.problem().isEmpty()) {
-            restart.complete(String.join("; ", storage.faults()));
-            return;
-        }
-        // The other nodes come first, because closing waits for running requests.
-        if (!handedOver) {
-            handedOver = true;
-            handOver.all();
-        }
-        Optional.ofNullable(serving).ifPresent(ServingParts::closeGateway);
+    private void closeListeners() {
+        parts().ifPresent(parts -> parts.listeners().close());
     }
 
     @Override
     public Optional<String> fault() {
-        return disk.lackOfSpace()
-                .or(() -> raft.storage().faults().stream().findFirst())
-                .or(() -> raft.storage().rebuilds().stream()
-                        .filter(rebuild -> rebuild.finished().isEmpty())
-                        .map(StorageStatus.Rebuild::describe)
-                        .findFirst())
-                .or(() -> audit.isWritable()
-                        ? Optional.empty()
-                        : Optional.of("the audit log cannot be written; check the disk of " + disk.directory()
-                                + ", which needs " + (DiskReserve.BYTES >> 20) + " MiB of free space"))
-                .or(() -> health.fault().map(symptom -> "the node is unhealthy: " + symptom));
+        return status.fault();
     }
 
     @Override
@@ -576,39 +274,22 @@ public final class ClusteredNode implements NodeAssembly.Running {
 
     @Override
     public CompletionStage<String> restart() {
-        return restart;
+        return replicas.restart();
     }
 
     @Override
-    public boolean serving() {
-        return whyNotServing().isEmpty();
-    }
-
-    /** Causes come before their effects. */
-    private Optional<String> whyNotServing() {
-        ServingParts parts = serving;
-        if (health.fault().isPresent()) {
-            return Optional.of("it is unhealthy; the alerts of the other nodes give the symptom");
-        } else if (!audit.isWritable()) {
-            return Optional.of("its audit log cannot be written");
-        } else if (!groups.ready()) {
-            return Optional.of("a group has no leader, or its replica here is not ready");
-        } else if (parts == null || !parts.isGatewayOpen()) {
-            return Optional.of("it is starting or stopping");
-        } else if (!parts.node().time().isAgreed()) {
-            return Optional.of("it does not know the cluster time");
-        }
-        return tokens.isAnswering() ? Optional.empty() : Optional.of("a token does not answer it");
+    public boolean isServing() {
+        return status.whyNotServing().isEmpty();
     }
 
     /** Reacts to changes in this node's membership. */
     private final class Host implements NodeMembership.Host {
         @Override
         public void mayServe() {
-            ServingParts parts = serving;
+            ServingParts parts = parts().orElse(null);
             if (parts != null && groups.dead().isEmpty()) {
                 try {
-                    parts.openGateway();
+                    parts.listeners().open();
                 } catch (NodeStartException e) {
                     failure.complete(String.valueOf(e.getMessage()));
                 }
@@ -657,6 +338,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
             return;
         }
         closed = true;
+        serving.stopRejoining();
         watch.shutdownNow();
         health.close();
         monitor.close();
@@ -669,11 +351,10 @@ public final class ClusteredNode implements NodeAssembly.Running {
         }
         CloseStack.close(membership);
         CloseStack.close(drain);
-        ServingParts parts = serving;
-        if (parts != null) {
+        if (parts().isPresent()) {
             handOver.all();
-            CloseStack.close(parts);
         }
+        serving.close();
         foundation.close();
     }
 }

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.ops.status.NodeReport;
+import io.craton.hsm.ops.api.status.NodeReport;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.GroupStatus;
 import io.craton.hsm.raft.replica.RaftNode;

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.api.status.NodeReport;
 import io.craton.hsm.ops.config.NodeConfiguration;
-import io.craton.hsm.ops.status.NodeReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +33,7 @@ public interface NodeAssembly {
          * Whether PKCS#11 requests are served: the self-tests passed, the gateway is open, every group has a leader,
          * every token responds and the node is healthy.
          */
-        boolean serving();
+        boolean isServing();
 
         /** False while a group has had no known leader for longer than an election takes. */
         boolean hasMajority();

@@ -1,26 +1,30 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.ops.backup.BackupRuns;
+import io.craton.hsm.ops.backup.BackupSchedule;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.backup.Backups;
 import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.config.NodeConfiguration;
-import io.craton.hsm.ops.monitor.AlertMonitor;
 import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.raft.GroupId;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Connects the cluster backups to a running node. */
 final class NodeBackups {
     private NodeBackups() {}
 
-    static TokenBackups ofTokens(NodeConfiguration configuration, NodeFoundation foundation, ServingParts parts) {
+    static TokenBackups ofTokens(NodeConfiguration configuration, NodeFoundation foundation, HsmNode node) {
         return new TokenBackups(
-                parts.node().wholeTokens(),
+                node.wholeTokens(),
                 foundation.crypto(),
-                parts.node().custodian(),
+                node.custodian(),
                 foundation.clusterKey(),
                 configuration.cluster().name(),
                 ProgramVersion.number(),
@@ -33,7 +37,7 @@ final class NodeBackups {
             NodeFoundation foundation,
             Supplier<Optional<ServingParts>> serving,
             GroupReports groups,
-            AlertMonitor monitor) {
+            Consumer<Instant> made) {
         // A node with a wrong clock must not date a backup in the future, where it would always be the newest.
         ClusterTime clock = TimeOfDay.CLOCK;
         return new BackupScheduler(
@@ -45,8 +49,11 @@ final class NodeBackups {
                         foundation.clusterKey(),
                         ProgramVersion.number(),
                         clock,
-                        monitor::backupMade),
-                () -> serving.get().map(ServingParts::backupStates),
+                        made),
+                () -> serving.get()
+                        .map(ServingParts::agreed)
+                        .map(agreed -> new BackupScheduler.States(
+                                agreed.state(BackupSchedule.KIND), agreed.state(BackupRuns.KIND))),
                 () -> groups.led().contains(GroupId.META.toString()) && groups.ready(),
                 clock,
                 foundation.audit().operators());

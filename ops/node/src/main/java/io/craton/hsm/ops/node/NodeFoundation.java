@@ -3,9 +3,13 @@ package io.craton.hsm.ops.node;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.crypto.ApprovedProcess;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.CryptoSettings;
 import io.craton.hsm.crypto.backend.CryptoStartException;
+import io.craton.hsm.crypto.memory.SecretMemory;
+import io.craton.hsm.crypto.random.ModuleRandom;
+import io.craton.hsm.crypto.random.RandomFailureException;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.admin.NodeCertificates;
 import io.craton.hsm.ops.config.Hosts;
@@ -26,7 +30,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /** The components that live as long as the process, even when the {@link ServingParts} restart. */
-record NodeFoundation(
+public record NodeFoundation(
         KnownLevel level,
         NodeCertificates certificates,
         ClusterKey clusterKey,
@@ -36,6 +40,26 @@ record NodeFoundation(
         DeviceService devices,
         RaftNode raft)
         implements AutoCloseable {
+
+    /** Must precede the first use of secret memory or random bytes. Idempotent. */
+    static void prepare(NodeConfiguration configuration) throws NodeStartException {
+        NodeMembership.requireNotRemoved(
+                configuration.node().name(), configuration.node().dataDirectory());
+        prepareCrypto(configuration);
+    }
+
+    /** The part of {@link #prepare} that commands without a running node need too. */
+    public static void prepareCrypto(NodeConfiguration configuration) throws NodeStartException {
+        ModuleRandom.personalize(configuration.node().name());
+        if (configuration.crypto().allowUnlockedMemory()) {
+            SecretMemory.allowUnlocked();
+        }
+        try {
+            ApprovedProcess.enter(cryptoSettings(configuration));
+        } catch (CryptoStartException | RandomFailureException e) {
+            throw new NodeStartException(String.valueOf(e.getMessage()), e);
+        }
+    }
 
     /** Adds each component to {@code started} as soon as it runs, so that it is closed if a later one fails. */
     static NodeFoundation start(NodeConfiguration configuration, KeyFileAccess keyFile, CloseStack started)
@@ -121,9 +145,9 @@ record NodeFoundation(
     ClientCertificateService watchClients(NodeConfiguration configuration, Supplier<Optional<ServingParts>> serving) {
         ClientCertificateService clients = new ClientCertificateService(
                 configuration,
-                () -> serving.get().map(ServingParts::usedCertificates),
+                () -> serving.get().map(parts -> parts.agreed().state(ClientCertificateService.KIND)),
                 operatorSettings.certificates()::current,
-                () -> serving.get().map(parts -> parts.applications().current()));
+                () -> serving.get().map(parts -> parts.services().applications().current()));
         certificates.admin().ifPresent(tls -> tls.onClient(it -> clients.accepted(false, it)));
         certificates.gateway().ifPresent(tls -> tls.onClient(it -> clients.accepted(true, it)));
         return clients;

@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.api.status.NodeReport;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.members.RemovalMarker;
 import io.craton.hsm.ops.program.ProgramVersion;
-import io.craton.hsm.ops.status.NodeReport;
 import io.craton.hsm.ops.status.ServiceNotifier;
 import io.craton.hsm.ops.status.StatusServer;
 import java.io.IOException;
@@ -133,7 +133,7 @@ public final class NodeProcess {
     /** The node's current status. */
     public NodeReport report() {
         NodeAssembly.Running parts = running;
-        boolean serving = parts != null && !stopping && parts.serving();
+        boolean serving = parts != null && !stopping && parts.isServing();
         return new NodeReport(
                 configuration.node().name(),
                 ProcessHandle.current().pid(),

@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.node;
 
 import io.craton.hsm.actors.system.NodeAddress;
+import io.craton.hsm.audit.AuditLog;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.TlsFilesException;
@@ -12,8 +14,6 @@ import io.craton.hsm.crypto.seal.OpenKeyFile;
 import io.craton.hsm.crypto.seal.ProtectedKeyFile;
 import io.craton.hsm.formats.log.AuditLogException;
 import io.craton.hsm.ops.admin.NodeCertificates;
-import io.craton.hsm.audit.AuditLog;
-import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.KeyFileAccess;
 import io.craton.hsm.ops.keyring.unseal.MemberFile;
@@ -53,7 +53,7 @@ public final class SealedStart implements NodeAssembly {
             Optional<ProtectedKeyFile> file =
                     ProtectedKeyFile.read(configuration.cluster().keyFile());
             if (before.opened().isEmpty() && file.isPresent()) {
-                ClusteredNode.prepare(configuration);
+                NodeFoundation.prepare(configuration);
                 open(configuration, file.get(), before.devices(), stopped)
                         .ifPresent(keys -> access = before.with(keys));
             }

@@ -1,13 +1,9 @@
 package io.craton.hsm.ops.node;
 
 import io.craton.hsm.actors.HsmNode;
-import io.craton.hsm.actors.access.ApplicationCounts;
-import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.ClusterAdmin;
-import io.craton.hsm.actors.admin.NodeDescription.Counter;
 import io.craton.hsm.actors.admin.NodeFacts;
 import io.craton.hsm.actors.admin.QuestionActor;
-import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.downing.DowningLeases;
 import io.craton.hsm.actors.downing.LeaseSetup;
@@ -18,57 +14,32 @@ import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.NodeSystemException;
 import io.craton.hsm.actors.system.NodeSystemSettings;
 import io.craton.hsm.actors.system.Roster;
-import io.craton.hsm.actors.usage.KeyUseCollector;
-import io.craton.hsm.actors.view.OperationUse;
-import io.craton.hsm.auth.certificate.UsedCertificates;
 import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.auth.state.OperatorState;
-import io.craton.hsm.core.audit.AuditTree;
-import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.time.TimeOfDay;
-import io.craton.hsm.core.tls.HandshakeQueue;
-import io.craton.hsm.core.tls.MemberKeys;
-import io.craton.hsm.core.tls.OpenConnections;
-import io.craton.hsm.core.tls.RefusedHandshakes;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.LoginSecrets;
-import io.craton.hsm.gateway.GatewayServer;
-import io.craton.hsm.gateway.GatewaySettings;
-import io.craton.hsm.gateway.GatewayStartException;
-import io.craton.hsm.gateway.NetworkSettings;
+import io.craton.hsm.keys.KeyGrants;
 import io.craton.hsm.keys.attest.AttestationService;
-import io.craton.hsm.kms.KmsListener;
 import io.craton.hsm.ops.admin.NodeCertificates;
-import io.craton.hsm.ops.alerts.AlertEvent;
-import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.attest.AgreedAttestation;
-import io.craton.hsm.audit.AuditTreeUpdater;
-import io.craton.hsm.ops.backup.BackupRuns;
-import io.craton.hsm.ops.backup.BackupSchedule;
-import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.FormerKeyRemoval;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
-import io.craton.hsm.listener.HttpsConnector;
-import io.craton.hsm.ops.members.MemberKeyService;
-import io.craton.hsm.ops.members.MembershipEvent;
-import io.craton.hsm.ops.members.PendingMembers;
-import io.craton.hsm.ops.metrics.KmsMetrics;
 import io.craton.hsm.ops.node.restore.PendingRevocations;
 import io.craton.hsm.ops.operators.AgreedOperators;
 import io.craton.hsm.ops.operators.AgreedSettings;
-import io.craton.hsm.ops.operators.ClientCertificateService;
-import io.craton.hsm.ops.operators.OperatorSettingsService.Following;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.program.ProgramVersion;
+import io.craton.hsm.ops.route.ServingServices;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import io.craton.hsm.ops.upgrade.KnownLevel;
 import io.craton.hsm.raft.GroupId;
@@ -78,91 +49,52 @@ import io.craton.hsm.raft.replica.RaftNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The components that serve applications: the actor system, its actors, the gateway and the KMS listener. They start and
  * stop together, and can be restarted on the same Raft node. Thread-safe.
  */
 final class ServingParts implements AutoCloseable {
-    private final CryptoModule crypto;
+    private static final Logger LOG = LoggerFactory.getLogger(ServingParts.class);
+    private static final Duration TOKEN_TIMEOUT = Duration.ofSeconds(1);
+
+    private final NodeConfiguration configuration;
     private final NodeSystem system;
     private final HealthExchange health;
     private final HsmNode node;
-    private final HsmService service;
-    private final ClusterAdmin admin;
     private final AgreedStates agreed;
-    private final HeapExchange heaps;
-    private final AgreedOperators operators;
-    private final OperatorSignInService signIn;
-    private final Following certificateChanges;
-    private final ClusterUpgrade upgrade;
-    private final KeyReplacement keys;
-    private final KeyProtectionService keyProtection;
-    private final AttestationService attestation;
-    private final ApprovalService approvals;
-    private final ApplicationService applications;
-    private final GatewaySettings gatewaySettings;
-    private final KmsEndpoint kmsEndpoint;
-
-    /** Null while the gateway is closed. Written while holding this object's lock. */
-    private volatile @Nullable GatewayServer gateway;
-
-    /** Null while the gateway is closed, or if it is not configured. Written while holding this object's lock. */
-    private volatile @Nullable KmsListener kms;
-
-    private boolean closed;
+    private final ServingServices services;
+    private final ApplicationListeners listeners;
+    private final CloseStack running;
+    private final TokenProbe tokens = new TokenProbe();
+    private volatile boolean closed;
 
     private ServingParts(
-            CryptoModule crypto,
+            NodeConfiguration configuration,
             NodeSystem system,
             HsmNode node,
-            HsmService service,
-            ClusterAdmin admin,
             AgreedStates agreed,
-            HeapExchange heaps,
-            AgreedOperators operators,
-            OperatorSignInService signIn,
-            Following certificateChanges,
-            ClusterUpgrade upgrade,
-            KeyReplacement keys,
-            KeyProtectionService keyProtection,
-            AttestationService attestation,
-            ApprovalService approvals,
-            ApplicationService applications,
-            GatewaySettings gatewaySettings,
-            KmsEndpoint kmsEndpoint) {
-        this.crypto = crypto;
+            ServingServices services,
+            ApplicationListeners listeners,
+            CloseStack running) {
+        this.configuration = configuration;
         this.system = system;
         this.health = HealthExchange.start(system);
         this.node = node;
-        this.service = service;
-        this.admin = admin;
         this.agreed = agreed;
-        this.heaps = heaps;
-        this.operators = operators;
-        this.signIn = signIn;
-        this.certificateChanges = certificateChanges;
-        this.upgrade = upgrade;
-        this.keys = keys;
-        this.keyProtection = keyProtection;
-        this.attestation = attestation;
-        this.approvals = approvals;
-        this.applications = applications;
-        this.gatewaySettings = gatewaySettings;
-        this.kmsEndpoint = kmsEndpoint;
+        this.services = services;
+        this.listeners = listeners;
+        this.running = running;
     }
 
     /**
@@ -230,11 +162,10 @@ final class ServingParts implements AutoCloseable {
                             system, QuestionActor.Topic.AUDIT, admin::lastKnown, audit.cluster()::answer));
             AgreedStates agreed = started.add(AgreedStates.start(system, consensus, ClusterStates.AGREED));
             leases.agreeIn(agreed.state(DowningLeases.KIND));
-            HeapExchange heaps = started.add(
-                    new HeapExchange(agreed.state(HeapExchange.KIND), memory, raft.name(), system.settings()::names)
-                            .start());
+            started.add(new HeapExchange(agreed.state(HeapExchange.KIND), memory, raft.name(), system.settings()::names)
+                    .start());
             AgreedOperators operators = new AgreedOperators(agreed.state(AgreedOperators.KIND));
-            Following certificateChanges = started.add(foundation
+            started.add(foundation
                     .operatorSettings()
                     .certificates()
                     .follow(agreed, listener -> raft.addChangeListener(GroupId.META, listener)));
@@ -293,63 +224,77 @@ final class ServingParts implements AutoCloseable {
                             new OperatorRegister(operators, TimeOfDay.CLOCK),
                             audit.operators())
                     .repeatAll(DisasterRecovery.raftDirectory(configuration));
-            ServingParts parts = new ServingParts(
+            AttestationService attestation = new AttestationService(
+                    new AgreedAttestation(agreed),
                     crypto,
-                    system,
-                    node,
+                    clusterKey,
+                    new AttestationService.Issuer(
+                            configuration.cluster().name(), raft.name(), ProgramVersion.number(), admin.time()));
+            ServingServices services = new ServingServices(
                     audited,
                     admin,
-                    agreed,
-                    heaps,
-                    operators,
                     signIn,
-                    certificateChanges,
+                    approvals,
+                    applications,
+                    new KeyGrants(applications::policies),
+                    NodeBackups.ofTokens(configuration, foundation, node),
                     upgrade,
                     keys,
                     keyProtection,
-                    new AttestationService(
-                            new AgreedAttestation(agreed),
-                            crypto,
-                            clusterKey,
-                            new AttestationService.Issuer(
-                                    configuration.cluster().name(),
-                                    raft.name(),
-                                    ProgramVersion.number(),
-                                    admin.time())),
-                    approvals,
-                    applications,
-                    gateway(configuration.gateway(), certificates, raft.name())
-                            .withAdmission(applications.admission())
-                            .withCutOff(isCutOff)
-                            .withApprovedMode(crypto.isInApprovedMode()),
-                    kms);
+                    attestation,
+                    memory,
+                    node.keyUses(),
+                    node.traffic());
+            ApplicationListeners listeners =
+                    new ApplicationListeners(configuration, foundation, node, services, isCutOff, kms);
+            started.<AutoCloseable>add(listeners::end);
             if (membership.mayServe()) {
-                parts.openGateway();
+                listeners.open();
             }
-            started.keep();
-            return parts;
+            return new ServingParts(configuration, system, node, agreed, services, listeners, started.handOver());
         } catch (NodeSystemException | IllegalArgumentException | IOException e) {
             throw new NodeStartException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private static GatewaySettings gateway(
-            NodeConfiguration.Gateway configured, NodeCertificates certificates, String node) {
-        return GatewaySettings.of(configured.socket(), node)
-                .withMaxConnections(configured.maxConnections())
-                .withLimits(configured.limits())
-                .withNetwork(configured
-                        .network()
-                        .map(network -> new NetworkSettings(
-                                Hosts.SYSTEM.listenAddress(network.host()),
-                                network.port(),
-                                certificates.gateway().orElseThrow(),
-                                network.maxConnections())));
+    /** Asks every token again and again, so that a node whose tokens cannot be loaded does not report that it serves. */
+    void probeTokens(ScheduledExecutorService timer) {
+        timer.execute(() -> askTokens(timer));
     }
 
-    /** Waits up to {@code timeout} for every token to respond, and returns whether all did. */
-    boolean tokensAnswer(Duration timeout) {
-        return node.tokensAnswer(timeout);
+    private void askTokens(ScheduledExecutorService timer) {
+        if (closed) {
+            return;
+        }
+        boolean isFirst = !tokens.hasEverAnswered();
+        Duration pause = tokens.record(node.tokensAnswer(TOKEN_TIMEOUT), System.nanoTime());
+        if (isFirst && tokens.hasEverAnswered()) {
+            Thread.ofVirtual().name("craton-break-glass").start(this::ensureBreakGlass);
+        }
+        if (!timer.isShutdown()) {
+            var _ = timer.schedule(() -> askTokens(timer), pause.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    boolean tokensAnswer() {
+        return tokens.isAnswering();
+    }
+
+    /** The first node to get here creates the account for the whole cluster, if its configuration has a verifier. */
+    private void ensureBreakGlass() {
+        OperatorRegister register =
+                new OperatorRegister(new AgreedOperators(agreed.state(AgreedOperators.KIND)), TimeOfDay.CLOCK);
+        try {
+            if (configuration
+                    .admin()
+                    .flatMap(admin -> admin.operators().breakGlass())
+                    .filter(register::createBreakGlass)
+                    .isPresent()) {
+                LOG.info("created the break-glass account");
+            }
+        } catch (OperatorState.OperatorStateUnavailableException e) {
+            LOG.warn("cannot check yet whether the break-glass account exists: {}", e.getMessage());
+        }
     }
 
     /**
@@ -363,169 +308,27 @@ final class ServingParts implements AutoCloseable {
         return health;
     }
 
-    HsmService service() {
-        return service;
-    }
-
-    AdminService admin() {
-        return admin;
-    }
-
-    OperatorState operators() {
-        return operators;
-    }
-
-    OperatorSignInService signIn() {
-        return signIn;
-    }
-
-    ClusterUpgrade upgrade() {
-        return upgrade;
-    }
-
-    KeyReplacement keys() {
-        return keys;
-    }
-
-    KeyProtectionService keyProtection() {
-        return keyProtection;
-    }
-
-    AttestationService attestation() {
-        return attestation;
-    }
-
-    ApprovalService approvals() {
-        return approvals;
-    }
-
-    ApplicationService applications() {
-        return applications;
-    }
-
     HsmNode node() {
         return node;
     }
 
-    NodeMemory memory() {
-        return heaps.memory();
+    AgreedStates agreed() {
+        return agreed;
     }
 
-    KeyUseCollector keyUses() {
-        return node.keyUses();
+    ServingServices services() {
+        return services;
     }
 
-    List<ApplicationCounts> applicationCounts() {
-        return node.traffic().counts();
+    ApplicationListeners listeners() {
+        return listeners;
     }
 
-    List<OperationUse> operations() {
-        return node.operations();
-    }
-
-    AgreedState<MemberKeys, MemberKeyService.Replaced> memberKeys() {
-        return agreed.state(MemberKeyService.KIND);
-    }
-
-    AgreedState<UsedCertificates, ClientCertificateService.Added> usedCertificates() {
-        return agreed.state(ClientCertificateService.KIND);
-    }
-
-    /** The pending node removals. */
-    AgreedState<PendingMembers, MembershipEvent> pendingMembers() {
-        return agreed.state(PendingMembers.KIND);
-    }
-
-    /** The totals of this node, by application. */
-    Map<String, Long> rejectedCalls() {
-        return node.traffic().rejectedCalls();
-    }
-
-    AgreedState<SharedAlerts, AlertEvent> alerts() {
-        return agreed.state(SharedAlerts.KIND);
-    }
-
-    BackupScheduler.States backupStates() {
-        return new BackupScheduler.States(agreed.state(BackupSchedule.KIND), agreed.state(BackupRuns.KIND));
-    }
-
-    /** The cluster's audit tree. */
-    AgreedState<AuditTree, AuditTreeEvent> auditTree() {
-        return agreed.state(AuditTreeUpdater.KIND);
-    }
-
-    /** Opens the gateway and the KMS listener, unless they are already open or a self-test has failed. */
-    synchronized void openGateway() throws NodeStartException {
-        if (gateway == null && !closed && keys.isActiveKeyKnown() && crypto.serveApplications(true)) {
-            try {
-                gateway = GatewayServer.start(
-                        gatewaySettings, service, new KnownGateways(admin::lastKnown, System::nanoTime));
-                kms = kmsEndpoint.open(applications, service, admin.time()).orElse(null);
-            } catch (GatewayStartException | IOException e) {
-                closeGateway();
-                throw new NodeStartException(String.valueOf(e.getMessage()), e);
-            }
-        }
-    }
-
-    /** Closes the gateway and the KMS listener, so that applications fail over. Both wait for requests in progress. */
-    synchronized void closeGateway() {
-        GatewayServer open = gateway;
-        KmsListener listener = kms;
-        gateway = null;
-        kms = null;
-        try (ExecutorService together = Executors.newVirtualThreadPerTaskExecutor()) {
-            if (listener != null) {
-                together.execute(() -> CloseStack.close(listener));
-            }
-            if (open != null) {
-                open.close();
-            }
-        }
-        if (open != null) {
-            crypto.serveApplications(false);
-        }
-    }
-
-    boolean isGatewayOpen() {
-        return gateway != null;
-    }
-
-    /** The counters of the gateway and of the KMS listener. Empty while they are closed. */
-    List<Counter> gatewayCounts() {
-        List<Counter> counts = new ArrayList<>();
-        counts.add(new Counter("anonymousConnectionsClosed", OpenConnections.evicted()));
-        counts.add(new Counter("handshakesWaiting", HandshakeQueue.waitingInAll()));
-        counts.add(new Counter("tlsHandshakesRefused", RefusedHandshakes.total()));
-        counts.add(new Counter("httpLimitsExceeded", HttpsConnector.limitsExceeded()));
-        Optional.ofNullable(gateway)
-                .ifPresent(open -> counts.addAll(
-                        GatewayCounts.of(open.metrics(), node.dispatcher().load())));
-        for (KmsListener.Count it :
-                Optional.ofNullable(kms).map(KmsListener::counts).orElseGet(List::of)) {
-            counts.add(new Counter(KmsMetrics.REQUESTS, List.of(it.protocol(), it.outcome()), it.requests()));
-        }
-        return counts;
-    }
-
+    /** Closes the listeners first, and the actor system last. */
     @Override
-    public void close() {
-        synchronized (this) {
-            closed = true;
-            closeGateway();
-        }
-        applications.close();
-        approvals.close();
-        keyProtection.close();
-        keys.close();
-        upgrade.close();
-        signIn.close();
-        certificateChanges.close();
-        heaps.close();
-        agreed.close();
-        admin.close();
-        node.close();
-        system.close();
+    public synchronized void close() {
+        closed = true;
+        running.close();
     }
 
     private static NodeSystemSettings settings(NodeConfiguration configuration, RenewableTls tls, Roster roster) {

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.status;
 
+import io.craton.hsm.ops.api.status.NodeReport;
+import io.craton.hsm.ops.api.status.StatusClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

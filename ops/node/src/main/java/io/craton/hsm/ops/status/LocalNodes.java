@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.status;
 
+import io.craton.hsm.ops.api.status.NodeReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

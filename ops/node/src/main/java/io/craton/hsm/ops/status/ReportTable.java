@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.status;
 
+import io.craton.hsm.ops.api.status.NodeReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

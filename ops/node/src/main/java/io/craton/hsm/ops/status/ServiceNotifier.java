@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.status;
 
+import io.craton.hsm.ops.api.status.NodeReport;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Executors;

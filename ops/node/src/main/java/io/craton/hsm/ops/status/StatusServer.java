@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.status;
 
+import io.craton.hsm.ops.api.status.NodeReport;
+import io.craton.hsm.ops.api.status.ReportJson;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

@@ -10,6 +10,7 @@ import io.craton.hsm.auth.Credentials.ClientCertificate;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.SignIn;
+import io.craton.hsm.auth.approval.InMemoryApprovalState;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.auth.state.InMemoryOperatorState;
 import io.craton.hsm.core.FreePorts;
@@ -18,6 +19,7 @@ import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
@@ -36,10 +38,10 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -103,11 +105,8 @@ class ForeignRequestsTest {
                 configuration,
                 TestAuthority.foreign(new TlsFiles(operators.certificate(), node.certificate(), node.privateKey())),
                 new FakeNode(
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.of(service),
-                                FakeNode.AWAY.self(),
-                                MemoryTrail.service())
+                                service,
+                                new ApprovalService(new InMemoryApprovalState(), trail.operators(), Clock.systemUTC()))
                         .with(new OperatorSettingsService(
                                 configuration, ClusterKey.of(new byte[ClusterKey.BYTES]), trail.operators())),
                 trail.operators());

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.ops.api.status.NodeReport;
+import io.craton.hsm.ops.api.status.StatusClient;
 import io.craton.hsm.ops.config.ConfigurationException;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.members.RemovalMarker;
-import io.craton.hsm.ops.status.NodeReport;
-import io.craton.hsm.ops.status.StatusClient;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
@@ -306,7 +306,7 @@ class NodeProcessTest {
         private volatile boolean closeHangs;
 
         @Override
-        public boolean serving() {
+        public boolean isServing() {
             return serving;
         }
 

@@ -3,6 +3,9 @@ package io.craton.hsm.ops.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.ops.api.status.NodeReport;
+import io.craton.hsm.ops.api.status.ReportJson;
+import io.craton.hsm.ops.api.status.StatusClient;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

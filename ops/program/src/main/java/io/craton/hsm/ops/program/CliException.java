@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.program;
 
 import io.craton.hsm.core.fault.Fault;
+import java.util.Optional;
 
 /** A command failed. The message is one line for the user and contains no secrets. */
 public final class CliException extends Exception {
@@ -9,6 +10,7 @@ public final class CliException extends Exception {
     private final int exitCode;
     private final String kind;
     private final String fault;
+    private String approval = "";
 
     /** @param exitCode one of {@link ExitCode} */
     public CliException(int exitCode, String message) {
@@ -26,6 +28,18 @@ public final class CliException extends Exception {
         this.fault = fault;
         this.exitCode = exitCode;
         this.kind = kind;
+    }
+
+    /** The change was not made, because it waits for the approval with this ID. */
+    public static CliException pending(String message, String approval) {
+        CliException pending = new CliException(ExitCode.APPROVAL_PENDING, message);
+        pending.approval = approval;
+        return pending;
+    }
+
+    /** The ID of the approval request, if the change waits for one. */
+    public Optional<String> approval() {
+        return Optional.of(approval).filter(id -> !id.isEmpty());
     }
 
     /** The same failure in other words. */

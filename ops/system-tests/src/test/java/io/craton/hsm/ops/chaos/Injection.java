@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.chaos;
 
-import io.craton.hsm.ops.status.NodeReport;
+import io.craton.hsm.ops.api.status.NodeReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

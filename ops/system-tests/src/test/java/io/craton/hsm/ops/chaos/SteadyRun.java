@@ -2,10 +2,10 @@ package io.craton.hsm.ops.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.ops.api.status.NodeReport;
 import io.craton.hsm.ops.chaos.ChaosRun.Plan;
 import io.craton.hsm.ops.chaos.Injection.Target;
 import io.craton.hsm.ops.chaos.Step.Task;
-import io.craton.hsm.ops.status.NodeReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

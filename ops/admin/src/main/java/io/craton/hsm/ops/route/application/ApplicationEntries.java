@@ -13,6 +13,7 @@ import io.craton.hsm.ops.api.application.ApplicationEntry.GeneratedEntry;
 import io.craton.hsm.ops.api.application.ApplicationEntry.GrantedKeys;
 import io.craton.hsm.ops.api.application.ApplicationEntry.Limits;
 import io.craton.hsm.ops.api.application.ApplicationEntry.Rule;
+import io.craton.hsm.ops.api.application.ApplicationEntry.Validity;
 import io.craton.hsm.ops.api.application.ClientSettings;
 import io.craton.hsm.ops.route.NodeAccess;
 import java.time.Instant;
@@ -45,7 +46,7 @@ final class ApplicationEntries {
                 application.name(),
                 application.description(),
                 application.profile().text(),
-                application.revoked() ? "revoked" : "active",
+                application.revoked() ? ApplicationEntry.State.REVOKED : ApplicationEntry.State.ACTIVE,
                 ApplicationInterface.texts(application.interfaces()),
                 rules(application.credentials()),
                 generated(SecretKind.API_TOKEN, application),
@@ -61,19 +62,19 @@ final class ApplicationEntries {
                         limits.sessions(),
                         limits.requestMegabytes()),
                 application.changed().name(),
-                Instant.ofEpochMilli(application.changed().atMillis()).toString(),
+                Instant.ofEpochMilli(application.changed().atMillis()),
                 settings,
                 keys);
     }
 
     private static List<GeneratedEntry> generated(SecretKind kind, RegisteredApplication application) {
         long nowMillis = TimeOfDay.CLOCK.millis();
-        String ifValid = application.needsNew(kind, nowMillis) ? "expiring" : "valid";
+        Validity ifValid = application.needsNew(kind, nowMillis) ? Validity.EXPIRING : Validity.VALID;
         return application.generated(kind).stream()
                 .map(it -> new GeneratedEntry(
                         it.id(),
-                        it.isExpired(nowMillis) ? "expired" : ifValid,
-                        Instant.ofEpochMilli(it.expiresMillis()).toString()))
+                        it.isExpired(nowMillis) ? Validity.EXPIRED : ifValid,
+                        Instant.ofEpochMilli(it.expiresMillis())))
                 .toList();
     }
 

@@ -15,6 +15,7 @@ import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.api.application.ClientInterface;
 import io.craton.hsm.ops.api.application.ClientSettings;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.ServingServices;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -43,9 +44,12 @@ final class ClientSettingsReader {
 
     /** Blocks for a few seconds at most. Nodes and tokens that do not answer are left out. */
     static ClientSettings read(NodeAccess node, RegisteredApplication application) {
-        List<NodeDescription> nodes = new ArrayList<>(List.of(node.self()));
+        List<NodeDescription> nodes =
+                new ArrayList<>(List.of(node.local().status().describe()));
         List<String> silent = new ArrayList<>();
-        for (NodeAnswer answer : node.admin().map(AdminService::lastKnown).orElse(List.of())) {
+        for (NodeAnswer answer : node.ifServing(ServingServices::admin)
+                .map(AdminService::lastKnown)
+                .orElse(List.of())) {
             if (answer instanceof NodeAnswer.Described(NodeDescription other, Instant _)) {
                 nodes.add(other);
             } else if (!answer.node().equals(nodes.getFirst().node())) {
@@ -53,7 +57,7 @@ final class ClientSettingsReader {
             }
         }
         return of(
-                node.authorities(),
+                node.local().status().authorities(),
                 application,
                 GrantedTokens.details(node, application.policy()::sees)
                         .limit(MAX_TOKENS)

@@ -12,13 +12,14 @@ import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.CertificatesPem;
-import io.craton.hsm.ops.api.Digested;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChanged;
 import io.craton.hsm.ops.api.application.ApplicationApi.NewCredential;
 import io.craton.hsm.ops.api.application.ApplicationApi.SecretLifetime;
+import io.craton.hsm.ops.api.application.JwtIssuerApi;
+import io.craton.hsm.ops.api.application.JwtIssuerApi.JwtIssuerEntry;
+import io.craton.hsm.ops.api.application.JwtIssuerApi.JwtIssuerRequest;
+import io.craton.hsm.ops.api.application.JwtIssuerApi.JwtIssuers;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
@@ -30,7 +31,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** API tokens, access keys and JWT issuers. All credentials are revoked through {@link RegistryResource}. */
 public final class CredentialResource {
@@ -38,38 +38,6 @@ public final class CredentialResource {
     static final int MAX_DAYS = 3_650;
 
     private static final String NAME = "name";
-
-    /**
-     * Without {@code jwksUrl} and {@code jwks}, the keys are found by OpenID Connect Discovery.
-     *
-     * @param issuer the value of the claim {@code iss}
-     * @param audience a value that the claim {@code aud} must have
-     * @param jwks a JWKS document with the issuer's public keys
-     * @param authorities the CAs of the issuer's HTTPS server, in PEM
-     */
-    record JwtIssuerRequest(
-            String issuer,
-            String audience,
-            @Nullable String jwksUrl,
-            @Digested @Nullable String jwks,
-            @Digested @Nullable String authorities)
-            implements OnRecord {}
-
-    record JwtIssuers(List<JwtIssuerEntry> issuers) {}
-
-    /**
-     * @param keys where the keys come from, in words
-     * @param applications those with a credential of this issuer
-     */
-    record JwtIssuerEntry(
-            String name,
-            String issuer,
-            String audience,
-            String jwksUrl,
-            String jwks,
-            String authorities,
-            String keys,
-            List<String> applications) {}
 
     private final RegistryResource registry;
 
@@ -81,13 +49,10 @@ public final class CredentialResource {
         return List.of(
                 creation(SecretKind.API_TOKEN),
                 creation(SecretKind.ACCESS_KEY),
-                new Route<>(AdminOperation.JWT_ISSUER_LIST, Nothing.class, JwtIssuers.class, this::issuers)
-                        .keptToOwnTokens(),
-                registry.change(AdminOperation.JWT_ISSUER_SET, JwtIssuerRequest.class, CredentialResource::setIssuer),
+                Route.of(JwtIssuerApi.LIST, this::issuers).keptToOwnTokens(),
+                registry.change(JwtIssuerApi.SET, CredentialResource::setIssuer),
                 registry.change(
-                        AdminOperation.JWT_ISSUER_REMOVE,
-                        Nothing.class,
-                        call -> new ApplicationCommand.RemoveIssuer(call.parameter(NAME))));
+                        JwtIssuerApi.REMOVE, call -> new ApplicationCommand.RemoveIssuer(call.parameter(NAME))));
     }
 
     private Route<?, ?> creation(SecretKind kind) {
@@ -105,7 +70,7 @@ public final class CredentialResource {
         return new NewCredential(
                 issued.secret(),
                 issued.credential().id(),
-                Instant.ofEpochMilli(issued.credential().expiresMillis()).toString(),
+                Instant.ofEpochMilli(issued.credential().expiresMillis()),
                 changed.unconfirmedNodes(),
                 changed.words());
     }

@@ -16,6 +16,7 @@ import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
+import io.craton.hsm.ops.route.ServingServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,9 @@ final class GrantHint {
     static Optional<String> of(NodeAccess node, ApiCall<?> call, Grant grant) {
         ApiCall<?> brief = call.withDeadline(System.nanoTime() + TIMEOUT.toNanos());
         try {
-            return node.admin().filter(_ -> grant.expectsKey()).flatMap(admin -> of(node, admin, brief, grant));
+            return node.ifServing(ServingServices::admin)
+                    .filter(_ -> grant.expectsKey())
+                    .flatMap(admin -> of(node, admin, brief, grant));
         } catch (Refusal unanswered) {
             // The grant is in effect, so its reply must not be a failure.
             return Optional.empty();

@@ -13,7 +13,6 @@ import io.craton.hsm.ops.api.application.ApplicationEntry.GrantedKeys;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
-import io.craton.hsm.ops.route.ServingNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +35,7 @@ final class GrantedKeySearch {
                 policy.grants().stream().filter(Grant::expectsKey).toList());
         boolean complete;
         try {
-            TokenSlots slots = ServingNode.admin(node).tokenSlots(brief.deadlineNanos());
+            TokenSlots slots = node.serving().admin().tokenSlots(brief.deadlineNanos());
             complete = slots.isComplete();
             for (SlotId slot : slots.all().stream().filter(policy::sees).toList()) {
                 if (!search(node, brief, slot, policy, found, unmatched)) {

@@ -8,6 +8,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.ServingServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ record GrantedTokens(Map<Integer, TokenView> bySlot) {
     /** The initialised tokens in some slots, as far as they answer in a short time. Lazy. */
     static Stream<TokenDetails> details(NodeAccess node, Predicate<SlotId> slots) {
         long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
-        return node.admin().stream()
+        return node.ifServing(ServingServices::admin).stream()
                 .flatMap(admin -> admin.tokenSlots(deadlineNanos).all().stream()
                         .filter(slots)
                         .takeWhile(_ -> deadlineNanos - System.nanoTime() > 0)
@@ -59,7 +60,9 @@ record GrantedTokens(Map<Integer, TokenView> bySlot) {
     }
 
     private static Optional<TokenView> view(NodeAccess node, SlotId slot, long deadlineNanos) {
-        return node.admin().map(admin -> admin.token(slot, deadlineNanos)).orElse(null)
+        return node.ifServing(ServingServices::admin)
+                                .map(admin -> admin.token(slot, deadlineNanos))
+                                .orElse(null)
                         instanceof Outcome.Done<TokenDescription>(TokenDescription token)
                 ? Optional.of(token.view())
                 : Optional.empty();

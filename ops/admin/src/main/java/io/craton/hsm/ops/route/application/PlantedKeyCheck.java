@@ -13,6 +13,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
+import io.craton.hsm.ops.route.ServingServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ final class PlantedKeyCheck {
 
     private static List<SlotId> slotsOf(NodeAccess node, Grant grant) {
         return grant.slots().isAll()
-                ? node.admin().stream()
+                ? node.ifServing(ServingServices::admin).stream()
                         .flatMap(admin -> admin.tokenSlots(System.nanoTime() + TIMEOUT.toNanos() / 2).found().stream())
                         .toList()
                 : grant.slots().numbers().stream().map(SlotId::new).toList();
@@ -67,7 +68,7 @@ final class PlantedKeyCheck {
                             slot,
                             grant,
                             grantee,
-                            node.keyGrants().applications().get()));
+                            node.serving().keyGrants().applications().get()));
         } catch (Refusal unanswered) {
             // Applications must stay manageable while a token is unavailable.
             LOG.info("A grant was not compared with the keys in slot {}: {}", slot.value(), unanswered.getMessage());

@@ -13,7 +13,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.ops.api.ResultOnRecord;
+import io.craton.hsm.ops.api.application.SessionApi.Evicted;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.NodeAccess;
@@ -29,13 +29,6 @@ import java.util.stream.Collectors;
 
 /** Closes sessions for one request of an operator, and finds out whose they are. Not thread-safe. */
 final class ProcessEviction {
-    /**
-     * The processes that a request concerns.
-     *
-     * @param name their application or operator; empty if no answering node knows it
-     * @param from their addresses or local users
-     */
-    record Evicted(String name, String from, int processes) implements ResultOnRecord {}
 
     private final NodeAccess access;
     private final AdminService admin;

@@ -20,12 +20,12 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChanged;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
 import io.craton.hsm.ops.api.application.ApplicationApi.KeyFilter;
+import io.craton.hsm.ops.api.application.ApplicationApi.LimitSettings;
 import io.craton.hsm.ops.api.application.ApplicationApi.NewApplication;
 import io.craton.hsm.ops.api.application.ApplicationApi.RegisteredApplications;
 import io.craton.hsm.ops.api.application.ApplicationEntry;
@@ -37,7 +37,7 @@ import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
+import io.craton.hsm.ops.route.ServingServices;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -85,10 +85,7 @@ public final class RegistryResource {
                         call -> new ApplicationCommand.RemoveGrant(
                                 call.parameter(NAME), Grant.parse(call.request().grant()))),
                 change(ApplicationApi.REVOKE, call -> new ApplicationCommand.Revoke(call.parameter(NAME))),
-                change(
-                        AdminOperation.APPLICATION_DELETE,
-                        Nothing.class,
-                        call -> new ApplicationCommand.Delete(call.parameter(NAME))));
+                change(ApplicationApi.DELETE, call -> new ApplicationCommand.Delete(call.parameter(NAME))));
     }
 
     private RegisteredApplications list(ApiCall<KeyFilter> call) {
@@ -158,30 +155,27 @@ public final class RegistryResource {
     private static ApplicationCommand create(NewApplication request) {
         return new ApplicationCommand.Create(
                 request.name(),
-                new Settings(
+                settings(new ApplicationChange(
                         request.description(),
-                        interfaces(request.interfaces()),
-                        credentials(request.credentials()),
-                        List.of(),
-                        request.connections(),
-                        request.sessions(),
-                        request.requestMegabytes(),
-                        request.signaturesPerSecond(),
-                        request.operationsPerSecond(),
-                        profile(request.profile())));
+                        request.interfaces(),
+                        request.credentials(),
+                        null,
+                        request.limits(),
+                        request.profile())));
     }
 
     private static Settings settings(ApplicationChange request) {
+        LimitSettings limits = Objects.requireNonNullElse(request.limits(), LimitSettings.NONE);
         return new Settings(
                 request.description(),
                 interfaces(request.interfaces()),
                 credentials(request.addCredentials()),
                 credentials(request.removeCredentials()),
-                request.connections(),
-                request.sessions(),
-                request.requestMegabytes(),
-                request.signaturesPerSecond(),
-                request.operationsPerSecond(),
+                limits.connections(),
+                limits.sessions(),
+                limits.requestMegabytes(),
+                limits.signaturesPerSecond(),
+                limits.operationsPerSecond(),
                 profile(request.profile()));
     }
 
@@ -202,25 +196,20 @@ public final class RegistryResource {
     }
 
     private Grant inExistingSlots(Grant grant) {
-        int slots = access.hsm().map(HsmService::slots).orElse(SlotId.MAX_SLOTS);
+        int slots =
+                access.ifServing(ServingServices::hsm).map(HsmService::slots).orElse(SlotId.MAX_SLOTS);
         if (!grant.slots().isAll() && grant.slots().numbers().getLast() >= slots) {
             throw new IllegalArgumentException("the cluster has the slots 0 to " + (slots - 1));
         }
         return grant;
     }
 
-    private <Q extends Record> Route<Q, ApplicationChanged> change(
-            Endpoint<Q, ApplicationChanged> endpoint, Function<ApiCall<Q>, ApplicationCommand> command) {
-        return change(endpoint.operation(), endpoint.request(), command);
-    }
-
     /** @param command throws {@link IllegalArgumentException} if the request is invalid */
     <Q extends Record> Route<Q, ApplicationChanged> change(
-            AdminOperation operation, Class<Q> request, Function<ApiCall<Q>, ApplicationCommand> command) {
-        return new Route<>(
-                        operation,
-                        request,
-                        ApplicationChanged.class,
+            Endpoint<Q, ApplicationChanged> endpoint, Function<ApiCall<Q>, ApplicationCommand> command) {
+        AdminOperation operation = endpoint.operation();
+        return Route.of(
+                        endpoint,
                         call -> execute(
                                 operation,
                                 meetingNoStranger(parsed(() -> command.apply(call)), call),
@@ -258,7 +247,7 @@ public final class RegistryResource {
     private Predicate<ApplicationRegistry> stillAllows(
             AdminOperation operation, ApplicationCommand command, ApiCall<?> call, Supplier<ChangeSummary> summary) {
         ApplicationAuthority authority = new ApplicationAuthority(call.caller(), operation);
-        ApprovalRules rules = access.approvalRules();
+        ApprovalRules rules = access.local().approvalRules();
         Predicate<ApplicationRegistry> isCleared = now -> call.isClearedFor(authority.impact(now, command), rules);
         if (call.clearance().approved().isEmpty()) {
             return isCleared;
@@ -309,14 +298,11 @@ public final class RegistryResource {
     }
 
     private boolean evict(RegisteredApplication application, ApiCall<?> call) {
-        return access.hsm()
-                .flatMap(hsm -> access.admin()
-                        .map(admin -> new SessionEviction(
-                                        admin,
-                                        new OperatorApplication(
-                                                hsm, call.caller().id()),
-                                        call.deadlineNanos())
-                                .evict(application)))
+        return access.ifServing(it -> new SessionEviction(
+                        it.admin(),
+                        new OperatorApplication(it.hsm(), call.caller().id()),
+                        call.deadlineNanos()))
+                .map(eviction -> eviction.evict(application))
                 .orElse(false);
     }
 
@@ -351,7 +337,7 @@ public final class RegistryResource {
 
     <R> R serve(Step<R> step) {
         try {
-            return step.with(ServingNode.require(access.applications()));
+            return step.with(access.serving().applications());
         } catch (UnavailableException e) {
             throw new Refusal(ProblemKind.UNAVAILABLE, "Applications are unavailable: " + e.getMessage() + ".");
         }

@@ -17,7 +17,6 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.ServingNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +41,7 @@ final class RegistryWords {
                 aboutHolders(registry, name, "Change application " + quote(name) + ": " + changes(settings));
             case ApplicationCommand.AddGrant(String name, Grant grant) -> {
                 for (int slot : GrantedTokens.listedSlots(grant)) {
-                    if (slot >= ServingNode.hsm(node).slots()) {
+                    if (slot >= node.serving().hsm().slots()) {
                         throw Refusal.conflict("There is no slot " + slot + ".");
                     }
                 }

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.route.audit;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.audit.ClusterLogs;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -8,27 +8,35 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.formats.log.AuditFiles;
+import io.craton.hsm.formats.log.AuditLogException;
 import io.craton.hsm.formats.log.Search;
 import io.craton.hsm.formats.query.KeyQuery;
 import io.craton.hsm.formats.query.KeyUsageDocument;
 import io.craton.hsm.formats.query.KeyUsageReports;
-import io.craton.hsm.formats.query.LogCoverage;
 import io.craton.hsm.formats.query.MergedSearch;
-import io.craton.hsm.ops.api.OnRecord;
-import io.craton.hsm.audit.ClusterLogs;
+import io.craton.hsm.ops.api.audit.AuditApi;
+import io.craton.hsm.ops.api.audit.AuditApi.ClusterRecords;
+import io.craton.hsm.ops.api.audit.AuditApi.FollowRequest;
+import io.craton.hsm.ops.api.audit.AuditApi.KeyUsageRequest;
+import io.craton.hsm.ops.api.audit.AuditApi.NewRecords;
+import io.craton.hsm.ops.api.audit.AuditApi.Records;
+import io.craton.hsm.ops.api.audit.AuditApi.SearchRequest;
+import io.craton.hsm.ops.api.audit.RecordEntry;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Parameters;
+import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.TokenLookup;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,78 +44,13 @@ import org.jspecify.annotations.Nullable;
 public final class AuditQueryResource {
     private static final Duration DEFAULT_PERIOD = Duration.ofDays(30);
 
+    /** How long {@code audit.follow} waits for a record, and how often it looks. */
+    private static final Duration FOLLOW_WAIT = Duration.ofSeconds(10);
+
+    private static final Duration FOLLOW_INTERVAL = Duration.ofMillis(250);
+
     /** Enough for a position in the log of each node. */
     private static final int MAX_CURSOR_CHARS = 2_048;
-
-    /**
-     * The filters are those of {@link Search}.
-     *
-     * @param since ISO 8601
-     * @param until ISO 8601
-     * @param node the only node to ask; not for {@code audit.search}
-     * @param changes leaves out uses of keys, reads, sign-ins and session objects
-     */
-    record SearchRequest(
-            @Nullable String since,
-            @Nullable String until,
-            @Nullable String node,
-            @Nullable String actor,
-            @Nullable String application,
-            @Nullable String operator,
-            @Nullable String operation,
-            @Nullable String result,
-            @Nullable Integer slot,
-            @Nullable String token,
-            @Nullable String key,
-            @Nullable String object,
-            @Nullable Boolean changes,
-            @Nullable String cursor,
-            @Nullable Integer limit) {
-        Search search(TokenFilter within) {
-            return new Search(
-                    time(since),
-                    time(until),
-                    actor,
-                    operation,
-                    result,
-                    within.slot(),
-                    object,
-                    new Search.Names(application, operator, within.label(), key),
-                    Boolean.TRUE.equals(changes));
-        }
-    }
-
-    /** @param next the cursor of the next page; absent on the last */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Records(
-            String node,
-            List<RecordEntry> records,
-            @Nullable String next) {}
-
-    /**
-     * @param records may be fewer than the limit, even none, although there is a next page
-     * @param next the cursor of the next page; absent on the last
-     */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record ClusterRecords(
-            List<RecordEntry> records,
-            List<LogCoverage> nodes,
-            @Nullable String next) {}
-
-    /**
-     * @param since ISO 8601; by default 30 days before the end
-     * @param until ISO 8601; by default now
-     * @param cursor continues a report on the node that began it; the other fields are then ignored
-     */
-    record KeyUsageRequest(
-            @Nullable String label,
-            @Nullable String token,
-            @Nullable Integer slot,
-            @Nullable String handle,
-            @Nullable String since,
-            @Nullable String until,
-            @Nullable String cursor)
-            implements OnRecord {}
 
     private final NodeAccess access;
 
@@ -117,24 +60,15 @@ public final class AuditQueryResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                                AdminOperation.AUDIT_SEARCH,
-                                SearchRequest.class,
-                                Records.class,
-                                call -> withTimes(() -> records(call)))
+                Route.of(AuditApi.SEARCH, call -> withTimes(() -> records(call)))
                         .keptToOwnTokens(),
-                new Route<>(
-                                AdminOperation.AUDIT_SEARCH_CLUSTER,
-                                SearchRequest.class,
-                                ClusterRecords.class,
-                                call -> withTimes(() -> clusterRecords(clusterLogs(), call)))
+                Route.of(AuditApi.SEARCH_CLUSTER, call -> withTimes(() -> clusterRecords(clusterLogs(), call)))
                         .keptToOwnTokens(),
-                new Route<>(
-                                AdminOperation.AUDIT_KEY_USAGE,
-                                KeyUsageRequest.class,
-                                KeyUsageDocument.class,
+                Route.of(
+                                AuditApi.KEY_USAGE,
                                 call -> withTimes(() -> keyUsage(clusterLogs().reports(), call)))
-                        .keptToOwnTokens());
+                        .keptToOwnTokens(),
+                Route.of(AuditApi.FOLLOW, this::follow));
     }
 
     /** The token whose records are wanted; null for any. */
@@ -161,15 +95,24 @@ public final class AuditQueryResource {
         return new TokenFilter(slots.getFirst(), names.label(new SlotId(slots.getFirst())));
     }
 
-    private Search search(ApiCall<SearchRequest> call) {
-        return call.request()
-                .search(within(call, call.request().slot(), call.request().token()));
+    private Search search(ApiCall<?> call, SearchRequest filter) {
+        TokenFilter within = within(call, filter.slot(), filter.token());
+        return new Search(
+                time(filter.since()),
+                time(filter.until()),
+                filter.actor(),
+                filter.operation(),
+                filter.result(),
+                within.slot(),
+                filter.object(),
+                new Search.Names(filter.application(), filter.operator(), within.label(), filter.key()),
+                Boolean.TRUE.equals(filter.changes()));
     }
 
     private ClusterLogs clusterLogs() {
-        ClusterLogs logs = access.audit().cluster();
+        ClusterLogs logs = access.local().audit().cluster();
         if (!logs.isConnected()) {
-            throw ServingNode.starting();
+            throw Refusals.starting();
         }
         return logs;
     }
@@ -198,14 +141,63 @@ public final class AuditQueryResource {
             throw Refusal.malformed("To select a node, use " + AdminOperation.AUDIT_SEARCH_CLUSTER.path() + ".");
         }
         try {
-            AuditFiles.Page page = access.audit().files().newest(search(call), before, limit);
+            AuditFiles.Page page = access.local().audit().files().newest(search(call, request), before, limit);
             return new Records(
-                    access.self().node(),
+                    access.local().name(),
                     page.records().stream().map(RecordEntry::of).toList(),
                     page.next() == AuditFiles.Page.NO_MORE ? null : Cursor.of(Long.toString(page.next())));
         } catch (IOException e) {
             throw AuditResource.unreadable(e);
         }
+    }
+
+    /**
+     * After waiting, this returns no records, only the news that there are some. So each record is sent in a request whose
+     * permission has just been checked.
+     */
+    private NewRecords follow(ApiCall<FollowRequest> call) {
+        FollowRequest request = call.request();
+        AuditFiles files = access.local().audit().files();
+        long after = Objects.requireNonNullElse(request.after(), files.last());
+        if (after < 0 || after > files.last()) {
+            throw Refusal.conflict("The log of this node ends with record " + files.last() + ".");
+        }
+        Search search = new Search(
+                null,
+                null,
+                null,
+                request.operation(),
+                request.result(),
+                null,
+                null,
+                new Search.Names(request.application(), request.operator(), request.token(), request.key()));
+        try {
+            AuditFiles.Following found = files.after(search, after, Cursor.MAX_LIMIT);
+            List<RecordEntry> records =
+                    found.records().stream().map(RecordEntry::of).toList();
+            long reached = records.isEmpty() ? awaitRecord(files, search, found.reached()) : found.reached();
+            return new NewRecords(access.local().name(), records, reached);
+        } catch (IOException e) {
+            throw AuditResource.unreadable(e);
+        } catch (AuditLogException e) {
+            throw new Refusal(ProblemKind.STORAGE_FAILED, e.getMessage() + ".");
+        }
+    }
+
+    /** Returns the number up to which no record matches. */
+    private static long awaitRecord(AuditFiles files, Search search, long after) throws IOException, AuditLogException {
+        long reached = after;
+        for (long begun = System.nanoTime(); System.nanoTime() - begun < FOLLOW_WAIT.toNanos(); ) {
+            if (reached == files.last()) {
+                LockSupport.parkNanos(FOLLOW_INTERVAL.toNanos());
+            }
+            AuditFiles.Following found = files.after(search, reached, Cursor.MAX_LIMIT);
+            if (!found.records().isEmpty()) {
+                break;
+            }
+            reached = found.reached();
+        }
+        return reached;
     }
 
     private ClusterRecords clusterRecords(ClusterLogs logs, ApiCall<SearchRequest> call) {
@@ -221,7 +213,7 @@ public final class AuditQueryResource {
                         MergedSearch.Position::parse)
                 .orElseThrow(Cursor::invalid);
         int limit = Cursor.limit(request.limit()).orElseThrow(Cursor::invalid);
-        MergedSearch.Page page = MergedSearch.page(logs, search(call), position, limit);
+        MergedSearch.Page page = MergedSearch.page(logs, search(call, request), position, limit);
         return new ClusterRecords(
                 page.records().stream().map(RecordEntry::of).toList(),
                 page.nodes(),

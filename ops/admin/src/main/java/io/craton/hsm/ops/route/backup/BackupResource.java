@@ -2,16 +2,21 @@ package io.craton.hsm.ops.route.backup;
 
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.backup.BackupApi;
+import io.craton.hsm.ops.api.backup.BackupApi.Backup;
 import io.craton.hsm.ops.api.backup.BackupApi.BackupList;
+import io.craton.hsm.ops.api.backup.BackupApi.BackupRequest;
+import io.craton.hsm.ops.api.backup.BackupApi.ExpireRequest;
+import io.craton.hsm.ops.api.backup.BackupApi.Expired;
+import io.craton.hsm.ops.api.backup.BackupApi.GroupPosition;
 import io.craton.hsm.ops.api.backup.BackupApi.Schedule;
 import io.craton.hsm.ops.api.backup.BackupApi.ScheduleRequest;
 import io.craton.hsm.ops.api.backup.BackupApi.StoredBackup;
+import io.craton.hsm.ops.api.backup.BackupApi.Verified;
+import io.craton.hsm.ops.api.backup.FilePart;
 import io.craton.hsm.ops.backup.BackupException;
 import io.craton.hsm.ops.backup.BackupName;
 import io.craton.hsm.ops.backup.BackupSchedule;
@@ -24,48 +29,20 @@ import io.craton.hsm.ops.backup.StoredBackups;
 import io.craton.hsm.ops.config.BackupSettings;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
-import io.craton.hsm.ops.route.FilePart;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Parameters;
+import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Creates and schedules cluster backups, and lists, downloads, verifies and expires those in this node's destination. */
 public final class BackupResource {
     /** The most backups in one response. */
     private static final int MAX_SHOWN = 1_000;
-
-    /** @param local keep the backup on this node, whatever the configured destination */
-    record BackupRequest(@Nullable Boolean local) implements OnRecord {}
-
-    /**
-     * @param node the node that created the backup
-     * @param file the path on that node, or the address in a bucket
-     * @param created ISO 8601
-     */
-    record Backup(String name, String node, String file, long bytes, String created, List<Group> groups) {}
-
-    /** @param index the index of the last log entry in the backup */
-    record Group(String name, long term, long index) {}
-
-    /** @param node the node that created the backup */
-    record Verified(String name, String node, String version, String created, List<Group> groups, String words) {}
-
-    /** Without {@code keepCount} and {@code keepDays}, those of the schedule apply. */
-    record ExpireRequest(
-            @Nullable Integer keepCount,
-            @Nullable Integer keepDays,
-            @Nullable Boolean dryRun) implements OnRecord {}
-
-    /** @param expired the newest of {@code count} expired backups */
-    record Expired(boolean dryRun, int count, int kept, List<StoredBackup> expired, String words) {}
 
     private interface Work<R> {
         R with(BackupScheduler service) throws BackupException, UnavailableException;
@@ -79,14 +56,14 @@ public final class BackupResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(AdminOperation.BACKUP_CREATE, BackupRequest.class, Backup.class, this::create, 201)
+                Route.of(BackupApi.CREATE, this::create)
+                        .creating()
                         .describedAs(_ -> "Write a backup of all tokens to a file on node "
-                                + Wording.quote(access.self().node())),
+                                + Wording.quote(access.local().name())),
                 Route.of(BackupApi.LIST, _ -> run(this::list)),
-                new Route<>(AdminOperation.BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class, this::download),
-                new Route<>(AdminOperation.BACKUP_VERIFY, Nothing.class, Verified.class, this::verify),
-                new Route<>(AdminOperation.BACKUP_EXPIRE, ExpireRequest.class, Expired.class, this::expire)
-                        .describedBy(this::describeExpiry),
+                Route.of(BackupApi.DOWNLOAD, this::download),
+                Route.of(BackupApi.VERIFY, this::verify),
+                Route.of(BackupApi.EXPIRE, this::expire).describedBy(this::describeExpiry),
                 Route.of(BackupApi.SET_SCHEDULE, call -> schedule(checked(call.request())))
                         .describedBy(call -> describeSchedule(checked(call.request()))));
     }
@@ -129,8 +106,8 @@ public final class BackupResource {
                 schedule.offsetSeconds(),
                 schedule.keepCount(),
                 schedule.keepDays(),
-                service.next().map(Instant::toString).orElse(null),
-                service.latest().completed().map(Instant::toString).orElse(null),
+                service.next().orElse(null),
+                service.latest().completed().orElse(null),
                 problem.isEmpty() ? null : problem,
                 "Schedule: " + schedule.words() + ".");
     }
@@ -141,12 +118,12 @@ public final class BackupResource {
                     service.backups().make(Boolean.TRUE.equals(call.request().local()));
             return new Backup(
                     created.name().toString(),
-                    access.self().node(),
+                    access.local().name(),
                     created.location(),
                     created.bytes(),
-                    created.name().created().toString(),
+                    created.name().created(),
                     created.groups().stream()
-                            .map(it -> new Group(it.group().toString(), it.term(), it.index()))
+                            .map(it -> new GroupPosition(it.group().toString(), it.term(), it.index()))
                             .toList());
         });
     }
@@ -156,7 +133,7 @@ public final class BackupResource {
         List<BackupStore.Entry> all = stored.list();
         Schedule schedule = view(service, latestSchedule(service));
         return new BackupList(
-                access.self().node(),
+                access.local().name(),
                 stored.location(),
                 schedule,
                 all.size(),
@@ -176,8 +153,7 @@ public final class BackupResource {
     private static List<StoredBackup> shown(List<BackupStore.Entry> entries) {
         return entries.stream()
                 .limit(MAX_SHOWN)
-                .map(it -> new StoredBackup(
-                        it.name().toString(), it.name().created().toString(), it.bytes()))
+                .map(it -> new StoredBackup(it.name().toString(), it.name().created(), it.bytes()))
                 .toList();
     }
 
@@ -185,7 +161,7 @@ public final class BackupResource {
         long offset = call.request().checked();
         return run(service -> {
             StoredBackups stored = service.backups().stored();
-            return FilePart.of(stored.read(named(stored, call), offset));
+            return FilePart.of(stored.read(named(stored, call), offset), BackupStore.MAX_READ_BYTES);
         });
     }
 
@@ -202,9 +178,9 @@ public final class BackupResource {
                     name.toString(),
                     manifest.node(),
                     manifest.version(),
-                    manifest.created(),
+                    Instant.parse(manifest.created()),
                     manifest.groups().stream()
-                            .map(it -> new Group(it.name(), it.term(), it.index()))
+                            .map(it -> new GroupPosition(it.name(), it.term(), it.index()))
                             .toList(),
                     name + " is intact, and the cluster key of this node opens it.");
         });
@@ -252,11 +228,11 @@ public final class BackupResource {
 
     private <R> R run(Work<R> work) {
         try {
-            return work.with(ServingNode.require(access.backups()));
+            return work.with(access.local().backups());
         } catch (BackupException e) {
             throw refused(e);
         } catch (UnavailableException e) {
-            throw OptionalServices.failed(e);
+            throw Refusals.failed(e);
         }
     }
 

@@ -3,7 +3,6 @@ package io.craton.hsm.ops.route.backup;
 import static io.craton.hsm.core.Wording.count;
 import static io.craton.hsm.core.Wording.quote;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -16,26 +15,24 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.keys.FaultText;
-import io.craton.hsm.ops.api.NotCached;
 import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
-import io.craton.hsm.ops.api.ResultOnRecord;
-import io.craton.hsm.ops.api.Unrecorded;
+import io.craton.hsm.ops.api.backup.FilePart;
 import io.craton.hsm.ops.api.token.TokenBackupApi;
+import io.craton.hsm.ops.api.token.TokenBackupApi.TokenBackup;
+import io.craton.hsm.ops.api.token.TokenBackupApi.TokenBackupRequest;
 import io.craton.hsm.ops.backup.BackupException;
+import io.craton.hsm.ops.backup.BackupStore;
 import io.craton.hsm.ops.backup.RunningBackups;
 import io.craton.hsm.ops.backup.TokenBackupFiles;
 import io.craton.hsm.ops.backup.TokenBackupKey;
 import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.backup.TokenManifest;
 import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.FilePart;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.TokenWords;
 import java.nio.CharBuffer;
@@ -47,7 +44,6 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the backup of one token. Anyone who can open it has all keys of the token, including those that are not
@@ -55,32 +51,6 @@ import org.jspecify.annotations.Nullable;
  * SeparationOfDuties}).
  */
 public final class TokenBackupResource {
-    /**
-     * Either {@code passphrase}, or {@code threshold} and {@code shares}.
-     *
-     * @param shares how many shares to create
-     */
-    record TokenBackupRequest(
-            Pin soPin,
-            Pin userPin,
-            @Nullable Pin passphrase,
-            @Nullable Integer threshold,
-            @Nullable Integer shares) implements OnRecord {}
-
-    /**
-     * @param digest the SHA-256 of the file, under which the caller can download it from this node for an hour
-     * @param omitted the number of stateful private keys that were left out
-     * @param shares returned only once, and stored nowhere
-     */
-    record TokenBackup(
-            String digest,
-            String label,
-            String serial,
-            int objects,
-            int omitted,
-            @Unrecorded List<String> shares,
-            String words)
-            implements NotCached, ResultOnRecord {}
 
     /** Anyone who has the file can try passphrases without limit, so a PIN of the usual length is not enough. */
     private static final int MIN_PASSPHRASE = 16;
@@ -100,20 +70,15 @@ public final class TokenBackupResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                                AdminOperation.TOKEN_BACKUP,
-                                TokenBackupRequest.class,
-                                TokenBackup.class,
-                                call -> create(token(call), call),
-                                201)
+                Route.of(TokenBackupApi.BACKUP, call -> create(token(call), call))
+                        .creating()
                         .describedBy(call -> token(call).summary(token -> describe(token, call.request()))),
-                new Route<>(AdminOperation.TOKEN_BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class, this::download)
-                        .keptToOwnTokens(),
+                Route.of(TokenBackupApi.DOWNLOAD, this::download).keptToOwnTokens(),
                 Route.of(TokenBackupApi.PROGRESS, this::progress));
     }
 
     static TokenBackups service(NodeAccess node) {
-        return ServingNode.require(node.tokenBackups());
+        return node.serving().tokenBackups();
     }
 
     private static String describe(TokenWords token, TokenBackupRequest request) {
@@ -183,7 +148,7 @@ public final class TokenBackupResource {
 
     private TokenBackup create(TokenWords token, ApiCall<TokenBackupRequest> call) {
         TokenBackups backups = service(node);
-        HsmService hsm = ServingNode.hsm(node);
+        HsmService hsm = node.serving().hsm();
         try (TokenBackups.Source source = open(backups, hsm, token.id(), call)) {
             if (!source.state().identity().orElseThrow().serial().equals(token.serial())) {
                 throw RecoveryResource.refused(Fault.ACTION_PROHIBITED);
@@ -284,7 +249,9 @@ public final class TokenBackupResource {
     private FilePart download(ApiCall<FilePart.From> call) {
         long offset = call.request().checked();
         try {
-            return FilePart.of(files.read(call.caller().id().toString(), call.parameter("digest"), offset));
+            return FilePart.of(
+                    files.read(call.caller().id().toString(), call.parameter("digest"), offset),
+                    BackupStore.MAX_READ_BYTES);
         } catch (BackupException e) {
             throw BackupResource.refused(e);
         }

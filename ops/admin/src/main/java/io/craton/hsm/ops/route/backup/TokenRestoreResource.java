@@ -4,16 +4,18 @@ import static io.craton.hsm.core.Wording.count;
 import static io.craton.hsm.core.Wording.quote;
 
 import io.craton.hsm.actors.seal.NewPinSealer;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.ops.api.Done;
-import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
-import io.craton.hsm.ops.api.ResultOnRecord;
+import io.craton.hsm.ops.api.backup.FilePart;
 import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenBackupApi;
+import io.craton.hsm.ops.api.token.TokenBackupApi.TokenRestoreRequest;
+import io.craton.hsm.ops.api.token.TokenBackupApi.TokenRestored;
+import io.craton.hsm.ops.api.token.TokenBackupApi.UploadRequest;
 import io.craton.hsm.ops.backup.BackupException;
 import io.craton.hsm.ops.backup.RunningBackups;
 import io.craton.hsm.ops.backup.TokenBackupFiles;
@@ -21,11 +23,9 @@ import io.craton.hsm.ops.backup.TokenBackupKey;
 import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.backup.TokenManifest;
 import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.FilePart;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotReader;
 import io.craton.hsm.ops.route.token.SlotResource;
@@ -34,40 +34,14 @@ import io.craton.hsm.ops.route.token.TokenResource;
 import io.craton.hsm.ops.route.token.TokenWords;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Receives the backup of a token, and restores it into an empty slot. */
 public final class TokenRestoreResource {
-    /** @param data base64 texts whose bytes follow each other; the API limits the length of each */
-    record UploadRequest(Long offset, List<String> data) {}
-
-    /**
-     * Either {@code passphrase} or {@code shares}.
-     *
-     * @param digest the SHA-256 of the file that the caller has uploaded to this node
-     * @param shares separated by commas
-     * @param label by default the one in the backup
-     * @param soPin a new PIN, like {@code userPin}
-     * @param dryRun check everything, and change nothing
-     */
-    record TokenRestoreRequest(
-            String digest,
-            @Nullable Pin passphrase,
-            @Nullable Pin shares,
-            @Nullable String label,
-            Pin soPin,
-            Pin userPin,
-            @Nullable Boolean dryRun)
-            implements OnRecord {}
-
-    /** @param created when the backup was created, in the cluster {@code cluster} */
-    record TokenRestored(
-            int slot, String label, String serial, int objects, String cluster, String created, String words)
-            implements ResultOnRecord {}
 
     /** A backup that has been opened and verified. */
     private record Opened(
@@ -92,12 +66,8 @@ public final class TokenRestoreResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(AdminOperation.TOKEN_BACKUP_UPLOAD, UploadRequest.class, Done.class, this::upload),
-                new Route<>(
-                                AdminOperation.TOKEN_RESTORE,
-                                TokenRestoreRequest.class,
-                                TokenRestored.class,
-                                call -> open(emptySlot(call), call))
+                Route.of(TokenBackupApi.UPLOAD, this::upload),
+                Route.of(TokenBackupApi.RESTORE, call -> open(emptySlot(call), call))
                         .describedBy(call -> emptySlot(call).summary(slot -> describe(slot, call.request()))));
     }
 
@@ -182,7 +152,7 @@ public final class TokenRestoreResource {
     private TokenRestored restore(Opened backup, TokenWords slot, String label, ApiCall<TokenRestoreRequest> call) {
         TokenManifest manifest = backup.manifest();
         int minimum = Math.max(manifest.minPinLength(), minPinBytes);
-        HsmService hsm = ServingNode.hsm(node);
+        HsmService hsm = node.serving().hsm();
         try (Secret soPin = call.request().soPin().into(hsm.secrets());
                 Secret userPin = call.request().userPin().into(hsm.secrets())) {
             if (!NewPinSealer.check(soPin, minimum)
@@ -210,7 +180,7 @@ public final class TokenRestoreResource {
                 it.serial(),
                 it.objects(),
                 it.cluster(),
-                it.created(),
+                Instant.parse(it.created()),
                 verb + " token " + quote(label) + " with " + count(it.objects(), "object") + " in slot " + slot.slot()
                         + ", as it was in " + it.cluster() + " at "
                         + it.created()

@@ -1,8 +1,6 @@
 package io.craton.hsm.ops.route.cluster;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.keyring.ClusterKeyEvent;
@@ -10,12 +8,14 @@ import io.craton.hsm.core.keyring.ClusterKeys;
 import io.craton.hsm.core.keyring.ClusterKeys.Added;
 import io.craton.hsm.core.keyring.ClusterKeys.Decision;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.KeyRing;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.RingKey;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.SealedWithOldKey;
 import io.craton.hsm.ops.keyring.FormerKeyRemoval.Remainder;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,39 +28,6 @@ public final class ClusterKeyResource {
         this.node = node;
     }
 
-    /**
-     * @param active the key that seals new data
-     * @param coming the key that is being distributed to the nodes, if any
-     * @param keys oldest first
-     * @param left the data still sealed with old keys, by node and group; empty until every node uses only the active
-     *     key
-     * @param waitingFor why the old keys cannot be deleted yet; absent if they can, or if there are none
-     */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Keys(
-            String active,
-            @Nullable String coming,
-            List<Key> keys,
-            List<Left> left,
-            @Nullable String waitingFor) {}
-
-    /**
-     * @param storedBy the nodes that have the key in their key ring; absent for the first key, which all nodes have
-     * @param usedBy the nodes that seal only with this key; absent for the first key
-     */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Key(
-            String id,
-            @Nullable List<String> storedBy,
-            @Nullable List<String> usedBy) {}
-
-    /**
-     * @param records the number of events, snapshots and state parts sealed with an old key
-     * @param snapshots the number of replica snapshots that may contain such records
-     * @param logEntries the number of log entries up to the last one with such a record
-     */
-    record Left(String node, String group, long records, long snapshots, long logEntries) {}
-
     /** A call to {@link KeyReplacement}, which fails without a quorum. */
     private interface ReplacementCall<R> {
         R ask(KeyReplacement replacement) throws UnavailableException;
@@ -68,21 +35,12 @@ public final class ClusterKeyResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                        AdminOperation.CLUSTER_KEY_SHOW, Nothing.class, Keys.class, _ -> ask(ClusterKeyResource::view)),
-                new Route<>(AdminOperation.CLUSTER_KEY_BEGIN, Nothing.class, Keys.class, _ -> ask(this::begin))
+                Route.of(ClusterKeyApi.SHOW, _ -> ask(ClusterKeyResource::view)),
+                Route.of(ClusterKeyApi.BEGIN, _ -> ask(this::begin))
                         .describedAs(_ -> "Generate a new cluster key and send it to all nodes"),
-                new Route<>(
-                                AdminOperation.CLUSTER_KEY_ACTIVATE,
-                                Nothing.class,
-                                Keys.class,
-                                _ -> ask(replacement -> after(replacement.activate(), replacement)))
+                Route.of(ClusterKeyApi.ACTIVATE, _ -> ask(replacement -> after(replacement.activate(), replacement)))
                         .describedAs(_ -> "Start encrypting with the new cluster key"),
-                new Route<>(
-                                AdminOperation.CLUSTER_KEY_FINISH,
-                                Nothing.class,
-                                Keys.class,
-                                _ -> ask(replacement -> after(replacement.finish(), replacement)))
+                Route.of(ClusterKeyApi.FINISH, _ -> ask(replacement -> after(replacement.finish(), replacement)))
                         .describedAs(
                                 _ ->
                                         "Delete the old cluster keys: older backups can then be restored only with a copy of them"));
@@ -90,7 +48,7 @@ public final class ClusterKeyResource {
 
     private <R> R ask(ReplacementCall<R> call) {
         try {
-            return call.ask(ServingNode.require(node.keys()));
+            return call.ask(node.serving().keyReplacement());
         } catch (ClusterKeyException e) {
             throw Refusal.conflict("The request failed: " + e.getMessage() + ".");
         } catch (UnavailableException e) {
@@ -100,11 +58,11 @@ public final class ClusterKeyResource {
         }
     }
 
-    private Keys begin(KeyReplacement replacement) throws UnavailableException {
+    private KeyRing begin(KeyReplacement replacement) throws UnavailableException {
         return after(replacement.begin(), replacement);
     }
 
-    private static Keys after(Decision decision, KeyReplacement replacement) throws UnavailableException {
+    private static KeyRing after(Decision decision, KeyReplacement replacement) throws UnavailableException {
         return switch (decision) {
             case Decision.Accepted(ClusterKeyEvent _) -> view(replacement);
             case Decision.Nothing() -> view(replacement);
@@ -128,15 +86,15 @@ public final class ClusterKeyResource {
         };
     }
 
-    private static Keys view(KeyReplacement replacement) throws UnavailableException {
+    private static KeyRing view(KeyReplacement replacement) throws UnavailableException {
         ClusterKeys agreed = replacement.agreed();
         String first = replacement.first(agreed).toString();
-        List<Key> keys = new ArrayList<>();
-        keys.add(new Key(first, null, null));
+        List<RingKey> keys = new ArrayList<>();
+        keys.add(new RingKey(first, null, null));
         agreed.added()
-                .forEach(key ->
-                        keys.add(new Key(key.id().toHex(), List.copyOf(key.storedBy()), List.copyOf(key.usedBy()))));
-        return new Keys(
+                .forEach(key -> keys.add(
+                        new RingKey(key.id().toHex(), List.copyOf(key.storedBy()), List.copyOf(key.usedBy()))));
+        return new KeyRing(
                 agreed.active().map(Added::id).map(id -> id.toHex()).orElse(first),
                 agreed.coming().map(Added::id).map(id -> id.toHex()).orElse(null),
                 keys,
@@ -159,8 +117,8 @@ public final class ClusterKeyResource {
                 + ". The sessions of a node that has crashed count until their applications return, or for 15 minutes.";
     }
 
-    private static Left left(Remainder remainder) {
-        return new Left(
+    private static SealedWithOldKey left(Remainder remainder) {
+        return new SealedWithOldKey(
                 remainder.node(),
                 remainder.group(),
                 remainder.of().records(),

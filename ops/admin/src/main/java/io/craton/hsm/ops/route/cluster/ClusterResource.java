@@ -1,13 +1,13 @@
 package io.craton.hsm.ops.route.cluster;
 
 import io.craton.hsm.actors.admin.AdminService;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterApi.Upgraded;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.util.List;
 
@@ -21,21 +21,10 @@ public final class ClusterResource {
         this.clusterName = clusterName;
     }
 
-    /** @param level the cluster's feature level after the upgrade */
-    record Upgraded(int level) {}
-
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                        AdminOperation.CLUSTER_SHOW,
-                        Nothing.class,
-                        ClusterView.class,
-                        _ -> view(ServingNode.admin(node))),
-                new Route<>(
-                                AdminOperation.CLUSTER_UPGRADE,
-                                Nothing.class,
-                                Upgraded.class,
-                                _ -> upgrade(ServingNode.require(node.upgrade())))
+                Route.of(ClusterApi.SHOW, _ -> view(node.serving().admin())),
+                Route.of(ClusterApi.UPGRADE, _ -> upgrade(node.serving().upgrade()))
                         .describedAs(_ ->
                                 "Enable the features of the new build: nodes can then no longer run an older build"));
     }
@@ -52,6 +41,6 @@ public final class ClusterResource {
     }
 
     private ClusterView view(AdminService admin) {
-        return ClusterView.collect(clusterName, admin, node.alerts().active(), node.sealedNodes());
+        return ClusterViews.collect(clusterName, admin, node.local().alerts().active(), node.sealedNodes());
     }
 }

@@ -5,7 +5,6 @@ import io.craton.hsm.core.admin.NodeCondition;
 import io.craton.hsm.core.admin.ReplicationStatus;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -38,33 +37,7 @@ final class ConditionCheck {
     }
 
     boolean isMetIn(String self, List<NodeAnswer> answers) {
-        ClusterView view = ClusterView.of("", self, answers, List.of());
-        ReplicationStatus status = new ReplicationStatus(
-                view.groups().stream().map(ConditionCheck::group).toList(),
-                view.nodes().stream().map(ConditionCheck::node).toList());
+        ReplicationStatus status = ClusterViews.of("", self, answers, List.of()).replication();
         return condition.check(self, status) instanceof NodeCondition.Result.Met;
-    }
-
-    private static ReplicationStatus.Group group(ClusterView.Group group) {
-        return new ReplicationStatus.Group(
-                group.name(),
-                Optional.ofNullable(group.leader()),
-                group.members().stream()
-                        .map(it -> new ReplicationStatus.Member(
-                                it.name(), it.voter(), it.leaves(), it.lastContactMillis()))
-                        .toList());
-    }
-
-    private static ReplicationStatus.Node node(ClusterView.Node node) {
-        return new ReplicationStatus.Node(
-                node.name(),
-                node.answers(),
-                Boolean.TRUE.equals(node.serving()),
-                Boolean.TRUE.equals(node.draining()),
-                Boolean.TRUE.equals(node.recovering()),
-                node.groups().stream()
-                        .map(it -> new ReplicationStatus.Replica(
-                                it.group(), Optional.ofNullable(it.leader()), it.lagEntries()))
-                        .toList());
     }
 }

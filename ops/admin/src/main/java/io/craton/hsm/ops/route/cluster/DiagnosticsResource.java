@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.route.cluster;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.admin.ProcessFacts;
 import io.craton.hsm.ops.admin.RecentLog;
 import io.craton.hsm.ops.admin.ThreadDump;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.cluster.NodeApi;
+import io.craton.hsm.ops.api.cluster.NodeApi.Diagnostics;
 import io.craton.hsm.ops.config.EffectiveSettings;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.route.Route;
@@ -13,19 +13,6 @@ import java.util.List;
 
 /** Describes this node's process for a support bundle. Uses only local state, so it works without a majority. */
 public final class DiagnosticsResource {
-    /**
-     * The last four fields are text for people to read; their format may change.
-     *
-     * @param time the node's clock, ISO 8601
-     */
-    record Diagnostics(
-            String node,
-            String version,
-            String time,
-            String configuration,
-            String process,
-            String log,
-            String threads) {}
 
     private final NodeConfiguration configuration;
     private final String version;
@@ -36,8 +23,7 @@ public final class DiagnosticsResource {
     }
 
     public List<Route<?, ?>> routes() {
-        return List.of(
-                new Route<>(AdminOperation.DIAGNOSTICS_COLLECT, Nothing.class, Diagnostics.class, _ -> collect()));
+        return List.of(Route.of(NodeApi.DIAGNOSTICS_COLLECT, _ -> collect()));
     }
 
     private Diagnostics collect() {
@@ -45,7 +31,7 @@ public final class DiagnosticsResource {
         return new Diagnostics(
                 configuration.node().name(),
                 version,
-                TimeOfDay.CLOCK.instant().toString(),
+                TimeOfDay.CLOCK.instant(),
                 settings.describe(),
                 ProcessFacts.describe(configuration.node().dataDirectory()),
                 settings.redact(RecentLog.PROCESS.text()),

@@ -5,8 +5,10 @@ import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.NodeCondition;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.cluster.Health;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.ServingServices;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -16,13 +18,6 @@ import java.util.function.Function;
  * node's local state, except for the two that need a {@link ConditionCheck}.
  */
 public final class HealthResource {
-    /** @param words the reason, in one line */
-    public record Health(boolean ok, String words) implements Route.WithStatus {
-        @Override
-        public int status() {
-            return ok ? 200 : 503;
-        }
-    }
 
     private final NodeAccess access;
     private final ConditionCheck stop = new ConditionCheck(NodeCondition.SAFE_TO_STOP, System::nanoTime);
@@ -47,11 +42,11 @@ public final class HealthResource {
 
     /** An orchestrator restarts the next node as soon as this one is ready, so it must have caught up by then. */
     private Health readyAndCaughtUp(NodeDescription node) {
-        Health health = ready(node, access.whyNotServing());
+        Health health = ready(node, access.local().status().whyNotServing());
         if (!health.ok() || caughtUpOnce) {
             return health;
         }
-        if (access.admin().filter(this::hasCaughtUp).isEmpty()) {
+        if (access.ifServing(ServingServices::admin).filter(this::hasCaughtUp).isEmpty()) {
             return new Health(false, "the node is catching up with the other nodes");
         }
         caughtUpOnce = true;
@@ -67,19 +62,19 @@ public final class HealthResource {
      * tell anyone which other node is down.
      */
     private Health safeToStop() {
-        boolean safe = access.admin()
+        boolean safe = access.ifServing(ServingServices::admin)
                 .filter(admin ->
                         stop.isMetIn(admin.self(), admin.lastKnown()) && stop.isMetNow(admin.self(), admin::nodes))
                 .isPresent();
         return safe
                 ? new Health(true, "the node is safe to stop")
-                : new Health(
-                        false,
-                        "the node is not safe to stop; 'craton-admin node wait NAME --state safe-to-stop' shows why");
+                : new Health(false, "the node is not safe to stop; the status of the cluster shows why");
     }
 
     private Route<Nothing, Health> route(AdminOperation operation, Function<NodeDescription, Health> check) {
-        return new Route<>(operation, Nothing.class, Health.class, _ -> check.apply(access.self()));
+        return Route.of(
+                Health.endpoint(operation),
+                _ -> check.apply(access.local().status().describe()));
     }
 
     static Health ready(NodeDescription node, Optional<String> reason) {

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.route.cluster;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -17,22 +16,22 @@ import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.crypto.memory.SecretMemory;
 import io.craton.hsm.crypto.seal.KeyLocks;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
-import io.craton.hsm.ops.api.ResultOnRecord;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.NodeProtection;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.ProtectRequest;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.Protection;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.Clearance;
 import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** Shows and switches the protection of the cluster key files. */
 public final class KeyProtectionResource {
@@ -49,56 +48,6 @@ public final class KeyProtectionResource {
         this.node = node;
     }
 
-    /**
-     * A device also needs a passphrase or shares, for recovery.
-     *
-     * @param shareSet the public description of the shares, in hexadecimal
-     * @param shares at least the threshold, separated by commas
-     */
-    record Switch(
-            String method,
-            @Nullable Pin passphrase,
-            @Nullable String shareSet,
-            @Nullable Pin shares) {}
-
-    /**
-     * @param generation the number of switches so far
-     * @param recovery with a device: {@code passphrase} or {@code shares}
-     * @param shareSet the ID of the shares
-     * @param complete whether every node has applied it
-     */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Protection(
-            String method,
-            long generation,
-            @Nullable String recovery,
-            @Nullable String shareSet,
-            @Nullable Integer threshold,
-            @Nullable Integer shares,
-            boolean complete,
-            List<NodeProtection> nodes)
-            implements ResultOnRecord {}
-
-    /**
-     * @param method the protection of its key file, as it last reported
-     * @param current whether this is the protection that the cluster has agreed on
-     * @param plainCopy whether its key file has the key in plain text
-     */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record NodeProtection(
-            String node,
-            String method,
-            boolean current,
-            boolean plainCopy,
-            boolean sealed,
-            @Nullable String problem) {
-        /** For the audit log. */
-        @Override
-        public String toString() {
-            return node;
-        }
-    }
-
     /** A request that has the fields which its method needs. */
     private record Checked(ProtectionMethod method, Optional<ShareSet> set) {}
 
@@ -108,12 +57,8 @@ public final class KeyProtectionResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                        AdminOperation.CLUSTER_KEY_PROTECTION_SHOW,
-                        Nothing.class,
-                        Protection.class,
-                        _ -> ask(node, service -> view(service, service.agreed()))),
-                new Route<>(AdminOperation.CLUSTER_KEY_PROTECT, Switch.class, Protection.class, call -> {
+                Route.of(ClusterKeyApi.PROTECTION_SHOW, _ -> ask(node, service -> view(service, service.agreed()))),
+                Route.of(ClusterKeyApi.PROTECT, call -> {
                             Checked change = checked(call.request());
                             checkUsable(node, change.method());
                             return ask(node, service -> protect(service, change, call));
@@ -127,7 +72,7 @@ public final class KeyProtectionResource {
 
     public static <R> R ask(NodeAccess node, ServiceCall<R> call) {
         try {
-            return call.ask(ServingNode.require(node.keyProtection()));
+            return call.ask(node.serving().keyProtection());
         } catch (UnavailableException e) {
             throw new Refusal(
                     ProblemKind.UNAVAILABLE,
@@ -136,7 +81,7 @@ public final class KeyProtectionResource {
         }
     }
 
-    private static Checked checked(Switch request) {
+    private static Checked checked(ProtectRequest request) {
         ProtectionMethod method = ProtectionMethod.named(request.method())
                 .orElseThrow(() -> Refusal.malformed("The method must be file, passphrase, shares, tpm or pkcs11."));
         Optional<String> problem = secretProblem(method, request);
@@ -151,7 +96,7 @@ public final class KeyProtectionResource {
         }
     }
 
-    private static Optional<String> secretProblem(ProtectionMethod method, Switch request) {
+    private static Optional<String> secretProblem(ProtectionMethod method, ProtectRequest request) {
         boolean hasPassphrase = request.passphrase() != null;
         boolean hasShares = request.shares() != null;
         if (hasShares != (request.shareSet() != null)) {
@@ -186,13 +131,13 @@ public final class KeyProtectionResource {
 
     /** Refuses a method that the cluster or this node cannot use. */
     public static void checkUsable(NodeAccess node, ProtectionMethod method) {
-        Optional<String> obstacle = ServingNode.require(node.keyProtection()).obstacle(method);
+        Optional<String> obstacle = node.serving().keyProtection().obstacle(method);
         if (obstacle.isPresent()) {
             throw Refusal.conflict("This node cannot use the method: " + obstacle.get() + ".");
         }
     }
 
-    private Protection protect(KeyProtectionService service, Checked change, ApiCall<Switch> call)
+    private Protection protect(KeyProtectionService service, Checked change, ApiCall<ProtectRequest> call)
             throws UnavailableException {
         Pin passphrase = call.request().passphrase();
         Pin shares = call.request().shares();
@@ -215,7 +160,10 @@ public final class KeyProtectionResource {
                 throw Refusal.malformed("The shares cannot be used: " + e.getMessage() + ".");
             }
         }
-        return service.switchTo(change.method(), lock, call.isClearedFor(REPLACEMENT, node.approvalRules()))
+        return service.switchTo(
+                        change.method(),
+                        lock,
+                        call.isClearedFor(REPLACEMENT, node.local().approvalRules()))
                 .map(switched -> view(service, switched))
                 .orElseThrow(() -> Refusal.conflict(Clearance.OVERTAKEN));
     }

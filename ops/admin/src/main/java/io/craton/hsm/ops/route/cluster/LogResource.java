@@ -1,13 +1,14 @@
 package io.craton.hsm.ops.route.cluster;
 
 import ch.qos.logback.classic.Level;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.admin.LogLevels;
 import io.craton.hsm.ops.admin.LogLevels.Component;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.cluster.NodeApi;
+import io.craton.hsm.ops.api.cluster.NodeApi.ComponentLevel;
+import io.craton.hsm.ops.api.cluster.NodeApi.LogLevelRequest;
+import io.craton.hsm.ops.api.cluster.NodeApi.NodeLog;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.Route;
 import java.time.Duration;
@@ -16,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Shows and changes the log levels of this node. Uses only local state, so it works without a majority. */
 public final class LogResource {
@@ -28,15 +28,6 @@ public final class LogResource {
     /** There is no level above warnings, so that nobody can silence a node. */
     private static final List<String> LEVELS = List.of("debug", "info", "warn", NORMAL);
 
-    /** @param minutes how long the level applies */
-    record LogLevelRequest(String level, @Nullable Integer minutes) implements OnRecord {}
-
-    record NodeLog(String node, List<ComponentLevel> components) {}
-
-    /** @param until when the normal level returns, ISO 8601; absent if it applies now */
-    record ComponentLevel(
-            String component, String level, @Nullable String until) {}
-
     private final String node;
 
     public LogResource(String node) {
@@ -44,9 +35,7 @@ public final class LogResource {
     }
 
     public List<Route<?, ?>> routes() {
-        return List.of(
-                new Route<>(AdminOperation.LOG_SHOW, Nothing.class, NodeLog.class, _ -> show()),
-                new Route<>(AdminOperation.LOG_SET_LEVEL, LogLevelRequest.class, NodeLog.class, this::set));
+        return List.of(Route.of(NodeApi.LOG_SHOW, _ -> show()), Route.of(NodeApi.LOG_SET_LEVEL, this::set));
     }
 
     private NodeLog set(ApiCall<LogLevelRequest> call) {
@@ -83,7 +72,7 @@ public final class LogResource {
                 word(LogLevels.PROCESS.level(component)),
                 LogLevels.PROCESS
                         .until(component)
-                        .map(end -> end.truncatedTo(ChronoUnit.SECONDS).toString())
+                        .map(end -> end.truncatedTo(ChronoUnit.SECONDS))
                         .orElse(null));
     }
 

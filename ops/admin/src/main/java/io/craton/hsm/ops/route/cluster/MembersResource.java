@@ -6,14 +6,15 @@ import io.craton.hsm.actors.admin.NewNode;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.cluster.NodeApi;
+import io.craton.hsm.ops.api.cluster.NodeApi.AddRequest;
+import io.craton.hsm.ops.api.cluster.NodeApi.MemberChange;
+import io.craton.hsm.ops.api.cluster.NodeApi.RemoveRequest;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.UnknownOutcome;
 import java.time.Duration;
 import java.util.Comparator;
@@ -27,14 +28,6 @@ import java.util.stream.Stream;
 public final class MembersResource {
     private static final Duration DEADLINE = Duration.ofSeconds(12);
 
-    record AddRequest(String name, String host, Integer raftPort, Integer actorPort) implements OnRecord {}
-
-    /** @param force remove the node even if the cluster can then tolerate no failure */
-    record RemoveRequest(Boolean force) implements OnRecord {}
-
-    /** @param words one sentence that says what happens next */
-    record Accepted(String words) {}
-
     private final NodeAccess access;
 
     public MembersResource(NodeAccess access) {
@@ -43,20 +36,12 @@ public final class MembersResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                                AdminOperation.NODE_ADD,
-                                AddRequest.class,
-                                Accepted.class,
-                                call -> add(ServingNode.admin(access), call))
+                Route.of(NodeApi.ADD, call -> add(access.serving().admin(), call))
                         .describedAs(call ->
                                 "Add node " + Wording.quote(call.request().name()) + " at "
                                         + Wording.quote(call.request().host())
                                         + " to the cluster: it receives a copy of all tokens"),
-                new Route<>(
-                                AdminOperation.NODE_REMOVE,
-                                RemoveRequest.class,
-                                Accepted.class,
-                                call -> remove(ServingNode.admin(access), call))
+                Route.of(NodeApi.REMOVE, call -> remove(access.serving().admin(), call))
                         .describedAs(
                                 call -> "Remove node " + Wording.quote(call.parameter("node")) + " from the cluster"
                                         + (call.request().force()
@@ -65,22 +50,26 @@ public final class MembersResource {
                                         + ". Its audit log is on no other node, and can then no longer be searched or exported"));
     }
 
-    private Accepted add(AdminService admin, ApiCall<AddRequest> call) {
+    private MemberChange add(AdminService admin, ApiCall<AddRequest> call) {
         AddRequest request = call.request();
         UnknownOutcome.checkBy(call, _ -> isMember(request.name()));
-        return answer(admin.addNode(
-                new NewNode(request.name(), request.host(), request.raftPort(), request.actorPort()), DEADLINE));
+        return answer(
+                request.name(),
+                true,
+                admin.addNode(
+                        new NewNode(request.name(), request.host(), request.raftPort(), request.actorPort()),
+                        DEADLINE));
     }
 
-    private Accepted remove(AdminService admin, ApiCall<RemoveRequest> call) {
+    private MemberChange remove(AdminService admin, ApiCall<RemoveRequest> call) {
         String node = call.parameter("node");
         UnknownOutcome.checkBy(call, _ -> !isMember(node));
-        return answer(admin.removeNode(node, call.request().force(), DEADLINE));
+        return answer(node, false, admin.removeNode(node, call.request().force(), DEADLINE));
     }
 
     /** Whether the leader of meta counts the node as a member that is not being removed. */
     private boolean isMember(String name) {
-        return ServingNode.admin(access).nodes().stream()
+        return access.serving().admin().nodes().stream()
                 .flatMap(answer ->
                         answer instanceof NodeAnswer.Described it ? it.description().groups().stream() : Stream.empty())
                 .filter(group -> group.name().equals("meta") && group.role() == NodeDescription.Role.LEADER)
@@ -91,10 +80,10 @@ public final class MembersResource {
                 .orElseThrow(() -> new Refusal(ProblemKind.UNAVAILABLE, "No leader of meta is known."));
     }
 
-    private static Accepted answer(MembersAnswer answer) {
+    private static MemberChange answer(String node, boolean isMember, MembersAnswer answer) {
         String words = answer.words() + ".";
         return switch (answer.kind()) {
-            case AGREED -> new Accepted(words);
+            case AGREED -> new MemberChange(node, isMember, words);
             case REFUSED -> throw Refusal.conflict(words);
             case UNAVAILABLE -> throw new Refusal(ProblemKind.UNAVAILABLE, words);
         };

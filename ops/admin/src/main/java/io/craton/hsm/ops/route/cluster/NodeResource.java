@@ -3,18 +3,19 @@ package io.craton.hsm.ops.route.cluster;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.DrainAnswer;
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.cluster.ClusterView;
+import io.craton.hsm.ops.api.cluster.NodeApi;
+import io.craton.hsm.ops.api.cluster.NodeApi.DrainRequest;
+import io.craton.hsm.ops.api.cluster.NodeApi.LeaderRequest;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.time.Duration;
 import java.util.List;
 
@@ -22,10 +23,6 @@ import java.util.List;
 public final class NodeResource {
     /** Draining and leadership transfer take at most one election. */
     private static final Duration DEADLINE = Duration.ofSeconds(10);
-
-    record DrainRequest(Boolean draining) implements OnRecord {}
-
-    record LeaderRequest(String node) implements OnRecord {}
 
     private final NodeAccess access;
     private final String clusterName;
@@ -37,29 +34,25 @@ public final class NodeResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                        AdminOperation.NODE_SHOW,
-                        Nothing.class,
-                        ClusterView.Node.class,
-                        call -> node(ServingNode.admin(access), call)),
-                new Route<>(AdminOperation.NODE_DRAIN, DrainRequest.class, Done.class, this::drain)
+                Route.of(NodeApi.SHOW, call -> node(access.serving().admin(), call)),
+                Route.of(NodeApi.DRAIN, this::drain)
                         .describedAs(call -> (call.request().draining() ? "Drain node " : "Stop draining node ")
                                 + Wording.quote(call.parameter("node"))),
-                new Route<>(AdminOperation.GROUP_TRANSFER_LEADERSHIP, LeaderRequest.class, Done.class, this::lead)
+                Route.of(NodeApi.TRANSFER_LEADERSHIP, this::lead)
                         .describedAs(call -> "Make node "
                                 + Wording.quote(call.request().node()) + " the leader of group "
                                 + Wording.quote(call.parameter("group"))));
     }
 
     private ClusterView.Node node(AdminService admin, ApiCall<Nothing> call) {
-        return ClusterView.collect(clusterName, admin, List.of(), access.sealedNodes()).nodes().stream()
+        return ClusterViews.collect(clusterName, admin, List.of(), access.sealedNodes()).nodes().stream()
                 .filter(node -> node.name().equals(call.parameter("node")))
                 .findFirst()
                 .orElseThrow(() -> Parameters.noSuch("node"));
     }
 
     private Done drain(ApiCall<DrainRequest> call) {
-        AdminService admin = ServingNode.admin(access);
+        AdminService admin = access.serving().admin();
         return switch (admin.drain(call.parameter("node"), call.request().draining(), DEADLINE)) {
             case DrainAnswer.Done _ -> Done.DONE;
             case DrainAnswer.NoSuchNode _ -> throw Parameters.noSuch("node");
@@ -69,7 +62,7 @@ public final class NodeResource {
     }
 
     private Done lead(ApiCall<LeaderRequest> call) {
-        AdminService admin = ServingNode.admin(access);
+        AdminService admin = access.serving().admin();
         if (admin.transferLeadership(call.parameter("group"), call.request().node(), DEADLINE)
                 instanceof Outcome.Refused<Outcome.Unit> refused) {
             throw switch (refused.fault()) {

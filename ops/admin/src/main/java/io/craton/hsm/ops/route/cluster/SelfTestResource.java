@@ -2,16 +2,16 @@ package io.craton.hsm.ops.route.cluster;
 
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
-import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.Verdict;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterApi.BackendTests;
+import io.craton.hsm.ops.api.cluster.ClusterApi.KnownAnswer;
+import io.craton.hsm.ops.api.cluster.ClusterApi.NodeTests;
+import io.craton.hsm.ops.api.cluster.ClusterApi.SelfTests;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Shows the latest cryptographic self-test results and runs the tests again. */
@@ -25,29 +25,6 @@ public final class SelfTestResource {
             "the random number generator of AWS-LC (no additional health tests)",
             "PBKDF2 and HKDF of the key hierarchy");
 
-    /**
-     * @param approvedOnly whether the cluster runs in approved mode
-     * @param notTested descriptions of the missing self-tests
-     */
-    record SelfTests(boolean approvedOnly, List<String> notTested, List<NodeTests> nodes) {}
-
-    record NodeTests(String node, boolean answers, List<BackendTests> backends) implements Verdict {
-        @Override
-        public String failure() {
-            return backends.stream()
-                    .filter(it -> it.tests().stream().anyMatch(test -> !test.passed()) || !it.usable())
-                    .map(it -> it.name() + ": " + it.detail())
-                    .collect(Collectors.joining("; "));
-        }
-    }
-
-    /** @param tested when the tests started, ISO 8601 */
-    record BackendTests(
-            String name, String version, boolean usable, String detail, String tested, List<KnownAnswer> tests) {}
-
-    /** @param source the document that publishes the expected answer */
-    record KnownAnswer(String name, String source, boolean passed, long micros) {}
-
     private final NodeAccess access;
 
     public SelfTestResource(NodeAccess access) {
@@ -56,19 +33,17 @@ public final class SelfTestResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                        AdminOperation.SELF_TEST_LIST,
-                        Nothing.class,
-                        SelfTests.class,
-                        _ -> selfTests(ServingNode.admin(access).nodes())),
-                new Route<>(AdminOperation.SELF_TEST_RUN, Nothing.class, NodeTests.class, _ -> {
-                    access.repeatSelfTests();
-                    return tests(access.self());
+                Route.of(
+                        ClusterApi.SELF_TESTS,
+                        _ -> selfTests(access.serving().admin().nodes())),
+                Route.of(ClusterApi.RUN_SELF_TESTS, _ -> {
+                    access.local().status().repeatSelfTests();
+                    return tests(access.local().status().describe());
                 }));
     }
 
     private static SelfTests selfTests(List<NodeAnswer> nodes) {
-        boolean isApproved = ClusterView.approvedOnly(nodes);
+        boolean isApproved = ClusterViews.approvedOnly(nodes);
         return new SelfTests(
                 isApproved,
                 isApproved
@@ -98,7 +73,7 @@ public final class SelfTestResource {
                 backend.version(),
                 backend.usable(),
                 backend.detail(),
-                Instant.ofEpochMilli(backend.testedMillis()).toString(),
+                Instant.ofEpochMilli(backend.testedMillis()),
                 backend.tests().stream()
                         .map(it -> new KnownAnswer(it.name(), it.source(), it.passed(), it.micros()))
                         .toList());

@@ -59,8 +59,9 @@ final class AdoptionResource {
     private <T> T ask(KeyCall<?> call, Function<DeviceCustodian, Outcome<T>> question) {
         DeviceBinding device = device(routes.asUser(call));
         Outcome<T> answer = routes.node()
+                .local()
                 .devices()
-                .flatMap(it -> it.of(device))
+                .of(device)
                 .map(it -> DeviceCustodian.until(call.api().deadlineNanos(), () -> question.apply(it)))
                 .orElse(Outcome.refused(Fault.DEVICE_ERROR));
         String name = "Device " + Wording.quote(device.name());

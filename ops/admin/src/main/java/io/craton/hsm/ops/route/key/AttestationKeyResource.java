@@ -13,7 +13,6 @@ import io.craton.hsm.ops.api.key.AttestationApi.Status;
 import io.craton.hsm.ops.api.key.Certificates;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
@@ -39,7 +38,7 @@ public final class AttestationKeyResource {
     }
 
     public static AttestationService service(NodeAccess node) {
-        return node.attestation().orElseThrow(ServingNode::starting);
+        return node.serving().attestation();
     }
 
     private static Status status(AttestationService service) {

@@ -6,13 +6,15 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.keyring.ProtectionMethod;
 import io.craton.hsm.core.keyring.ProtectionState;
-import io.craton.hsm.ops.api.Digested;
+import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.api.Done;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.CeremonyCheck;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.CeremonyReport;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.SignedTranscript;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
@@ -34,23 +36,10 @@ public final class CeremonyResource {
         this.node = node;
     }
 
-    /** @param method shares, tpm or pkcs11 */
-    record CeremonyCheck(String method) implements OnRecord {}
-
-    /** @param report a JSON object; its field {@code shareSet} must describe the shares that are in use */
-    record CeremonyReport(@Digested String report) implements OnRecord {}
-
-    /**
-     * @param transcript JSON text
-     * @param statement PEM: a signed statement with the digest of the transcript
-     */
-    record SignedTranscript(String transcript, String statement) {}
-
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                        AdminOperation.CEREMONY_CHECK, CeremonyCheck.class, Done.class, call -> check(call.request())),
-                new Route<>(AdminOperation.CEREMONY_SIGN, CeremonyReport.class, SignedTranscript.class, this::sign));
+                Route.of(ClusterKeyApi.CEREMONY_CHECK, call -> check(call.request())),
+                Route.of(ClusterKeyApi.CEREMONY_SIGN, this::sign));
     }
 
     private Done check(CeremonyCheck request) {
@@ -81,7 +70,7 @@ public final class CeremonyResource {
             ObjectNode transcript = JSON.createObjectNode()
                     .put("format", "craton-ceremony-transcript-1")
                     .put("operator", call.operator().orElseThrow().id().toString());
-            transcript.set("protection", JSON.valueToTree(KeyProtectionResource.view(service, state)));
+            transcript.set("protection", ApiJson.MAPPER.valueToTree(KeyProtectionResource.view(service, state)));
             transcript.set("report", report);
             return signed(transcript.toPrettyString() + "\n");
         });

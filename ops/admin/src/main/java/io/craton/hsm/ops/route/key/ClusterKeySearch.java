@@ -17,7 +17,6 @@ import io.craton.hsm.ops.api.inventory.InventoryApi.KeyMatches;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
-import io.craton.hsm.ops.route.ServingNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -68,7 +67,8 @@ record ClusterKeySearch(NodeAccess node, int maxPages) {
             throw Refusal.malformed("Enter 1 to " + MAX_CHARS + " characters of a label.");
         }
         ApiCall<?> brief = call.withDeadline(System.nanoTime() + TIMEOUT.toNanos());
-        TokenSlots slots = ServingNode.admin(node)
+        TokenSlots slots = node.serving()
+                .admin()
                 .tokenSlots(System.nanoTime() + TIMEOUT.toNanos() / 3)
                 .within(call.caller().tokensFor(AdminOperation.KEY_FIND));
         List<Searched> tokens = new ArrayList<>(slots.found().stream()

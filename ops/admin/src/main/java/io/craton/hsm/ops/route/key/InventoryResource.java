@@ -21,7 +21,6 @@ import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Periods;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -79,10 +78,10 @@ public final class InventoryResource {
                                 call -> search.find(call, call.request().search()))
                         .keptToOwnTokens(),
                 Route.of(InventoryApi.LIST, call -> {
-                            HsmService hsm = ServingNode.hsm(node);
+                            HsmService hsm = node.serving().hsm();
                             Query query = query(call.request(), hsm.slots());
                             logInIfAsked(call);
-                            return page(hsm, ServingNode.admin(node), query, call);
+                            return page(hsm, node.serving().admin(), query, call);
                         })
                         .keptToOwnTokens());
     }

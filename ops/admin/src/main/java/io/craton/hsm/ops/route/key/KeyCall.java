@@ -12,7 +12,7 @@ import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.ServingNode;
+import io.craton.hsm.ops.route.ServingServices;
 import io.craton.hsm.ops.route.token.TokenWords;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ record KeyCall<Q>(ApiCall<Q> api, NodeAccess node, KeyService keys) {
     }
 
     AdminService admin() {
-        return node.admin().orElseThrow(ServingNode::starting);
+        return node.serving().admin();
     }
 
     /** The summary for approvers, given the name of the token. It holds only for the token that is in the slot now. */
@@ -63,7 +63,7 @@ record KeyCall<Q>(ApiCall<Q> api, NodeAccess node, KeyService keys) {
 
     /** The applications whose grants allow them to use a key; empty while the node starts. */
     Optional<List<String>> permitted(Attributes key) {
-        return node.applications()
+        return node.ifServing(ServingServices::applications)
                 .map(registry -> registry.permitted(keys.slot(), key).stream()
                         .map(RegisteredApplication::name)
                         .toList());

@@ -1,25 +1,19 @@
 package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.limit.StatefulSigning;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.token.TokenApi;
+import io.craton.hsm.ops.api.token.TokenApi.StatefulSigningRequest;
+import io.craton.hsm.ops.api.token.TokenApi.StatefulSigningView;
 import io.craton.hsm.ops.route.Route;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Turns signing with the stateful keys of a token on and off. */
 final class StatefulSigningResource {
-    /** @param acceptRisk must be true to turn it on; without it, the refusal states the risk */
-    record StatefulSigningRequest(Boolean enabled, @Nullable Boolean acceptRisk) implements OnRecord {}
-
-    record StatefulSigningView(boolean enabled, String risk, String words) {}
 
     private final KeyRoutes routes;
 
@@ -29,16 +23,8 @@ final class StatefulSigningResource {
 
     List<Route<?, ?>> routes() {
         return List.of(
-                routes.direct(
-                        new Endpoint<>(
-                                AdminOperation.TOKEN_STATEFUL_SIGNING_SHOW, Nothing.class, StatefulSigningView.class),
-                        call -> ask(call.keys(), Optional.empty())),
-                routes.planned(
-                        new Endpoint<>(
-                                AdminOperation.TOKEN_STATEFUL_SIGNING_SET,
-                                StatefulSigningRequest.class,
-                                StatefulSigningView.class),
-                        StatefulSigningResource::plan));
+                routes.direct(TokenApi.STATEFUL_SIGNING, call -> ask(call.keys(), Optional.empty())),
+                routes.planned(TokenApi.SET_STATEFUL_SIGNING, StatefulSigningResource::plan));
     }
 
     private static KeyRoutes.Plan<StatefulSigningView> plan(KeyCall<StatefulSigningRequest> call) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.key;
 
+import io.craton.hsm.audit.ClusterLogs;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.ObjectClass;
@@ -13,7 +14,6 @@ import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.keys.attest.KeyStatements;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Statements;
-import io.craton.hsm.audit.ClusterLogs;
 import io.craton.hsm.ops.route.Route;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -55,7 +55,7 @@ final class StatementResource {
                 call.keys(),
                 AttestationKeyResource.service(call.node()),
                 (key, time) -> generationRecord(
-                        call.node().audit().cluster(), call.keys().slot(), key, time));
+                        call.node().local().audit().cluster(), call.keys().slot(), key, time));
     }
 
     private static Optional<KeyStatements.AuditReference> generationRecord(

@@ -18,7 +18,6 @@ import io.craton.hsm.ops.api.inventory.InventoryApi.UsageRequest;
 import io.craton.hsm.ops.api.inventory.UsageView;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -49,7 +48,7 @@ public final class UsageResource {
         return List.of(Route.of(
                         InventoryApi.BUSIEST,
                         call -> show(
-                                ServingNode.admin(node),
+                                node.serving().admin(),
                                 call.request(),
                                 call.caller().tokensFor(AdminOperation.USAGE_SHOW)))
                 .keptToOwnTokens());

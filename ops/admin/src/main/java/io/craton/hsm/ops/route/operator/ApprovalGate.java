@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.route.operator;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.approval.ApprovalDecision;
 import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
@@ -12,20 +11,19 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.Problem;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.approvals.ApprovalService.ApprovalStatus;
 import io.craton.hsm.ops.approvals.ApprovalService.ProposedChange;
 import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
 import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.ApprovalEntry;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Parameters;
-import io.craton.hsm.ops.route.PendingApproval;
-import io.craton.hsm.ops.route.Problem;
+import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.RequestText;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteAudit;
@@ -47,8 +45,6 @@ import java.util.function.Supplier;
 public final class ApprovalGate {
     /** The same time limit as for a request to the API. */
     private static final Duration EXECUTION_TIMEOUT = Duration.ofSeconds(15);
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private static final ScopedValue<String> COMPLETED = ScopedValue.newInstance();
 
@@ -79,7 +75,7 @@ public final class ApprovalGate {
                 return route.handle(call);
             }
             Impact impact = allowed(route, call);
-            int needed = impact.approvals(node.approvalRules(), call.caller());
+            int needed = impact.approvals(node.local().approvalRules(), call.caller());
             return needed == 0 ? route.handle(call) : ask(route, impact, needed, call);
         });
     }
@@ -110,8 +106,7 @@ public final class ApprovalGate {
         long receivedMillis = TimeOfDay.CLOCK.millis();
         char[] whole = text.whole();
         try {
-            return OptionalServices.ofApprovals(node, approvals -> switch (status(
-                    approvals, change, whole, call.requestId())) {
+            return Refusals.ofApprovals(node, approvals -> switch (status(approvals, change, whole, call.requestId())) {
                 case ApprovalStatus.Pending(StoredRequest stored, Optional<StoredRequest> previous) -> {
                     if (route.operation().executesOnApproval()) {
                         approvals
@@ -121,12 +116,12 @@ public final class ApprovalGate {
                                         approved -> resultOf(() ->
                                                 executeForRequester(approvals, route, call, receivedMillis, approved)));
                     }
-                    yield new RouteResult.Pending<>(PendingApproval.of(route.operation(), stored, previous));
+                    yield new RouteResult.Pending<>(ApprovalViews.pending(route.operation(), stored, previous));
                 }
                 case ApprovalStatus.Started(StoredRequest stored) -> execute(approvals, route, call, summary, stored);
                 case ApprovalStatus.AlreadyExecuted(StoredRequest stored) ->
                     throw Refusal.conflict("You already made this request (" + stored.id() + "). "
-                            + ApprovalEntry.describe(stored.request())
+                            + ApprovalViews.describe(stored.request())
                             + " You can request the same change again "
                             + ApprovalService.RETRY_WINDOW.toMinutes() + " minutes after that time.");
                 case ApprovalStatus.Refused(Fault fault) -> throw ApprovalResource.refused(fault);
@@ -155,7 +150,7 @@ public final class ApprovalGate {
             long receivedMillis,
             StoredRequest stored) {
         RouteAudit audit = new RouteAudit(approvals.trail());
-        return OptionalServices.ofSignIn(node, signIn -> {
+        return Refusals.ofSignIn(node, signIn -> {
             Optional<Operator> requester = signIn.reauthorize(
                     original.caller().id(),
                     original.chain(),
@@ -186,7 +181,7 @@ public final class ApprovalGate {
     /** Refuses a change that would now do something other than what its approvers were told. */
     private <Q extends Record> ChangeSummary unchanged(Route<Q, ?> route, ApiCall<Q> call, StoredRequest stored) {
         Impact impact = allowed(route, call);
-        if (impact.approvals(node.approvalRules(), call.caller())
+        if (impact.approvals(node.local().approvalRules(), call.caller())
                         > stored.request().needed()
                 || !tokensOf(stored).hasAll(impact.tokens())) {
             throw outdated("The change now needs more or other approvals. Request it again.");
@@ -206,7 +201,7 @@ public final class ApprovalGate {
 
     private <Q extends Record, R> RouteResult<R> claimAndExecute(
             Route<Q, R> route, ApiCall<Q> call, ChangeSummary summary, StoredRequest stored) {
-        return OptionalServices.ofApprovals(node, approvals -> {
+        return Refusals.ofApprovals(node, approvals -> {
             if (approvals.begin(stored, call.requestId()) instanceof ApprovalDecision.Refused(Fault fault)) {
                 throw ApprovalResource.refused(fault);
             }
@@ -241,7 +236,7 @@ public final class ApprovalGate {
     }
 
     private static Refusal outdated(String why) {
-        return Refusal.conflict(ApprovalEntry.OUTDATED + why).because(Problem.Cause.APPROVAL_OUTDATED);
+        return Refusal.conflict(ApprovalViews.OUTDATED + why).because(Problem.Cause.APPROVAL_OUTDATED);
     }
 
     private static Result failed(Problem problem) {
@@ -252,14 +247,14 @@ public final class ApprovalGate {
         try {
             return result(execution.get());
         } catch (Refusal refusal) {
-            return failed(Problem.of(refusal));
+            return failed(Refusals.problem(refusal));
         }
     }
 
     private static Result result(RouteResult<?> result) {
         return switch (result) {
             case RouteResult.Value<?>(Object value) ->
-                new Result.Succeeded(JSON.valueToTree(value).toString());
+                new Result.Succeeded(ApiJson.MAPPER.valueToTree(value).toString());
             case RouteResult.Approved<?> approved -> result(approved.answer());
             case RouteResult.Refused<?>(Problem problem) -> failed(problem);
             case RouteResult.Pending<?> _ -> throw new IllegalStateException("an approved change cannot be pending");

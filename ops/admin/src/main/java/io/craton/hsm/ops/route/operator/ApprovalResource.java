@@ -11,23 +11,24 @@ import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.operator.ApprovalApi;
+import io.craton.hsm.ops.api.operator.ApprovalApi.Approvals;
+import io.craton.hsm.ops.api.operator.ApprovalEntry;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
 import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.ApprovalEntry;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Parameters;
+import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.Route;
 import java.util.List;
 import java.util.Optional;
 
 /** Approval requests. An operator sees their own requests and those for changes that they could make themselves. */
 public final class ApprovalResource {
-    /** @param approvable the IDs of the requests that wait for an approval that the caller can give */
-    record Approvals(List<ApprovalEntry> approvals, List<String> approvable) {}
 
     /** Approves or denies a request. */
     @FunctionalInterface
@@ -46,27 +47,23 @@ public final class ApprovalResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(AdminOperation.APPROVAL_LIST, Nothing.class, Approvals.class, this::list).keptToOwnTokens(),
-                new Route<>(
-                                AdminOperation.APPROVAL_SHOW,
-                                Nothing.class,
-                                ApprovalEntry.class,
-                                call -> OptionalServices.ofApprovals(
+                Route.of(ApprovalApi.LIST, this::list).keptToOwnTokens(),
+                Route.of(
+                                ApprovalApi.SHOW,
+                                call -> Refusals.ofApprovals(
                                         node, approvals -> entry(approvals, visible(approvals, call))))
                         .keptToOwnTokens(),
-                vote(AdminOperation.APPROVAL_APPROVE, ApprovalService::approve),
-                vote(AdminOperation.APPROVAL_DENY, ApprovalService::deny));
+                vote(ApprovalApi.APPROVE, ApprovalService::approve),
+                vote(ApprovalApi.DENY, ApprovalService::deny));
     }
 
-    private Route<Nothing, ApprovalEntry> vote(AdminOperation operation, Vote vote) {
-        return new Route<>(
-                        operation,
-                        Nothing.class,
-                        ApprovalEntry.class,
-                        call -> OptionalServices.ofApprovals(node, approvals -> {
+    private Route<Nothing, ApprovalEntry> vote(Endpoint<Nothing, ApprovalEntry> endpoint, Vote vote) {
+        return Route.of(
+                        endpoint,
+                        call -> Refusals.ofApprovals(node, approvals -> {
                             StoredRequest stored = visible(approvals, call);
                             RequestTrace.noteTokens(ApprovalGate.tokensOf(stored));
-                            if (operation == AdminOperation.APPROVAL_APPROVE && concerns(stored, call.caller())) {
+                            if (endpoint.equals(ApprovalApi.APPROVE) && concerns(stored, call.caller())) {
                                 throw new Refusal(
                                         ProblemKind.NOT_ALLOWED,
                                         "You cannot approve a change to your own access: it concerns you, your sign-in"
@@ -78,14 +75,13 @@ public final class ApprovalResource {
     }
 
     private boolean concerns(StoredRequest stored, Operator approver) {
-        CertificateDuties duties =
-                node.operatorSettings().map(CertificateDuties::of).orElse(CertificateDuties.BLANK);
+        CertificateDuties duties = CertificateDuties.of(node.local().operatorSettings());
         return SeparationOfDuties.concerns(duties, stored.request(), approver);
     }
 
     private Approvals list(ApiCall<Nothing> call) {
         Operator caller = call.caller();
-        return OptionalServices.ofApprovals(node, approvals -> {
+        return Refusals.ofApprovals(node, approvals -> {
             List<StoredRequest> visible = approvals.list().stream()
                     .filter(stored -> hasPermission(caller, stored) || isRequester(caller, stored))
                     .toList();
@@ -157,7 +153,7 @@ public final class ApprovalResource {
         approvals.executor().executeOrAwait(approved, deadlineNanos);
         // The result comes first: the state that is read after it is at least as new.
         Result result = approvals.executor().result(approved.id()).orElse(NO_RESULT);
-        return ApprovalEntry.of(approvals.find(approved.id()).orElse(approved), Optional.of(result));
+        return ApprovalViews.entry(approvals.find(approved.id()).orElse(approved), Optional.of(result));
     }
 
     private static ApprovalEntry entry(ApprovalService approvals, StoredRequest stored) {
@@ -169,9 +165,10 @@ public final class ApprovalResource {
                 .filter(later -> isWaitingForRequester(stored) && replaces(later.request(), stored.request()))
                 .findFirst()
                 .map(later -> new Result.Failed(
-                        ApprovalEntry.OUTDATED + "What it refers to has changed; see request " + later.id() + ".",
+                        ApprovalViews.OUTDATED + "What it refers to has changed; see request " + later.id() + ".",
                         true));
-        return ApprovalEntry.of(stored, replaced.or(() -> approvals.executor().result(stored.id())));
+        return ApprovalViews.entry(
+                stored, replaced.or(() -> approvals.executor().result(stored.id())));
     }
 
     private static boolean isWaitingForRequester(StoredRequest stored) {

@@ -46,11 +46,11 @@ public final class ApprovalRuleResource {
     public List<Route<?, ?>> routes() {
         return List.of(
                 Route.of(ApprovalRuleApi.LIST, this::list).keptToOwnTokens(),
-                settings.change(AdminOperation.APPROVAL_RULE_SET, RuleChange.class, this::set));
+                settings.change(ApprovalRuleApi.SET, this::set));
     }
 
     private Rules list(ApiCall<?> call) {
-        ApprovalRules rules = node.approvalRules();
+        ApprovalRules rules = node.local().approvalRules();
         SlotSet visible = call.caller().tokensFor(AdminOperation.APPROVAL_RULE_LIST);
         TokenLookup names = new TokenLookup(node, call, visible);
         List<RuleEntry> entries = new ArrayList<>(entries(rules.ofCluster(), null, names));

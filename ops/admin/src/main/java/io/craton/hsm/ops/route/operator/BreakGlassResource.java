@@ -1,26 +1,18 @@
 package io.craton.hsm.ops.route.operator;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.secret.BreakGlassPassword;
 import io.craton.hsm.crypto.random.ModuleRandom;
-import io.craton.hsm.ops.api.NotCached;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.operator.ActionResult;
+import io.craton.hsm.ops.api.operator.OperatorApi;
+import io.craton.hsm.ops.api.operator.OperatorApi.NewPassword;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.OptionalServices;
+import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.Route;
 import java.util.List;
 
 /** Rotates and disables the password of the break-glass account. */
 public final class BreakGlassResource {
-    /** @param password the cluster keeps only its verifier */
-    record NewPassword(String password) implements NotCached {
-        @Override
-        public String toString() {
-            return "(secret)";
-        }
-    }
 
     private final NodeAccess node;
 
@@ -30,18 +22,10 @@ public final class BreakGlassResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                                AdminOperation.BREAK_GLASS_ROTATE,
-                                Nothing.class,
-                                NewPassword.class,
-                                _ -> OptionalServices.ofSignIn(node, BreakGlassResource::rotate))
+                Route.of(OperatorApi.BREAK_GLASS_ROTATE, _ -> Refusals.ofSignIn(node, BreakGlassResource::rotate))
                         .describedAs(_ -> "Give the requester a new break-glass password: its holder can change roles"
                                 + " and approval rules without approval"),
-                new Route<>(
-                                AdminOperation.BREAK_GLASS_DISABLE,
-                                Nothing.class,
-                                ActionResult.class,
-                                _ -> OptionalServices.ofSignIn(node, BreakGlassResource::disable))
+                Route.of(OperatorApi.BREAK_GLASS_DISABLE, _ -> Refusals.ofSignIn(node, BreakGlassResource::disable))
                         .describedAs(_ -> "Disable the break-glass account and end its sessions"));
     }
 

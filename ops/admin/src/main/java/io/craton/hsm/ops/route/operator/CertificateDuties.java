@@ -22,8 +22,6 @@ import java.util.stream.Stream;
  * its private key, so these rules assume that the operator who enrols it does.
  */
 record CertificateDuties(AccessRules rules, CertificateRegistry registry) {
-    static final CertificateDuties BLANK =
-            new CertificateDuties(new AccessRules(OperatorSettings.BLANK), CertificateRegistry.BLANK);
 
     static CertificateDuties of(OperatorSettingsService service) {
         return new CertificateDuties(service.current(), service.certificates().current());

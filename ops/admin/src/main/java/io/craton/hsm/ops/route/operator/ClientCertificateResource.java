@@ -5,22 +5,22 @@ import static io.craton.hsm.core.Wording.quote;
 import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.certificate.EnrolledCertificate;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.operator.CertificateApi;
+import io.craton.hsm.ops.api.operator.CertificateApi.CertificateEnrolment;
+import io.craton.hsm.ops.api.operator.CertificateApi.CertificateState;
+import io.craton.hsm.ops.api.operator.CertificateApi.CertificatesChanged;
+import io.craton.hsm.ops.api.operator.CertificateApi.ClientCertificate;
+import io.craton.hsm.ops.api.operator.CertificateApi.ClientCertificates;
 import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.OperatorEntry;
+import io.craton.hsm.ops.route.Periods;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
-import io.craton.hsm.ops.route.operator.OperatorCertificateResource.CertificateEnrolment;
-import io.craton.hsm.ops.route.operator.OperatorCertificateResource.CertificatesChanged;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Locale;
 
 /** Lists when the certificates of operators and applications expire, and lets operators renew their own. */
 public final class ClientCertificateResource {
@@ -30,16 +30,6 @@ public final class ClientCertificateResource {
     /** How the names of the cluster's own CAs begin. Other CAs decide themselves how long their certificates last. */
     private static final String OWN_AUTHORITY = "CN=Craton HSM operators CA";
 
-    /**
-     * @param type {@code operator} or {@code application}
-     * @param state {@code valid}, {@code expired}, {@code revoked}, or {@code renewed} if its holder has one that lasts
-     *     longer
-     */
-    record ClientCertificate(String type, String name, String serial, String state, String expires) {}
-
-    /** @param certificates the one that expires first comes first; that of a CA is listed once it has been used */
-    record ClientCertificates(List<ClientCertificate> certificates) {}
-
     private final NodeAccess node;
 
     public ClientCertificateResource(NodeAccess node) {
@@ -48,17 +38,10 @@ public final class ClientCertificateResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                        AdminOperation.CLIENT_CERTIFICATE_LIST,
-                        Nothing.class,
-                        ClientCertificates.class,
-                        _ -> list(ServingNode.require(node.clientCertificates()))),
-                new Route<>(
-                                AdminOperation.OPERATOR_CERTIFICATE_RENEW,
-                                CertificateEnrolment.class,
-                                CertificatesChanged.class,
-                                this::renew)
-                        .keptToOwnTokens());
+                Route.of(
+                        CertificateApi.CLIENT_CERTIFICATE_LIST,
+                        _ -> list(node.local().clientCertificates())),
+                Route.of(CertificateApi.RENEW, this::renew).keptToOwnTokens());
     }
 
     private static ClientCertificates list(ClientCertificateService service) {
@@ -67,8 +50,8 @@ public final class ClientCertificateResource {
                         it.certificate().ofApplication() ? "application" : "operator",
                         it.certificate().name(),
                         it.certificate().serial(),
-                        it.state().name().toLowerCase(Locale.ROOT),
-                        OperatorEntry.time(it.certificate().notAfterMillis())))
+                        CertificateState.valueOf(it.state().name()),
+                        Periods.instant(it.certificate().notAfterMillis())))
                 .toList());
     }
 
@@ -77,14 +60,16 @@ public final class ClientCertificateResource {
             var rules = service.current();
             return OperatorCertificateResource.change(service, registry -> {
                 EnrolledCertificate renewed = renewal(new CertificateDuties(rules, registry), call);
-                return new Change<>(List.of(new CertificateEvent.Enrolled(renewed)), "Renewed " + terms(renewed) + ".");
+                return new Change<>(
+                        List.of(new CertificateEvent.Enrolled(renewed)),
+                        new CertificatesChanged(renewed.name(), renewed.serial(), "Renewed " + terms(renewed) + "."));
             });
         });
     }
 
     private static String terms(EnrolledCertificate certificate) {
         return "the certificate of operator " + quote(certificate.name()) + " until "
-                + OperatorEntry.time(certificate.notAfterMillis()) + ", with serial number " + certificate.serial();
+                + Periods.instant(certificate.notAfterMillis()) + ", with serial number " + certificate.serial();
     }
 
     private static EnrolledCertificate renewal(CertificateDuties duties, ApiCall<CertificateEnrolment> call) {

@@ -8,7 +8,6 @@ import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.operators.ClientCertificateService;
-import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.route.NodeAccess;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -26,9 +25,8 @@ record KnownOperators(Map<OperatorId, Set<Role>> roles, OperatorSettings setting
     static KnownOperators of(NodeAccess node) {
         Instant now = TimeOfDay.CLOCK.instant();
         return of(
-                node.operatorSettings().map(OperatorSettingsService::current).orElse(CertificateDuties.BLANK.rules()),
-                node.clientCertificates().stream()
-                        .flatMap(service -> service.list(now).stream())
+                node.local().operatorSettings().current(),
+                node.local().clientCertificates().list(now).stream()
                         .filter(it -> it.state() != ClientCertificateService.State.REVOKED)
                         .map(ClientCertificateService.Entry::certificate)
                         .filter(it -> !it.ofApplication() && it.notAfterMillis() >= now.toEpochMilli())

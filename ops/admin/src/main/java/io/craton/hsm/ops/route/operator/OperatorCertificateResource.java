@@ -18,19 +18,22 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.time.TimeOfDay;
-import io.craton.hsm.ops.api.Digested;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
-import io.craton.hsm.ops.api.ResultOnRecord;
+import io.craton.hsm.ops.api.operator.CertificateApi;
+import io.craton.hsm.ops.api.operator.CertificateApi.CertificateEnrolment;
+import io.craton.hsm.ops.api.operator.CertificateApi.CertificateState;
+import io.craton.hsm.ops.api.operator.CertificateApi.CertificatesChanged;
+import io.craton.hsm.ops.api.operator.CertificateApi.EnrolledEntry;
+import io.craton.hsm.ops.api.operator.CertificateApi.OperatorCertificates;
+import io.craton.hsm.ops.api.operator.CertificateApi.RevocationEntry;
+import io.craton.hsm.ops.api.operator.CertificateApi.RevocationRequest;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.OperatorEntry;
-import io.craton.hsm.ops.route.OptionalServices;
+import io.craton.hsm.ops.route.Periods;
+import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
@@ -42,44 +45,10 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Enrols, revokes and lists the certificates of operators. */
 public final class OperatorCertificateResource {
     private static final int MAX_PEM_CHARS = 8_192;
-
-    /**
-     * @param name the common name in the certificate
-     * @param certificate self-signed, in PEM format, without its private key
-     */
-    record CertificateEnrolment(String name, @Digested String certificate) implements OnRecord {}
-
-    /** @param serial in hexadecimal; without it, all certificates that the operator has now are revoked */
-    record RevocationRequest(String name, @Nullable String serial) implements OnRecord {}
-
-    /**
-     * @param fingerprint the SHA-256 of the certificate
-     * @param state {@code valid}, {@code expired} or {@code revoked}
-     */
-    record EnrolledEntry(
-            String name,
-            String serial,
-            String fingerprint,
-            List<String> groups,
-            List<String> roles,
-            String state,
-            String expires,
-            String createdBy,
-            String createdAt) {}
-
-    /** @param serial empty if it covers all certificates that the operator had at that time */
-    record RevocationEntry(String name, String serial, String revokedBy, String revokedAt) {}
-
-    /** The certificates of the configured CAs are not known to the cluster, and are not listed. */
-    record OperatorCertificates(List<EnrolledEntry> certificates, List<RevocationEntry> revocations) {}
-
-    /** @param words the result, for people and for the audit log */
-    record CertificatesChanged(String words) implements ResultOnRecord {}
 
     private final NodeAccess node;
 
@@ -89,24 +58,14 @@ public final class OperatorCertificateResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                        AdminOperation.OPERATOR_CERTIFICATE_LIST,
-                        Nothing.class,
-                        OperatorCertificates.class,
-                        _ -> list(CertificateDuties.of(ServingNode.require(node.operatorSettings())))),
-                new Route<>(
-                                AdminOperation.OPERATOR_CERTIFICATE_CREATE,
-                                CertificateEnrolment.class,
-                                CertificatesChanged.class,
-                                call -> withSettings(node, service -> enrol(service, call)))
+                Route.of(
+                        CertificateApi.LIST,
+                        _ -> list(CertificateDuties.of(node.local().operatorSettings()))),
+                Route.of(CertificateApi.CREATE, call -> withSettings(node, service -> enrol(service, call)))
                         .describedBy(call ->
                                 withSettings(node, service -> describeEnrolment(CertificateDuties.of(service), call)))
                         .assessedBy(call -> withSettings(node, service -> impact(CertificateDuties.of(service), call))),
-                new Route<>(
-                                AdminOperation.OPERATOR_CERTIFICATE_REVOKE,
-                                RevocationRequest.class,
-                                CertificatesChanged.class,
-                                call -> revoke(revocation(call)))
+                Route.of(CertificateApi.REVOKE, call -> revoke(revocation(call)))
                         .describedBy(call -> withSettings(
                                 node,
                                 _ -> ChangeSummary.of(
@@ -119,9 +78,9 @@ public final class OperatorCertificateResource {
 
     static <R> R withSettings(NodeAccess node, Work<R> work) {
         try {
-            return work.with(ServingNode.require(node.operatorSettings()));
+            return work.with(node.local().operatorSettings());
         } catch (UnavailableException | OperatorStateUnavailableException e) {
-            throw OptionalServices.failed(e);
+            throw Refusals.failed(e);
         }
     }
 
@@ -132,22 +91,23 @@ public final class OperatorCertificateResource {
                         .toList(),
                 duties.registry().revocations().stream()
                         .map(it -> new RevocationEntry(
-                                it.name(), it.serial(), it.by().toString(), OperatorEntry.time(it.atMillis())))
+                                it.name(), it.serial(), it.by().toString(), Periods.instant(it.atMillis())))
                         .toList());
     }
 
     private EnrolledEntry entry(CertificateDuties duties, EnrolledCertificate it) {
-        String unrevoked = it.isValid(TimeOfDay.CLOCK.millis()) ? "valid" : "expired";
+        CertificateState unrevoked =
+                it.isValid(TimeOfDay.CLOCK.millis()) ? CertificateState.VALID : CertificateState.EXPIRED;
         return new EnrolledEntry(
                 it.name(),
                 it.serial(),
                 it.fingerprint().toHex(),
                 it.units(),
                 SettingsRoutes.labels(duties.rolesOf(it)),
-                node.clientCertificates().map(all -> all.isRevoked(it)).orElse(it.revoked()) ? "revoked" : unrevoked,
-                OperatorEntry.time(it.notAfterMillis()),
+                node.local().clientCertificates().isRevoked(it) ? CertificateState.REVOKED : unrevoked,
+                Periods.instant(it.notAfterMillis()),
                 it.createdBy().toString(),
-                OperatorEntry.time(it.createdMillis()));
+                Periods.instant(it.createdMillis()));
     }
 
     static EnrolledCertificate parse(CertificateEnrolment request, ApiCall<?> call) {
@@ -226,7 +186,7 @@ public final class OperatorCertificateResource {
 
     private boolean hasSignedIn(OperatorId operator) {
         OperatorRegister.Entry entry =
-                OptionalServices.ofSignIn(node, signIn -> signIn.register().find(operator));
+                Refusals.ofSignIn(node, signIn -> signIn.register().find(operator));
         return entry.secondFactor() || !entry.sessions().isEmpty();
     }
 
@@ -254,8 +214,11 @@ public final class OperatorCertificateResource {
                     call, impact(duties, call), duties.rules().settings(), summary(duties, certificate));
             return new Change<>(
                     List.of(new CertificateEvent.Enrolled(certificate)),
-                    "Certificate enrolled for " + terms(duties, certificate) + ", with serial number "
-                            + certificate.serial() + ".");
+                    new CertificatesChanged(
+                            certificate.name(),
+                            certificate.serial(),
+                            "Certificate enrolled for " + terms(duties, certificate) + ", with serial number "
+                                    + certificate.serial() + "."));
         });
     }
 
@@ -263,22 +226,24 @@ public final class OperatorCertificateResource {
      * Changes the registry. The first decision may see an outdated one, so a refusal is held back as a change without
      * events, which is decided again with the latest registry.
      *
-     * @param decide returns the events and the words for the caller, or throws a {@link Refusal}
+     * @param decide returns the events and the response, or throws a {@link Refusal}
      */
     static CertificatesChanged change(
-            OperatorSettingsService service, Function<CertificateRegistry, Change<CertificateEvent, String>> decide)
+            OperatorSettingsService service,
+            Function<CertificateRegistry, Change<CertificateEvent, CertificatesChanged>> decide)
             throws UnavailableException {
-        Supplier<String> words = service.certificates().<Supplier<String>>change(registry -> {
-            try {
-                Change<CertificateEvent, String> change = decide.apply(registry);
-                return new Change<>(change.events(), change::answer);
-            } catch (Refusal refusal) {
-                return new Change<>(List.of(), () -> {
-                    throw refusal;
+        Supplier<CertificatesChanged> response = service.certificates()
+                .<Supplier<CertificatesChanged>>change(registry -> {
+                    try {
+                        Change<CertificateEvent, CertificatesChanged> change = decide.apply(registry);
+                        return new Change<>(change.events(), change::answer);
+                    } catch (Refusal refusal) {
+                        return new Change<>(List.of(), () -> {
+                            throw refusal;
+                        });
+                    }
                 });
-            }
-        });
-        return new CertificatesChanged(words.get());
+        return response.get();
     }
 
     private static CertificateRevocation revocation(ApiCall<RevocationRequest> call) {
@@ -325,13 +290,17 @@ public final class OperatorCertificateResource {
                             .count();
                     return new Change<>(
                             List.of(new CertificateEvent.Revoked(revocation)),
-                            "Revoked " + subject(revocation) + ". This covers "
-                                    + Wording.count(covered, "enrolled certificate")
-                                    + " and any matching certificate of a CA." + remaining(registry, revocation));
+                            new CertificatesChanged(
+                                    revocation.name(),
+                                    revocation.serial(),
+                                    "Revoked " + subject(revocation) + ". This covers "
+                                            + Wording.count(covered, "enrolled certificate")
+                                            + " and any matching certificate of a CA."
+                                            + remaining(registry, revocation)));
                 }));
         try {
             OperatorId holder = new OperatorId(OperatorId.CERTIFICATE, revocation.name());
-            var _ = OptionalServices.ofSignIn(node, signIn -> signIn.register().endSessions(holder));
+            var _ = Refusals.ofSignIn(node, signIn -> signIn.register().endSessions(holder));
         } catch (Refusal e) {
             // A sign-in is usable only together with a valid certificate, so the revocation holds anyway.
         }

@@ -1,29 +1,37 @@
 package io.craton.hsm.ops.route.operator;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.auth.signin.OperatorRegister.Entry;
+import io.craton.hsm.auth.signin.OperatorRegister.SignedIn;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
-import io.craton.hsm.core.Wording;
+import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SignInSession;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.PageRequest;
 import io.craton.hsm.ops.api.operator.ActionResult;
+import io.craton.hsm.ops.api.operator.OperatorApi;
+import io.craton.hsm.ops.api.operator.OperatorApi.OperatorName;
+import io.craton.hsm.ops.api.operator.OperatorApi.Operators;
+import io.craton.hsm.ops.api.operator.OperatorEntry;
+import io.craton.hsm.ops.api.operator.SecondFactor;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.OperatorEntry;
-import io.craton.hsm.ops.route.OptionalServices;
+import io.craton.hsm.ops.route.Periods;
+import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,19 +42,6 @@ import org.slf4j.LoggerFactory;
 public final class OperatorResource {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorResource.class);
 
-    record PageRequest(@Nullable String cursor, @Nullable Integer limit) {}
-
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Operators(
-            List<OperatorEntry> operators, @Nullable String next) {}
-
-    /** The affected operator, with provider and name as listed. */
-    record Subject(String provider, String name) implements OnRecord {
-        String quoted() {
-            return Wording.quote(name) + " of provider " + Wording.quote(provider);
-        }
-    }
-
     private final NodeAccess node;
 
     public OperatorResource(NodeAccess node) {
@@ -55,9 +50,9 @@ public final class OperatorResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(AdminOperation.OPERATOR_LIST, PageRequest.class, Operators.class, this::list),
+                Route.of(OperatorApi.LIST, this::list),
                 act(
-                                AdminOperation.OPERATOR_UNLOCK,
+                                OperatorApi.UNLOCK,
                                 (register, subject) -> done(
                                         register.unlock(subject),
                                         "Operator unlocked.",
@@ -67,7 +62,7 @@ public final class OperatorResource {
                         .assessedBy(
                                 _ -> Impact.of(AdminOperation.OPERATOR_UNLOCK).onlyItsOwnAnd(Effect.NONE)),
                 act(
-                                AdminOperation.OPERATOR_RESET_SECOND_FACTOR,
+                                OperatorApi.RESET_SECOND_FACTOR,
                                 (register, subject) -> done(
                                         register.resetSecondFactor(subject),
                                         "Second factor removed and all sessions ended. The operator enrols a new one"
@@ -79,7 +74,7 @@ public final class OperatorResource {
                                 + " enrol a new one")
                         .assessedBy(call -> impact(AdminOperation.OPERATOR_RESET_SECOND_FACTOR, call, call.request())),
                 act(
-                                AdminOperation.OPERATOR_END_SESSIONS,
+                                OperatorApi.END_SESSIONS,
                                 (register, subject) -> done(
                                         register.endSessions(subject),
                                         "All sessions ended.",
@@ -89,19 +84,17 @@ public final class OperatorResource {
     }
 
     /** A change of one's own second factor gives no second identity. */
-    private static Impact impact(AdminOperation operation, ApiCall<?> call, Subject subject) {
+    private static Impact impact(AdminOperation operation, ApiCall<?> call, OperatorName subject) {
         return OperatorId.of(subject.provider(), subject.name())
                         .equals(Optional.of(call.caller().id()))
                 ? Impact.of(operation).onlyItsOwnAnd(Effect.NONE)
                 : Impact.of(operation);
     }
 
-    private Route<Subject, ActionResult> act(
-            AdminOperation operation, BiFunction<OperatorRegister, OperatorId, ActionResult> act) {
-        return new Route<>(
-                operation,
-                Subject.class,
-                ActionResult.class,
+    private Route<OperatorName, ActionResult> act(
+            Endpoint<OperatorName, ActionResult> endpoint, BiFunction<OperatorRegister, OperatorId, ActionResult> act) {
+        return Route.of(
+                endpoint,
                 call -> forOperator(
                         call, call.request().provider(), call.request().name(), act));
     }
@@ -130,9 +123,7 @@ public final class OperatorResource {
             List<Entry> found = register.list(after, limit + 1, known.roles().keySet());
             List<Entry> page = found.subList(0, Math.min(limit, found.size()));
             return new Operators(
-                    page.stream()
-                            .map(it -> OperatorEntry.of(it, known.rolesOf(it.id())))
-                            .toList(),
+                    page.stream().map(it -> entry(it, known.rolesOf(it.id()))).toList(),
                     page.size() == found.size()
                             ? null
                             : Cursor.of(page.getLast().id().toString()));
@@ -150,9 +141,40 @@ public final class OperatorResource {
 
     private <R> R withRegister(Function<OperatorRegister, R> next) {
         try {
-            return next.apply(ServingNode.signIn(node).register());
+            return next.apply(node.serving().signIn().register());
         } catch (OperatorStateUnavailableException e) {
-            throw OptionalServices.failed(e);
+            throw Refusals.failed(e);
         }
+    }
+
+    private static OperatorEntry entry(Entry entry, Set<Role> known) {
+        Stream<Role> signedIn = entry.sessions().stream().flatMap(it -> it.session().operator().roles().stream());
+        return new OperatorEntry(
+                entry.id().provider(),
+                entry.id().name(),
+                Stream.concat(known.stream(), signedIn)
+                        .distinct()
+                        .sorted()
+                        .map(Role::label)
+                        .toList(),
+                entry.sessions().stream().map(OperatorResource::session).toList(),
+                entry.failures(),
+                entry.lockedUntilMillis().isPresent()
+                        ? Periods.instant(entry.lockedUntilMillis().getAsLong())
+                        : null,
+                entry.secondFactor());
+    }
+
+    private static OperatorEntry.Session session(SignedIn signedIn) {
+        SignInSession session = signedIn.session();
+        SessionTerms terms = session.terms();
+        return new OperatorEntry.Session(
+                signedIn.id(),
+                session.operator().roles().stream().sorted().map(Role::label).toList(),
+                SecondFactor.valueOf(session.operator().secondFactor().name()),
+                session.source(),
+                Periods.instant(session.openedMillis()),
+                Periods.instant(session.seenMillis()),
+                Periods.instant(session.openedMillis() + terms.absoluteMillis()));
     }
 }

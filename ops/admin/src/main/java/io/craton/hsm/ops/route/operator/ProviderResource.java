@@ -9,14 +9,19 @@ import io.craton.hsm.auth.settings.ProviderDefinition;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.CertificatesPem;
-import io.craton.hsm.ops.api.OnRecord;
-import io.craton.hsm.ops.api.Verdict;
 import io.craton.hsm.ops.api.operator.ActionResult;
+import io.craton.hsm.ops.api.operator.ProviderApi;
+import io.craton.hsm.ops.api.operator.ProviderApi.Fact;
+import io.craton.hsm.ops.api.operator.ProviderApi.GroupRoles;
+import io.craton.hsm.ops.api.operator.ProviderApi.Provider;
+import io.craton.hsm.ops.api.operator.ProviderApi.Providers;
+import io.craton.hsm.ops.api.operator.ProviderApi.TestRequest;
+import io.craton.hsm.ops.api.operator.ProviderApi.TestResult;
+import io.craton.hsm.ops.api.operator.ProviderSettings;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;
 import io.craton.hsm.ops.config.NodeConfiguration.Operators;
@@ -28,10 +33,9 @@ import io.craton.hsm.ops.operators.ProviderClient;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Parameters;
+import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.operator.SettingsRoutes.Edit;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -41,47 +45,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Lists, tests and changes the sign-in providers. No response contains a secret. */
 public final class ProviderResource {
-    record Providers(List<Provider> providers) {}
-
-    /**
-     * @param type {@code certificate}, {@code ldap}, {@code oidc} or {@code break-glass}
-     * @param facts the main settings, for people
-     * @param settings all settings, by the field names of the request that changes them
-     * @param authorities the CAs of an LDAP directory or OpenID provider, as PEM; empty for those of the system
-     * @param groups the roles that each group grants
-     */
-    record Provider(
-            String name,
-            String type,
-            String kind,
-            List<Fact> facts,
-            List<Fact> settings,
-            String authorities,
-            List<Group> groups) {}
-
-    record Fact(String name, String value) {}
-
-    record Group(String group, List<String> roles) {}
-
-    /** @param user the sign-in name of a person to look up in an LDAP directory */
-    record TestRequest(@Nullable String user) implements OnRecord {}
-
-    /**
-     * @param words the result, in one or two sentences
-     * @param groups those of the user, if the test was for one
-     */
-    record Check(boolean ok, String words, List<Group> groups) implements Verdict {
-        @Override
-        public String failure() {
-            return ok ? "" : words;
-        }
-    }
-
-    record Removal(String provider) implements OnRecord {}
 
     private final NodeConfiguration configuration;
     private final NodeAccess node;
@@ -94,20 +60,17 @@ public final class ProviderResource {
     }
 
     public List<Route<?, ?>> routes() {
-        Route<ProviderSettings, ActionResult> set =
-                settings.change(AdminOperation.PROVIDER_SET, ProviderSettings.class, this::set);
+        Route<ProviderSettings, ActionResult> set = settings.change(ProviderApi.SET, this::set);
         return List.of(
-                settings.read(AdminOperation.PROVIDER_LIST, Providers.class, this::list),
-                new Route<>(AdminOperation.PROVIDER_TEST, TestRequest.class, Check.class, this::test),
-                new Route<>(
-                        AdminOperation.PROVIDER_TEST_SETTINGS, ProviderSettings.class, Check.class, this::testSettings),
+                settings.read(ProviderApi.LIST, this::list),
+                Route.of(ProviderApi.TEST, this::test),
+                Route.of(ProviderApi.TEST_SETTINGS, this::testSettings),
                 set.handledBy(call -> {
                     refuseLockOut(call);
                     return set.handle(call);
                 }),
                 settings.change(
-                        AdminOperation.PROVIDER_REMOVE,
-                        Removal.class,
+                        ProviderApi.REMOVE,
                         (now, call) -> remove(now, call.request().provider())));
     }
 
@@ -124,7 +87,7 @@ public final class ProviderResource {
                         new Fact("Second factor", "none; every use is logged as a warning")),
                 List.of(),
                 "",
-                List.of(new Group(BreakGlass.ID.name(), SettingsRoutes.labels(BreakGlass.ROLES)))));
+                List.of(new GroupRoles(BreakGlass.ID.name(), SettingsRoutes.labels(BreakGlass.ROLES)))));
         return new Providers(providers);
     }
 
@@ -157,7 +120,7 @@ public final class ProviderResource {
                 it.kind().label(),
                 kind,
                 facts(it),
-                ProviderSettings.fields(it),
+                ProviderChanges.fields(it),
                 it.authorities(),
                 groups(now, it.name()));
     }
@@ -195,16 +158,16 @@ public final class ProviderResource {
         return files.stream().map(file -> String.valueOf(file.getFileName())).collect(Collectors.joining(", "));
     }
 
-    private static List<Group> groups(OperatorSettings now, String provider) {
+    private static List<GroupRoles> groups(OperatorSettings now, String provider) {
         return now.rolesAt(provider).entrySet().stream()
                 .filter(entry -> entry.getKey().kind() == Assignee.Kind.GROUP)
-                .map(entry -> new Group(entry.getKey().name(), SettingsRoutes.labels(entry.getValue())))
+                .map(entry -> new GroupRoles(entry.getKey().name(), SettingsRoutes.labels(entry.getValue())))
                 .toList();
     }
 
     private Edit set(OperatorSettings now, ApiCall<ProviderSettings> call) {
-        OperatorSettingsService service = node.operatorSettings().orElseThrow();
-        ProviderDefinition next = call.request().appliedTo(now, service.secrets());
+        OperatorSettingsService service = node.local().operatorSettings();
+        ProviderDefinition next = new ProviderChanges(call.request()).appliedTo(now, service.secrets());
         // Opening checks the remaining settings, and does not connect.
         service.open(next).close();
         Optional<ProviderDefinition> stored = now.provider(next.name());
@@ -229,7 +192,7 @@ public final class ProviderResource {
         if (!call.caller().id().provider().equals(call.request().provider())) {
             return;
         }
-        Check check = testSettings(call);
+        TestResult check = testSettings(call);
         if (!check.ok()) {
             throw Refusal.conflict(
                     "You signed in with this provider, and it does not work with these settings. " + check.words());
@@ -249,32 +212,32 @@ public final class ProviderResource {
                 "Provider " + name + " removed with " + assignments + ". Its operators are signed out.");
     }
 
-    private Check testSettings(ApiCall<ProviderSettings> call) {
+    private TestResult testSettings(ApiCall<ProviderSettings> call) {
         return settings.with(service -> {
-            try (ProviderClient client =
-                    service.open(call.request().appliedTo(service.current().settings(), service.secrets()))) {
+            try (ProviderClient client = service.open(new ProviderChanges(call.request())
+                    .appliedTo(service.current().settings(), service.secrets()))) {
                 return answer(client.check());
             }
         });
     }
 
-    private Check test(ApiCall<TestRequest> call) {
+    private TestResult test(ApiCall<TestRequest> call) {
         String provider = call.parameter("provider");
         String user = call.request().user();
         if (user != null) {
-            return OptionalServices.ofSignIn(node, signIn -> testUser(signIn, provider, user));
+            return Refusals.ofSignIn(node, signIn -> testUser(signIn, provider, user));
         }
         if (provider.equals(CertificateProvider.NAME) && operators().isPresent()) {
             return answer(new CertificateCheck(operators().get(), TimeOfDay.CLOCK).check());
         }
         try {
-            return answer(ServingNode.signIn(node).check(provider).orElseThrow(() -> Parameters.noSuch("provider")));
+            return answer(node.serving().signIn().check(provider).orElseThrow(() -> Parameters.noSuch("provider")));
         } catch (OperatorStateUnavailableException e) {
-            throw OptionalServices.failed(e);
+            throw Refusals.failed(e);
         }
     }
 
-    private static Check testUser(OperatorSignInService signIn, String provider, String user) {
+    private static TestResult testUser(OperatorSignInService signIn, String provider, String user) {
         if (signIn.directory(provider).orElse(null)
                 instanceof PasswordProvider(UserDirectory directory, RoleMapping mapping)) {
             return UserCheck.of(directory, mapping, user);
@@ -285,7 +248,7 @@ public final class ProviderResource {
                         + " If a user has no role, the node logs their groups when they try to sign in.");
     }
 
-    private static Check answer(Result result) {
-        return new Check(result.works(), result.words(), List.of());
+    private static TestResult answer(Result result) {
+        return new TestResult(result.works(), result.words(), List.of());
     }
 }

@@ -55,8 +55,8 @@ public final class RoleResource {
                                 call -> settings.with(
                                         service -> list(service.current().settings(), call)))
                         .keptToOwnTokens(),
-                settings.changeWithCertificates(AdminOperation.ROLE_GRANT, Assignment.class, this::grant),
-                settings.change(AdminOperation.ROLE_REVOKE, Assignment.class, this::revoke));
+                settings.changeWithCertificates(RoleApi.GRANT, this::grant),
+                settings.change(RoleApi.REVOKE, this::revoke));
     }
 
     private RoleList list(OperatorSettings now, ApiCall<?> call) {

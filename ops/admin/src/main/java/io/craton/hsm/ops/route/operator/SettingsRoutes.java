@@ -15,6 +15,7 @@ import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.operator.ActionResult;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
@@ -22,13 +23,11 @@ import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.OptionalServices;
+import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
@@ -75,27 +74,21 @@ final class SettingsRoutes {
         this.node = node;
     }
 
-    <R> Route<Nothing, R> read(AdminOperation operation, Class<R> response, Function<OperatorSettings, R> view) {
-        return new Route<>(
-                operation,
-                Nothing.class,
-                response,
-                _ -> with(service -> view.apply(service.current().settings())));
+    <R extends Record> Route<Nothing, R> read(Endpoint<Nothing, R> endpoint, Function<OperatorSettings, R> view) {
+        return Route.of(
+                endpoint, _ -> with(service -> view.apply(service.current().settings())));
     }
 
-    <Q extends Record> Route<Q, ActionResult> change(AdminOperation operation, Class<Q> request, Editor<Q> editor) {
+    <Q extends Record> Route<Q, ActionResult> change(Endpoint<Q, ActionResult> endpoint, Editor<Q> editor) {
         return changeWithCertificates(
-                operation, request, (now, call) -> editor.edit(now.rules().settings(), call));
+                endpoint, (now, call) -> editor.edit(now.rules().settings(), call));
     }
 
     /** As {@link #change}, for an editor that also reads the enrolled certificates. */
     <Q extends Record> Route<Q, ActionResult> changeWithCertificates(
-            AdminOperation operation, Class<Q> request, BiFunction<CertificateDuties, ApiCall<Q>, Edit> editor) {
-        return new Route<>(
-                        operation,
-                        request,
-                        ActionResult.class,
-                        call -> with(service -> commit(service, operation, editor, call)))
+            Endpoint<Q, ActionResult> endpoint, BiFunction<CertificateDuties, ApiCall<Q>, Edit> editor) {
+        AdminOperation operation = endpoint.operation();
+        return Route.of(endpoint, call -> with(service -> commit(service, operation, editor, call)))
                 .describedBy(call -> with(service ->
                         checked(editor, CertificateDuties.of(service), call).summary()))
                 .assessedBy(call -> with(service ->
@@ -165,18 +158,16 @@ final class SettingsRoutes {
             return call.caller();
         }
         try {
-            Optional<OperatorSettingsService> service = node.operatorSettings();
-            Optional<AccessRules> rules = service.map(OperatorSettingsService::latest);
+            OperatorSettingsService service = node.local().operatorSettings();
+            AccessRules rules = service.latest();
             if (!TimeOfDay.CLOCK.isAgreed()) {
                 throw new Refusal(ProblemKind.UNAVAILABLE, "Nothing was changed: " + TimeOfDay.UNKNOWN + ".");
             }
-            if (rules.filter(it -> it.revision() > 0).isPresent()) {
-                CertificateDuties.refuseRevoked(
-                        service.orElseThrow().certificates().latest(), call);
+            if (rules.revision() > 0) {
+                CertificateDuties.refuseRevoked(service.certificates().latest(), call);
             }
-            Optional<Operator> caller =
-                    rules.map(it -> it.revised(call.caller())).orElse(Optional.of(call.caller()));
-            return caller.filter(operator -> operator.may(operation))
+            return rules.revised(call.caller())
+                    .filter(operator -> operator.may(operation))
                     .orElseThrow(() -> new Refusal(
                             ProblemKind.NOT_ALLOWED,
                             PermissionTable.denial(operation.permission().orElseThrow())));
@@ -188,11 +179,11 @@ final class SettingsRoutes {
     /** Calls the settings service, and turns its exceptions into refusals. */
     <R> R with(Function<OperatorSettingsService, R> next) {
         try {
-            return next.apply(ServingNode.require(node.operatorSettings()));
+            return next.apply(node.local().operatorSettings());
         } catch (IllegalArgumentException e) {
             throw Refusal.malformed("Invalid settings: " + e.getMessage() + ".");
         } catch (OperatorStateUnavailableException e) {
-            throw OptionalServices.failed(e);
+            throw Refusals.failed(e);
         }
     }
 

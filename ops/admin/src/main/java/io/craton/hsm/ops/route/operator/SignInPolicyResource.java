@@ -4,7 +4,9 @@ import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.SignInPolicy;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Effect;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.operator.OperatorApi;
+import io.craton.hsm.ops.api.operator.OperatorApi.PolicyChange;
+import io.craton.hsm.ops.api.operator.OperatorApi.PolicyView;
 import io.craton.hsm.ops.config.ApiSettings;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
@@ -21,25 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows and changes the session limits and the rules for one-time codes. */
 public final class SignInPolicyResource {
-    /** @param replicated false while the configuration file of each node still applies */
-    record PolicyView(
-            long idleMinutes,
-            long absoluteMinutes,
-            List<String> secondFactorRoles,
-            String certificateSecondFactor,
-            boolean replicated) {}
-
-    /**
-     * Settings that are omitted stay as they are.
-     *
-     * @param certificateSecondFactor {@code exempt} or {@code required}
-     */
-    record PolicyChange(
-            @Nullable Integer idleMinutes,
-            @Nullable Integer absoluteMinutes,
-            @Nullable List<String> secondFactorRoles,
-            @Nullable String certificateSecondFactor)
-            implements OnRecord {}
 
     private final SettingsRoutes settings;
 
@@ -49,8 +32,8 @@ public final class SignInPolicyResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                settings.read(AdminOperation.SIGN_IN_POLICY_SHOW, PolicyView.class, SignInPolicyResource::view),
-                settings.change(AdminOperation.SIGN_IN_POLICY_SET, PolicyChange.class, this::set));
+                settings.read(OperatorApi.SIGN_IN_POLICY, SignInPolicyResource::view),
+                settings.change(OperatorApi.SET_SIGN_IN_POLICY, this::set));
     }
 
     private static PolicyView view(OperatorSettings now) {

@@ -4,15 +4,21 @@ import io.craton.hsm.auth.Credentials.ClientCertificate;
 import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.signin.SourceAddress;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.operator.SignInApi;
+import io.craton.hsm.ops.api.operator.SignInApi.CodeRequest;
+import io.craton.hsm.ops.api.operator.SignInApi.EnrolmentRequest;
+import io.craton.hsm.ops.api.operator.SignInApi.EnrolmentView;
+import io.craton.hsm.ops.api.operator.SignInApi.PasswordRequest;
+import io.craton.hsm.ops.api.operator.SignInApi.ProvidersView;
+import io.craton.hsm.ops.api.operator.SignInApi.SignOutRequest;
+import io.craton.hsm.ops.api.operator.SignInView;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.OptionalServices;
+import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.operator.SignInView.OperatorView;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -22,24 +28,6 @@ import java.util.Optional;
  * sign-in can continue on any node.
  */
 public final class SignInResource {
-    /** @param provider a name from {@code GET /api/v1/providers} */
-    record PasswordRequest(String provider, String name, Pin password) {}
-
-    /** @param pending the token from the previous step */
-    record Code(Pin pending, Pin code) {}
-
-    record Pending(Pin pending) {}
-
-    record Token(Pin token) {}
-
-    /** @param uri for an authenticator app; {@code svg} shows it as a QR code */
-    record EnrolmentView(String uri, String svg) {}
-
-    /**
-     * @param providers the password providers
-     * @param openId the OpenID providers, for device and console sign-in
-     */
-    record ProvidersView(List<String> providers, List<String> openId) {}
 
     private final NodeAccess node;
     private final String cluster;
@@ -51,62 +39,55 @@ public final class SignInResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                        AdminOperation.SIGN_IN_LIST_PROVIDERS,
-                        Nothing.class,
-                        ProvidersView.class,
-                        _ -> OptionalServices.ofSignIn(
+                Route.of(
+                        SignInApi.LIST_PROVIDERS,
+                        _ -> Refusals.ofSignIn(
                                 node, signIn -> new ProvidersView(signIn.providers(), signIn.openIdProviders()))),
-                new Route<>(AdminOperation.SIGN_IN_PASSWORD, PasswordRequest.class, SignInView.class, this::signIn),
-                new Route<>(
-                        AdminOperation.SIGN_IN_CERTIFICATE, Nothing.class, SignInView.class, this::signInByCertificate),
-                new Route<>(AdminOperation.SIGN_IN_CODE, Code.class, SignInView.class, this::finish),
-                new Route<>(AdminOperation.SIGN_IN_ENROL, Pending.class, EnrolmentView.class, this::enrol),
-                new Route<>(
-                                AdminOperation.SIGN_IN_SHOW,
-                                Nothing.class,
-                                OperatorView.class,
-                                call -> OperatorView.of(call.caller(), cluster))
+                Route.of(SignInApi.PASSWORD, this::signIn),
+                Route.of(SignInApi.CERTIFICATE, this::signInByCertificate),
+                Route.of(SignInApi.CODE, this::finish),
+                Route.of(SignInApi.ENROL, this::enrol),
+                Route.of(SignInApi.SHOW, call -> SignInViews.operator(call.caller(), cluster))
                         .keptToOwnTokens(),
-                new Route<>(AdminOperation.SIGN_IN_END, Token.class, Done.class, this::signOut));
+                Route.of(SignInApi.END, this::signOut));
     }
 
     private SignInView signIn(ApiCall<PasswordRequest> call) {
         PasswordRequest entered = call.request();
-        return OptionalServices.ofSignIn(node, signIn -> {
+        return Refusals.ofSignIn(node, signIn -> {
             try (Pin password = entered.password();
                     NameAndPassword shown = new NameAndPassword(entered.name(), password.copy())) {
-                return SignInView.of(signIn.signIn(entered.provider(), shown, SourceAddress.ofLiteral(call.source())));
+                return SignInViews.of(signIn.signIn(entered.provider(), shown, SourceAddress.ofLiteral(call.source())));
             }
         });
     }
 
-    private SignInView finish(ApiCall<Code> call) {
-        return OptionalServices.ofSignIn(node, signIn -> {
+    private SignInView finish(ApiCall<CodeRequest> call) {
+        return Refusals.ofSignIn(node, signIn -> {
             char[] code = call.request().code().copy();
             try (Pin _ = call.request().code();
                     Pin pending = call.request().pending()) {
-                SessionToken token = token(pending).orElseThrow(SignInView::refused);
-                return SignInView.of(signIn.finish(token, code, SourceAddress.ofLiteral(call.source())));
+                SessionToken token = token(pending).orElseThrow(SignInViews::refused);
+                return SignInViews.of(signIn.finish(token, code, SourceAddress.ofLiteral(call.source())));
             } finally {
                 Arrays.fill(code, '\0');
             }
         });
     }
 
-    private EnrolmentView enrol(ApiCall<Pending> call) {
-        return OptionalServices.ofSignIn(node, signIn -> {
+    private EnrolmentView enrol(ApiCall<EnrolmentRequest> call) {
+        return Refusals.ofSignIn(node, signIn -> {
             try (Pin pending = call.request().pending()) {
                 return token(pending)
                         .flatMap(signIn::enrol)
                         .map(enrolment -> new EnrolmentView(enrolment.uri(), enrolment.svg()))
-                        .orElseThrow(SignInView::refused);
+                        .orElseThrow(SignInViews::refused);
             }
         });
     }
 
-    private Done signOut(ApiCall<Token> call) {
-        return OptionalServices.ofSignIn(node, signIn -> {
+    private Done signOut(ApiCall<SignOutRequest> call) {
+        return Refusals.ofSignIn(node, signIn -> {
             try (Pin token = call.request().token()) {
                 token(token).ifPresent(signIn::signOut);
                 return Done.DONE;
@@ -119,11 +100,11 @@ public final class SignInResource {
     }
 
     private SignInView signInByCertificate(ApiCall<Nothing> call) {
-        return OptionalServices.ofSignIn(node, signIn -> {
+        return Refusals.ofSignIn(node, signIn -> {
             if (call.chain().isEmpty()) {
-                throw SignInView.refused();
+                throw SignInViews.refused();
             }
-            return SignInView.of(
+            return SignInViews.of(
                     signIn.signIn(new ClientCertificate(call.chain()), SourceAddress.ofLiteral(call.source())));
         });
     }

@@ -6,8 +6,8 @@ import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.UserDirectory;
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.ops.route.operator.ProviderResource.Check;
-import io.craton.hsm.ops.route.operator.ProviderResource.Group;
+import io.craton.hsm.ops.api.operator.ProviderApi.GroupRoles;
+import io.craton.hsm.ops.api.operator.ProviderApi.TestResult;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -16,10 +16,10 @@ import java.util.Set;
 final class UserCheck {
     private UserCheck() {}
 
-    static Check of(UserDirectory directory, RoleMapping mapping, String name) {
+    static TestResult of(UserDirectory directory, RoleMapping mapping, String name) {
         return switch (directory.lookUp(name)) {
             case Identification.Refused(SignInRefusal why) ->
-                new Check(
+                new TestResult(
                         false,
                         "This user cannot sign in ("
                                 + why.reason().name().toLowerCase(Locale.ROOT).replace('_', ' ') + "): " + why.detail(),
@@ -28,16 +28,17 @@ final class UserCheck {
         };
     }
 
-    private static Check of(Identity identity, RoleMapping mapping) {
+    private static TestResult of(Identity identity, RoleMapping mapping) {
         List<String> roles = SettingsRoutes.labels(mapping.rolesOf(identity));
-        List<Group> groups = identity.groups().stream()
+        List<GroupRoles> groups = identity.groups().stream()
                 .sorted()
-                .map(it -> new Group(SignInRefusal.printable(it), SettingsRoutes.labels(mapping.rolesOf(Set.of(it)))))
+                .map(it ->
+                        new GroupRoles(SignInRefusal.printable(it), SettingsRoutes.labels(mapping.rolesOf(Set.of(it)))))
                 .toList();
         String words = identity.id().name() + " is in " + Wording.count(groups.size(), "group")
                 + (roles.isEmpty()
                         ? " and has no role, so cannot sign in."
                         : " and has these roles: " + String.join(", ", roles) + ".");
-        return new Check(!roles.isEmpty(), words, groups);
+        return new TestResult(!roles.isEmpty(), words, groups);
     }
 }

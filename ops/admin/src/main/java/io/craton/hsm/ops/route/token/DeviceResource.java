@@ -10,7 +10,6 @@ import io.craton.hsm.ops.devices.DeviceService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -50,8 +49,7 @@ public final class DeviceResource {
             throw Refusal.conflict("This node is already checking a device.");
         }
         try {
-            List<DeviceCheck.Result> results =
-                    ServingNode.require(node.devices()).check(instance);
+            List<DeviceCheck.Result> results = node.local().devices().check(instance);
             return new DeviceApi.DeviceChecked(
                     name,
                     instance.node(),

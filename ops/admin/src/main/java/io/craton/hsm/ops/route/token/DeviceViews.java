@@ -9,7 +9,6 @@ import io.craton.hsm.ops.api.token.DeviceView;
 import io.craton.hsm.ops.api.token.DeviceView.DeviceOnNode;
 import io.craton.hsm.ops.devices.DeviceService;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.ServingNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +21,7 @@ public final class DeviceViews {
     private final List<DeviceService.Instance> instances;
 
     public DeviceViews(NodeAccess node) {
-        this(node.devices().map(DeviceService::instances).orElse(List.of()));
+        this(node.local().devices().instances());
     }
 
     public DeviceViews(List<DeviceService.Instance> instances) {
@@ -31,7 +30,7 @@ public final class DeviceViews {
 
     /** Asks all nodes first. Blocks for at most a second. */
     static DeviceViews fresh(NodeAccess node) {
-        var _ = ServingNode.admin(node).nodes();
+        var _ = node.serving().admin().nodes();
         return new DeviceViews(node);
     }
 

@@ -17,11 +17,9 @@ import io.craton.hsm.ops.api.token.TokenApi.UnlockRequest;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
-import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Parameters;
-import io.craton.hsm.ops.route.Problem;
+import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -58,7 +56,7 @@ public final class RecoveryResource {
             case "security-officer" -> Role.SECURITY_OFFICER;
             default -> throw Refusal.malformed("The field 'pin' must be 'user' or 'security-officer'.");
         };
-        require(ServingNode.admin(access).unlockPin(slot, role, request(access, call), call.deadlineNanos()));
+        require(access.serving().admin().unlockPin(slot, role, request(access, call), call.deadlineNanos()));
         return Done.DONE;
     }
 
@@ -73,7 +71,7 @@ public final class RecoveryResource {
         if (!serial.equals(token.serial())) {
             throw refused(Fault.ARGUMENTS_BAD);
         }
-        if (Refusal.valueOf(ServingNode.admin(access).token(slot, call.deadlineNanos()))
+        if (Refusal.valueOf(access.serving().admin().token(slot, call.deadlineNanos()))
                         .blockingSessions()
                 > 0) {
             throw refused(Fault.SESSION_EXISTS);
@@ -82,18 +80,16 @@ public final class RecoveryResource {
         // Grants, roles and requests go first: after a crash in between, they must not remain for the next token.
         new TokenApplications(access).withdraw(slot, call);
         changeSettings(now -> now.withoutRolesIn(slot));
-        if (access.approvals().isPresent()) {
-            var _ = OptionalServices.ofApprovals(access, approvals -> approvals.disown(slot));
-        }
+        var _ = Refusals.ofApprovals(access, approvals -> approvals.disown(slot));
         try {
-            require(ServingNode.admin(access).blankToken(slot, serial, request(access, call), call.deadlineNanos()));
+            require(access.serving().admin().blankToken(slot, serial, request(access, call), call.deadlineNanos()));
         } catch (Refusal e) {
             throw token.grants().named().isEmpty()
                     ? e
                     : new Refusal(
                             e.kind(),
                             e.fault().orElse(null),
-                            Problem.of(e).detail() + " The grants for this slot have already been removed.");
+                            Refusals.problem(e).detail() + " The grants for this slot have already been removed.");
         }
         changeSettings(now -> now.with(now.approvals().withoutToken(slot)));
         return Done.DONE;
@@ -101,15 +97,15 @@ public final class RecoveryResource {
 
     private void changeSettings(UnaryOperator<OperatorSettings> edit) {
         try {
-            access.operatorSettings().ifPresent(service -> service.change(edit));
+            access.local().operatorSettings().change(edit);
         } catch (OperatorStateUnavailableException e) {
-            throw OptionalServices.failed(e);
+            throw Refusals.failed(e);
         }
     }
 
     /** A new request ID of the caller. */
     static RequestId request(NodeAccess node, ApiCall<?> call) {
-        return new OperatorApplication(ServingNode.hsm(node), call.caller().id()).request();
+        return new OperatorApplication(node.serving().hsm(), call.caller().id()).request();
     }
 
     /** Throws the fault of a change to a whole token. */

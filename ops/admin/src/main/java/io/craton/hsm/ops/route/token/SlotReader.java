@@ -9,7 +9,6 @@ import io.craton.hsm.ops.api.token.SlotGrants;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.UnknownOutcome;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +33,7 @@ public final class SlotReader {
     }
 
     SlotView one(SlotId slot, ApiCall<?> call) {
-        return Refusal.valueOf(read(ServingNode.admin(node), slot, call, call.deadlineNanos()));
+        return Refusal.valueOf(read(node.serving().admin(), slot, call, call.deadlineNanos()));
     }
 
     /** The token in the slot, which may not be initialised. */
@@ -57,8 +56,8 @@ public final class SlotReader {
      * cost only one timeout.
      */
     public List<SlotView> all(ApiCall<?> call) {
-        AdminService admin = ServingNode.admin(node);
-        int slots = ServingNode.hsm(node).slots();
+        AdminService admin = node.serving().admin();
+        int slots = node.serving().hsm().slots();
         TokenSlots used = admin.tokenSlots(deadline(call));
         long deadline = deadline(call);
         Stream<SlotId> firstEmpty = used.others(slots).limit(used.isComplete() ? 1 : 0);

@@ -29,7 +29,6 @@ import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -114,7 +113,7 @@ public final class SlotResource {
         SlotView.Token former = slots.token(slot, call);
         TokenLabels.check(label, slot.value(), slots.all(call));
         slots.expectNewToken(slot, call, former.serial(), label);
-        HsmService hsm = ServingNode.hsm(access);
+        HsmService hsm = access.serving().hsm();
         OperatorApplication caller = new OperatorApplication(hsm, call.caller().id());
         Secret soPin = call.request().soPin().into(hsm.secrets());
         Outcome<Outcome.Unit> done = hsm.ask(
@@ -159,7 +158,7 @@ public final class SlotResource {
     private Done asSecurityOfficer(
             ApiCall<?> call, Pin soPin, BiFunction<HsmService, SessionHandle, HsmRequest<Outcome.Unit>> change) {
         SlotId slot = Parameters.slot(call);
-        HsmService hsm = ServingNode.hsm(access);
+        HsmService hsm = access.serving().hsm();
         OperatorApplication caller = new OperatorApplication(hsm, call.caller().id());
         Outcome<SessionHandle> opened =
                 hsm.ask(caller.next(call.principal(), call.deadlineNanos()), new HsmRequest.OpenSession(slot, true));

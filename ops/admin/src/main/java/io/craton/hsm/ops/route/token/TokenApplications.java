@@ -14,6 +14,7 @@ import io.craton.hsm.ops.api.token.SlotGrants;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.ServingServices;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -34,7 +35,7 @@ record TokenApplications(NodeAccess node) {
     }
 
     private List<RegisteredApplication> registered() {
-        return node.applications()
+        return node.ifServing(ServingServices::applications)
                 .map(service -> service.current().applications())
                 .orElse(List.of());
     }
@@ -42,7 +43,7 @@ record TokenApplications(NodeAccess node) {
     /** Removes the slot from all grants that name it. */
     void withdraw(SlotId slot, ApiCall<?> call) {
         try {
-            if (node.applications().orElse(null) instanceof ApplicationService service
+            if (node.ifServing(ServingServices::applications).orElse(null) instanceof ApplicationService service
                     && service.change(
                                     new ApplicationCommand.WithdrawSlot(slot),
                                     call.caller().id().toString())

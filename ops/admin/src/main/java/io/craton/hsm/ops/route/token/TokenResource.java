@@ -27,7 +27,6 @@ import io.craton.hsm.ops.api.token.TokenApi.TokenChanged;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -94,7 +93,7 @@ public final class TokenResource {
             BiFunction<TokenWords, ApiCall<Q>, TokenChanged> change,
             BiFunction<TokenWords, Q, String> words) {
         Function<ApiCall<Q>, TokenWords> checked = call -> {
-            var _ = ServingNode.admin(node);
+            var _ = node.serving().admin();
             return target.apply(call);
         };
         return Route.of(endpoint, call -> change.apply(checked.apply(call), call))
@@ -143,7 +142,7 @@ public final class TokenResource {
     }
 
     private TokenWords empty(int slot, ApiCall<?> call) {
-        int count = ServingNode.hsm(node).slots();
+        int count = node.serving().hsm().slots();
         if (slot < 0 || slot >= count) {
             throw Refusal.conflict("There is no slot " + slot + ". Slots are numbered from 0 to " + (count - 1) + ".");
         }
@@ -197,8 +196,7 @@ public final class TokenResource {
     private TokenChanged forceInit(TokenWords token, ApiCall<ForceInitRequest> call) {
         ForceInitRequest request = call.request();
         int minimum = Math.max(TokenLimits.MIN_PIN_BYTES, token.token().minPinLength());
-        Optional<DeviceBinding> device = Refusal.valueOf(
-                        ServingNode.admin(node).token(token.id(), call.deadlineNanos()))
+        Optional<DeviceBinding> device = Refusal.valueOf(node.serving().admin().token(token.id(), call.deadlineNanos()))
                 .view()
                 .device();
         initialise(
@@ -229,7 +227,7 @@ public final class TokenResource {
         int minimum = Math.max(minPinBytes, slot.token().minPinLength());
         String wrong = fits(soPin, minimum) ? "The user PIN" : fits(userPin, minimum) ? "The SO PIN" : "Both PINs";
         slots.expectNewToken(slot.id(), call, slot.serial(), label);
-        HsmService hsm = ServingNode.hsm(node);
+        HsmService hsm = node.serving().hsm();
         try (NewToken token = new NewToken(
                 slot.serial(),
                 label,
@@ -311,7 +309,7 @@ public final class TokenResource {
     }
 
     private TokenManager tokens() {
-        return ServingNode.admin(node).tokenManager();
+        return node.serving().admin().tokenManager();
     }
 
     private static void require(Outcome<Outcome.Unit> outcome, String pin, int minPinBytes) {

@@ -19,9 +19,9 @@ import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.token.TokenApi.TokenChanged;
 import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.api.token.UnattendedApi.ApplicationRequest;
-import io.craton.hsm.ops.api.token.UnattendedApi.Changed;
 import io.craton.hsm.ops.api.token.UnattendedApi.ModeRequest;
 import io.craton.hsm.ops.api.token.UnattendedApi.NewPinRequest;
 import io.craton.hsm.ops.route.ApiCall;
@@ -29,7 +29,6 @@ import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.ServingNode;
 import java.util.List;
 import java.util.function.Function;
 
@@ -83,7 +82,7 @@ public final class UnattendedResource {
         return "the PIN of application " + quote(application) + " for " + token.name();
     }
 
-    private Changed setMode(ApiCall<ModeRequest> call) {
+    private TokenChanged setMode(ApiCall<ModeRequest> call) {
         TokenWords token = token(call);
         boolean unattended = call.request().unattended();
         new SlotReader(node).expect(token.id(), call, now -> now.unattended() == unattended);
@@ -92,14 +91,18 @@ public final class UnattendedResource {
                 token,
                 call.request().userPin(),
                 proof -> tokens().setUnattended(token.id(), proof, unattended, call.deadlineNanos()));
-        return new Changed("The " + token.name()
-                + (unattended
-                        ? " is unattended: the cluster key with a disk or a backup opens its keys without a" + " PIN."
-                        : " is attended, and every application needs the user PIN. Backups from the time when"
-                                + " it was unattended still open its keys with the cluster key."));
+        return new TokenChanged(
+                token.slot(),
+                token.label(),
+                "The " + token.name()
+                        + (unattended
+                                ? " is unattended: the cluster key with a disk or a backup opens its keys without a"
+                                        + " PIN."
+                                : " is attended, and every application needs the user PIN. Backups from the time when"
+                                        + " it was unattended still open its keys with the cluster key."));
     }
 
-    private Changed setPin(ApiCall<NewPinRequest> call) {
+    private TokenChanged setPin(ApiCall<NewPinRequest> call) {
         TokenWords token = unattendedToken(call);
         String name = call.request().application();
         OwnerId owner = owner(name);
@@ -110,19 +113,23 @@ public final class UnattendedResource {
                     call.request().userPin(),
                     proof -> tokens().setApplicationPin(token.id(), proof, owner, name, pin, call.deadlineNanos()));
         }
-        return new Changed("Application " + quote(name) + " now logs in to " + token.name()
-                + " only with its new PIN. Its current logins stay.");
+        return new TokenChanged(
+                token.slot(),
+                token.label(),
+                "Application " + quote(name) + " now logs in to " + token.name()
+                        + " only with its new PIN. Its current logins stay.");
     }
 
-    private Changed revokePin(ApiCall<ApplicationRequest> call) {
+    private TokenChanged revokePin(ApiCall<ApplicationRequest> call) {
         TokenWords token = unattendedToken(call);
         String name = call.request().application();
         restrict(call, token, new UnattendedChange.PinRevoked(owner(name), name));
-        return new Changed("Revoked " + pinOf(name, token) + ". Its logins have ended on all nodes.");
+        return new TokenChanged(
+                token.slot(), token.label(), "Revoked " + pinOf(name, token) + ". Its logins have ended on all nodes.");
     }
 
     /** Finds the PIN in the token, because its application may no longer exist. */
-    private Changed removePin(ApiCall<ApplicationRequest> call) {
+    private TokenChanged removePin(ApiCall<ApplicationRequest> call) {
         TokenWords token = token(call);
         String name = call.request().application();
         OwnerId owner = Refusal.valueOf(tokens().inspect(token.id(), call.deadlineNanos())).applicationPins().stream()
@@ -132,7 +139,9 @@ public final class UnattendedResource {
                 .orElseThrow(() ->
                         new Refusal(ProblemKind.NOT_FOUND, "This application has no PIN for " + token.name() + "."));
         restrict(call, token, new UnattendedChange.PinRemoved(owner));
-        return new Changed(
+        return new TokenChanged(
+                token.slot(),
+                token.label(),
                 "Removed " + pinOf(name, token) + ". Its logins have ended, and it needs the user PIN again.");
     }
 
@@ -190,7 +199,8 @@ public final class UnattendedResource {
     private OwnerId owner(String name) {
         RegisteredApplication application;
         try {
-            application = ServingNode.require(node.applications())
+            application = node.serving()
+                    .applications()
                     .read()
                     .find(name)
                     .filter(found -> !found.revoked())
@@ -203,10 +213,10 @@ public final class UnattendedResource {
     }
 
     private HsmService hsm() {
-        return ServingNode.hsm(node);
+        return node.serving().hsm();
     }
 
     private TokenManager tokens() {
-        return ServingNode.admin(node).tokenManager();
+        return node.serving().admin().tokenManager();
     }
 }

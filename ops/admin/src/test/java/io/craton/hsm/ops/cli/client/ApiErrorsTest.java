@@ -2,12 +2,11 @@ package io.craton.hsm.ops.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.ops.api.Problem;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
-import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -38,9 +37,7 @@ class ApiErrorsTest {
                     DEFECT,
                     FULL -> ExitCode.FAILED;
         };
-        String type = kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
-        JsonNode problem = JSON.readTree(
-                "{\"type\":\"urn:craton-hsm:problem:" + type + "\",\"title\":\"t\",\"detail\":\"what is wrong.\"}");
+        Problem problem = Problem.of(kind, "what is wrong.");
 
         CliException refused = ApiErrors.of(kind.httpStatus(), problem);
 

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.SoftHsm;
@@ -18,7 +17,6 @@ import io.craton.hsm.cryptoki.Pkcs11Module;
 import io.craton.hsm.cryptoki.Pkcs11Session;
 import io.craton.hsm.cryptoki.Pkcs11Template;
 import io.craton.hsm.ops.api.key.Migrations;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.migration.Batches;
 import io.craton.hsm.ops.cli.migration.Candidate;
 import io.craton.hsm.ops.cli.migration.ModuleSource;
@@ -143,12 +141,12 @@ class MigrationTest {
         String before = old.run("sha256sum tokens/*/*");
         List<Candidate> objects = read(SoftHsmSource.open(old.tokens(), null));
 
-        JsonNode preview = migrate(objects, true);
+        MigrationReport.Document preview = migrate(objects, true);
         assertThat(keys.list(Map.of()).path("keys")).isEmpty();
-        JsonNode report = migrate(objects, false);
+        MigrationReport.Document report = migrate(objects, false);
 
         assertThat(old.run("sha256sum tokens/*/*")).isEqualTo(before);
-        assertThat(preview.at("/counts/importable")).isEqualTo(report.at("/counts/imported"));
+        assertThat(preview.count("importable")).isEqualTo(report.count("imported"));
         assertThat(rows(report))
                 .containsExactlyInAnyOrder(
                         "failed    its file is damaged, or SoftHSM2 is writing it",
@@ -180,7 +178,7 @@ class MigrationTest {
                 .containsEntry("ALWAYS_SENSITIVE", "false")
                 .containsEntry("ALLOWED_MECHANISMS", "ecdsa");
         assertRestrictionsWereKept("dated");
-        assertThat(MigrationReport.isComplete(report)).isFalse();
+        assertThat(report.isComplete()).isFalse();
         assertThat(MigrationReport.text(report, false))
                 .contains("damaged.object", "Cannot be migrated:  3")
                 .doesNotContain("hmac");
@@ -188,7 +186,8 @@ class MigrationTest {
 
     @Test
     void migratesWhatAModuleLetsOutAndReportsTheRest() throws Exception {
-        JsonNode report = migrate(read(ModuleSource.open(SoftHsm.MODULE, SoftHsm.LABEL, old.environment())), false);
+        MigrationReport.Document report =
+                migrate(read(ModuleSource.open(SoftHsm.MODULE, SoftHsm.LABEL, old.environment())), false);
 
         assertThat(rows(report))
                 .contains(
@@ -222,13 +221,11 @@ class MigrationTest {
         List<Candidate> objects = read(SoftHsmSource.open(old.tokens(), SoftHsm.LABEL));
         int firstOfTwoEqual = objects.stream().map(Candidate::label).toList().indexOf("note");
 
-        int imported = migrate(objects.subList(0, firstOfTwoEqual + 1), false)
-                .at("/counts/imported")
-                .asInt();
+        int imported = migrate(objects.subList(0, firstOfTwoEqual + 1), false).count("imported");
 
-        assertThat(migrate(objects, false).path("counts").toString())
-                .isEqualTo("{\"imported\":%d,\"present\":%d,\"failed\":3}".formatted(17 - imported, imported));
-        assertThat(migrate(objects, false).at("/counts/present").asInt()).isEqualTo(17);
+        assertThat(migrate(objects, false).counts())
+                .isEqualTo(Map.of("imported", 17 - imported, "present", imported, "failed", 3));
+        assertThat(migrate(objects, false).count("present")).isEqualTo(17);
     }
 
     @Test
@@ -292,7 +289,7 @@ class MigrationTest {
         }
     }
 
-    private JsonNode migrate(List<Candidate> objects, boolean isDryRun) {
+    private MigrationReport.Document migrate(List<Candidate> objects, boolean isDryRun) {
         List<Candidate> readable =
                 objects.stream().filter(Candidate::isReadable).toList();
         String text = new String(Batches.text(readable), US_ASCII);
@@ -319,19 +316,17 @@ class MigrationTest {
         return keys.call(AdminOperation.MIGRATION_BATCH, "", Map.of("objects", batch, "dryRun", "" + isDryRun));
     }
 
-    private static List<String> rows(JsonNode report) {
-        return ClusterText.stream(report.path("objects"))
-                .map(row -> String.join(
-                                " ",
-                                List.of("result", "class", "label", "matches", "note").stream()
-                                        .map(field -> row.path(field).asText())
-                                        .toList())
+    private static List<String> rows(MigrationReport.Document report) {
+        return report.objects().stream()
+                .map(row -> String.join(" ", row.result(), row.objectClass(), row.label(), row.matches(), row.note())
                         .strip())
                 .toList();
     }
 
     private Map<String, String> attributes(String label) {
-        String key = ClusterText.stream(keys.list(Map.of()).path("keys"))
+        String key = keys.list(Map.of())
+                .path("keys")
+                .valueStream()
                 .filter(it -> it.path("label").asText().equals(label))
                 .findFirst()
                 .orElseThrow()

@@ -16,6 +16,7 @@ import io.craton.hsm.ops.api.application.ClientKind;
 import io.craton.hsm.ops.api.application.ClientSettings;
 import io.craton.hsm.ops.api.application.Onboarding;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,7 +45,7 @@ class OnboardingTest {
                 "shop",
                 "Shop",
                 ClientProfile.NONE.text(),
-                "active",
+                ApplicationEntry.State.ACTIVE,
                 List.of("aws"),
                 List.of(new ApplicationEntry.Rule(key.text(), "")),
                 List.of(),
@@ -53,7 +54,7 @@ class OnboardingTest {
                 List.of(new ApplicationEntry.Rule(GRANT, "")),
                 new ApplicationEntry.Limits(0, 0, 0, 0, 0),
                 "",
-                "",
+                Instant.EPOCH,
                 settings,
                 null);
         Onboarding.Plan plan = new Onboarding.Plan(

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.edge.AgreedCluster;
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -44,10 +45,10 @@ import io.craton.hsm.ops.api.application.ApplicationApi.RegisteredApplications;
 import io.craton.hsm.ops.api.application.ApplicationEntry;
 import io.craton.hsm.ops.api.application.ClientSettings;
 import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.api.token.TokenApi.BlankRequest;
 import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.applications.ApplicationService;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Fixture;
@@ -92,7 +93,7 @@ class RegistryResourceTest {
     private final List<Route<?, ?>> routes = new RegistryResource(fixture).routes();
 
     RegistryResourceTest() {
-        fixture.applications = Optional.of(first);
+        fixture.applications = first;
         fixture.role = Role.SECURITY_OFFICER;
     }
 
@@ -249,18 +250,18 @@ class RegistryResourceTest {
                 "PIN_INCORRECT");
         Fixture.value(
                 onToken(AdminOperation.TOKEN_SET_UNATTENDED, new UnattendedApi.ModeRequest(true, Fixture.pin("1234"))),
-                UnattendedApi.Changed.class);
+                TokenApi.TokenChanged.class);
         Fixture.assertRefused(setPin("nobody"), 404, null);
-        Fixture.value(setPin("till"), UnattendedApi.Changed.class);
+        Fixture.value(setPin("till"), TokenApi.TokenChanged.class);
         assertThat(pins()).containsExactly("till: set");
         assertThat(fixture.node.token(slot).applications()).isZero();
 
-        Fixture.value(onToken(AdminOperation.PIN_REVOKE, till), UnattendedApi.Changed.class);
+        Fixture.value(onToken(AdminOperation.PIN_REVOKE, till), TokenApi.TokenChanged.class);
         assertThat(pins()).containsExactly("till: revoked");
-        Fixture.value(onToken(AdminOperation.PIN_REMOVE, till), UnattendedApi.Changed.class);
+        Fixture.value(onToken(AdminOperation.PIN_REMOVE, till), TokenApi.TokenChanged.class);
         Fixture.assertRefused(onToken(AdminOperation.PIN_REMOVE, till), 404, null);
 
-        Fixture.value(setPin("till"), UnattendedApi.Changed.class);
+        Fixture.value(setPin("till"), TokenApi.TokenChanged.class);
         Fixture.value(call(AdminOperation.APPLICATION_REVOKE, new Nothing(), "till"), ApplicationChanged.class);
         assertThat(pins()).isEmpty();
         first.change(new ApplicationCommand.Delete("till"), "anne");
@@ -307,8 +308,7 @@ class RegistryResourceTest {
     }
 
     private static NewApplication named(String name, String... credentials) {
-        return new NewApplication(
-                name, null, List.of("pkcs11"), List.of(credentials), null, null, null, null, null, null);
+        return new NewApplication(name, null, List.of("pkcs11"), List.of(credentials), null, null);
     }
 
     private void create(String name, String grant) {
@@ -345,7 +345,7 @@ class RegistryResourceTest {
     }
 
     private static ApplicationChange withInterfaces(String... interfaces) {
-        return new ApplicationChange(null, List.of(interfaces), null, null, null, null, null, null, null, null);
+        return new ApplicationChange(null, List.of(interfaces), null, null, null, null);
     }
 
     @Test

@@ -9,6 +9,10 @@ import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.PageRequest;
+import io.craton.hsm.ops.api.application.SessionApi;
+import io.craton.hsm.ops.api.application.SessionApi.SessionPageRequest;
+import io.craton.hsm.ops.api.application.SessionApi.Sessions;
 import io.craton.hsm.ops.api.key.Deletion;
 import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.Generated;
@@ -29,10 +33,6 @@ import io.craton.hsm.ops.route.RequestLogin;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.TokenCredential;
-import io.craton.hsm.ops.route.application.ApplicationResource.Applications;
-import io.craton.hsm.ops.route.application.ApplicationResource.PageRequest;
-import io.craton.hsm.ops.route.application.ApplicationResource.SessionPageRequest;
-import io.craton.hsm.ops.route.application.ApplicationResource.Sessions;
 import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
@@ -236,9 +236,10 @@ class TokenResourcesTest {
             var _ = fixture.logIn(USER_PIN);
         }
         String path = "/api/v1/tokens/{token}/applications";
-        Applications first = value(call("GET", path, new PageRequest(null, 2), "slot", "0"), Applications.class);
-        Applications second =
-                value(call("GET", path, new PageRequest(first.next(), 2), "slot", "0"), Applications.class);
+        SessionApi.Processes first =
+                value(call("GET", path, new PageRequest(null, 2), "slot", "0"), SessionApi.Processes.class);
+        SessionApi.Processes second =
+                value(call("GET", path, new PageRequest(first.next(), 2), "slot", "0"), SessionApi.Processes.class);
         assertThat(first.applications()).hasSize(2);
         assertThat(second.applications()).hasSize(1);
         assertThat(second.next()).isNull();
@@ -250,7 +251,7 @@ class TokenResourcesTest {
         assertThat(held.sessions()).hasSize(1);
         value(
                 call("DELETE", path + "/{application}", new Nothing(), "slot", "0", "application", application),
-                ProcessEviction.Evicted.class);
+                SessionApi.Evicted.class);
         String other = second.applications().getFirst().application();
         Sessions others =
                 value(call("GET", sessions, new SessionPageRequest(other, null, null), "slot", "0"), Sessions.class);
@@ -263,7 +264,7 @@ class TokenResourcesTest {
                         "0",
                         "session",
                         others.sessions().getFirst().session()),
-                ProcessEviction.Evicted.class);
+                SessionApi.Evicted.class);
         assertThat(fixture.node.sessions()).isOne();
 
         assertRefused(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.actors.edge.AgreedCluster;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
@@ -21,7 +22,6 @@ import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.applications.ApplicationService;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
@@ -41,7 +41,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -95,9 +94,9 @@ final class World {
                 cluster.configuration(), settings, new MemorySettings(), new LocalOperators(), key, trail.operators());
         certificates =
                 settings.certificates().follow(cluster.states().node("n1").states(), _ -> () -> {});
-        fixture.settings = Optional.of(settings);
-        fixture.service = Optional.of(signIn);
-        fixture.applications = Optional.of(cluster.applications());
+        fixture.settings = settings;
+        fixture.signIn = signIn;
+        fixture.applications = cluster.applications();
         fixture.admin.allSlotsAnswer = true;
         routes = Api.routes(cluster.configuration(), fixture, () -> new Route.Text("text/plain", ""), "test").stream()
                 .collect(Collectors.toMap(Route::operation, Function.identity()));

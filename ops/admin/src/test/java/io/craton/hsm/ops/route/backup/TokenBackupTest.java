@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.actors.token.WholeTokens;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -58,7 +59,6 @@ import io.craton.hsm.core.token.EncryptionLedger;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenPart;
 import io.craton.hsm.core.token.TokenState;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.backup.RunningBackups;
 import io.craton.hsm.ops.backup.TokenBackupFiles;
 import io.craton.hsm.ops.backup.TokenBackupKey;
@@ -103,7 +103,7 @@ class TokenBackupTest {
     private static final SlotId SECOND = new SlotId(1);
 
     private final KeyFixture keys = new KeyFixture();
-    private final AdminService admin = keys.node().admin().orElseThrow();
+    private final AdminService admin = keys.node().serving().admin();
     private final MemoryTrail trail = new MemoryTrail();
     private RouteCaller.Caller officer = officer("sofia");
     private RouteCaller api;
@@ -208,7 +208,7 @@ class TokenBackupTest {
 
     private void deleteToken() {
         RequestId by = new OperatorApplication(
-                        keys.node().hsm().orElseThrow(), officer.operator().id())
+                        keys.node().serving().hsm(), officer.operator().id())
                 .request();
         value(admin.applications(DEMO, Optional.empty(), 100, deadline()))
                 .entries()
@@ -218,7 +218,7 @@ class TokenBackupTest {
 
     /** The user of a token, with the private and secret keys by label. */
     private final class User {
-        private final HsmService hsm = keys.node().hsm().orElseThrow();
+        private final HsmService hsm = keys.node().serving().hsm();
         private final OperatorApplication application =
                 new OperatorApplication(hsm, new OperatorId("certificate", "user"));
         private final SessionHandle session;
@@ -264,7 +264,7 @@ class TokenBackupTest {
         }
 
         List<VersionRecord> versions() {
-            WholeTokens tokens = keys.node().tokenBackups().orElseThrow().tokens();
+            WholeTokens tokens = keys.node().serving().tokenBackups().tokens();
             TokenState state = value(tokens.read(session.slot(), application.application(), deadline()))
                     .state();
             return List.copyOf(state.lifecycles().versions().versions().values());
@@ -458,7 +458,7 @@ class TokenBackupTest {
     @Test
     void reportsEachStepOfABackupUntilItEnds() throws IOException {
         keys.generate("ec", "pair");
-        TokenBackups backups = keys.node().tokenBackups().orElseThrow();
+        TokenBackups backups = keys.node().serving().tokenBackups();
         List<RunningBackups.Progress> seen = new ArrayList<>();
         try (TokenBackups.Source token = value(backups.open(backups.tokens().pin(DEMO)));
                 TokenBackupKey key = TokenBackupKey.withShares(backups.crypto(), 2, 2)) {
@@ -478,7 +478,7 @@ class TokenBackupTest {
 
     /** Whoever can open a backup can edit it. */
     private byte[] forged(User user, ObjectHandle object, Octets publicKey) throws IOException {
-        TokenBackups backups = keys.node().tokenBackups().orElseThrow();
+        TokenBackups backups = keys.node().serving().tokenBackups();
         TokenState state = value(backups.read(DEMO, user.application.application(), deadline()))
                 .state();
         StoredObject real = state.object(object).orElseThrow();

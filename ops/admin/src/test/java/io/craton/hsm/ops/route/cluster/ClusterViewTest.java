@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.NodeDescription.Role;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -100,7 +101,7 @@ class ClusterViewTest {
     }
 
     private static ClusterView view(NodeAnswer... answers) {
-        return ClusterView.of("test", "n1", List.of(answers), List.of());
+        return ClusterViews.of("test", "n1", List.of(answers), List.of());
     }
 
     private static NodeAnswer described(String node, Role role, long applied) {

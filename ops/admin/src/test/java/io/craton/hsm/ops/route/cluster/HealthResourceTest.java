@@ -6,6 +6,7 @@ import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.NodeDescription.Backend;
 import io.craton.hsm.actors.admin.NodeDescription.Group;
 import io.craton.hsm.actors.admin.NodeDescription.Role;
+import io.craton.hsm.ops.api.cluster.Health;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class HealthResourceTest {
         assertThat(HealthResource.ready(node(true, true), Optional.empty()).words())
                 .isEqualTo("the node is draining");
         assertThat(HealthResource.ready(node(false, false), Optional.of("it is starting")))
-                .isEqualTo(new HealthResource.Health(false, "the node is not serving applications: it is starting"));
+                .isEqualTo(new Health(false, "the node is not serving applications: it is starting"));
     }
 
     @Test

@@ -7,15 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.cluster.ClusterApi.BackendTests;
+import io.craton.hsm.ops.api.cluster.ClusterApi.KnownAnswer;
+import io.craton.hsm.ops.api.cluster.ClusterApi.NodeTests;
+import io.craton.hsm.ops.api.cluster.ClusterApi.SelfTests;
+import io.craton.hsm.ops.api.cluster.ClusterView;
+import io.craton.hsm.ops.api.cluster.NodeApi.DrainRequest;
+import io.craton.hsm.ops.api.cluster.NodeApi.LeaderRequest;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
-import io.craton.hsm.ops.route.cluster.NodeResource.DrainRequest;
-import io.craton.hsm.ops.route.cluster.NodeResource.LeaderRequest;
-import io.craton.hsm.ops.route.cluster.SelfTestResource.BackendTests;
-import io.craton.hsm.ops.route.cluster.SelfTestResource.KnownAnswer;
-import io.craton.hsm.ops.route.cluster.SelfTestResource.NodeTests;
-import io.craton.hsm.ops.route.cluster.SelfTestResource.SelfTests;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +58,7 @@ class NodeResourceTest {
                         "25",
                         true,
                         "passed",
-                        "2023-11-14T22:13:20Z",
+                        Instant.parse("2023-11-14T22:13:20Z"),
                         List.of(new KnownAnswer("SHA256", "FIPS 180-4", true, 12))));
         assertThat(tests.approvedOnly()).isFalse();
         assertThat(tests.notTested()).isNotEmpty();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.admin.TrafficHistory;
-import io.craton.hsm.ops.route.cluster.TrafficResource.TrafficQuery;
-import io.craton.hsm.ops.route.cluster.TrafficResource.TrafficView;
+import io.craton.hsm.ops.api.cluster.ClusterApi.TrafficQuery;
+import io.craton.hsm.ops.api.cluster.ClusterApi.TrafficView;
 import java.time.Instant;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Test;

@@ -230,7 +230,7 @@ class AttestationTest {
     void doesNotCallAKeyInATokenBackupNeverExtractable() throws Exception {
         selfSign();
         String older = keys.generate("ec", "older");
-        TokenBackups backups = keys.node().tokenBackups().orElseThrow();
+        TokenBackups backups = keys.node().serving().tokenBackups();
         try (TokenBackupKey key = TokenBackupKey.withShares(backups.crypto(), 2, 2)) {
             backups.write(
                     Refusal.valueOf(backups.open(backups.tokens().pin(new SlotId(0)))),

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.audit.AuditedHsm;
+import io.craton.hsm.audit.KeyUses;
+import io.craton.hsm.audit.MemoryTrail;
+import io.craton.hsm.audit.RecordNames;
+import io.craton.hsm.audit.Recorder;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.catalog.HandleIndex;
@@ -40,11 +45,6 @@ import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.RotationScheduler;
-import io.craton.hsm.audit.AuditedHsm;
-import io.craton.hsm.audit.KeyUses;
-import io.craton.hsm.audit.MemoryTrail;
-import io.craton.hsm.audit.RecordNames;
-import io.craton.hsm.audit.Recorder;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -74,7 +74,7 @@ class RotationTest {
             keys.token().service(),
             new Recorder(trail, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> "demo", true)));
     private final RotationScheduler.Tokens tokens = new RotationScheduler.Tokens(
-            hsm, keys.token().admin()::tokenSlots, keys.node().keyGrants());
+            hsm, keys.token().admin()::tokenSlots, keys.node().serving().keyGrants());
     private final RotationScheduler scheduler = new RotationScheduler(() -> Optional.of(tokens), Runnable::run, 0);
     private long rounds;
 

@@ -5,6 +5,7 @@ import static io.craton.hsm.ops.route.Fixture.reason;
 import static io.craton.hsm.ops.route.Fixture.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -18,14 +19,14 @@ import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.operator.ApprovalEntry;
 import io.craton.hsm.ops.approvals.ApprovalService;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.ApprovalEntry;
 import io.craton.hsm.ops.route.Fixture;
-import io.craton.hsm.ops.route.OptionalServices;
+import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
 import java.time.Clock;
@@ -58,7 +59,7 @@ class ApprovalGateTest {
     private int keys = 41;
 
     private final Route<Init, Done> init =
-            gate.before(new Route<>(AdminOperation.TOKEN_INIT, Init.class, Done.class, call -> {
+            gate.before(Route.of(new Endpoint<>(AdminOperation.TOKEN_INIT, Init.class, Done.class), call -> {
                         done.add(call.parameter("slot") + call.request().label());
                         call.request().soPin().close();
                         return answer();
@@ -66,15 +67,15 @@ class ApprovalGateTest {
                     .describedAs(call -> "Initialise " + call.request().label() + ": destroys " + keys + " keys"));
 
     private final Route<Nothing, Done> destroy =
-            gate.before(new Route<>(AdminOperation.OBJECT_DESTROY, Nothing.class, Done.class, call -> {
+            gate.before(Route.of(new Endpoint<>(AdminOperation.OBJECT_DESTROY, Nothing.class, Done.class), call -> {
                 done.add(call.parameter("object"));
                 return answer();
             }));
 
     @BeforeEach
     void open() {
-        fixture.approvals = Optional.of(service);
-        fixture.rules = ApprovalRules.NONE.with(Effect.DESTRUCTION, 2);
+        fixture.approvals = service;
+        fixture.with(ApprovalRules.NONE.with(Effect.DESTRUCTION, 2));
     }
 
     @AfterEach
@@ -144,11 +145,9 @@ class ApprovalGateTest {
 
     @Test
     void reportsWhyTheStateOfApprovalsIsUnavailable() {
-        Route<Nothing, Done> route = new Route<>(
-                AdminOperation.APPROVAL_LIST,
-                Nothing.class,
-                Done.class,
-                _ -> OptionalServices.ofApprovals(fixture, _ -> {
+        Route<Nothing, Done> route = Route.of(
+                new Endpoint<>(AdminOperation.APPROVAL_LIST, Nothing.class, Done.class),
+                _ -> Refusals.ofApprovals(fixture, _ -> {
                     throw new OperatorStateUnavailableException(
                             "the journal rejected the change", new IllegalStateException());
                 }));
@@ -255,7 +254,7 @@ class ApprovalGateTest {
     @Test
     void refusesUnreadableAndUnstorableRequests() {
         assertRefused(init(ANNE, "x".repeat(ApprovalLimits.MAX_TEXT_CHARS), "1234"), 413, null);
-        fixture.approvals = Optional.empty();
+        fixture.stopServing();
         assertRefused(init(ANNE, "x", "1234"), 503, null);
         assertThat(done).isEmpty();
     }

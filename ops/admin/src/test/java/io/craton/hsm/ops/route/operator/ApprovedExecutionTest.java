@@ -4,6 +4,7 @@ import static io.craton.hsm.ops.route.Fixture.assertRefused;
 import static io.craton.hsm.ops.route.Fixture.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Credentials.ClientCertificate;
 import io.craton.hsm.auth.Identity;
@@ -34,16 +35,16 @@ import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.operator.ApprovalEntry;
 import io.craton.hsm.ops.approvals.ApprovalExecutor;
 import io.craton.hsm.ops.approvals.ApprovalService;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.operators.CertificateProvider;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.operators.TestSignInService;
 import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.ApprovalEntry;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.FakeNode;
 import io.craton.hsm.ops.route.Fixture;
@@ -477,9 +478,9 @@ class ApprovedExecutionTest {
             RoleMapping roles =
                     RoleMapping.of(Map.of("operators", Set.of(Role.OPERATOR), "viewers", Set.of(Role.VIEWER)));
             signIn = TestSignInService.of(operators, new CertificateProvider(new Certificates(), roles, policy));
-            access = FakeNode.with(signIn, service);
+            access = new FakeNode(signIn, service);
             drain = new ApprovalGate(access.with(ApprovalRules.NONE.with(Effect.STOP, 2)))
-                    .before(new Route<>(AdminOperation.NODE_DRAIN, Drain.class, Drained.class, call -> {
+                    .before(Route.of(new Endpoint<>(AdminOperation.NODE_DRAIN, Drain.class, Drained.class), call -> {
                                 executed.add(
                                         name + ": " + call.caller().id().name() + " drains " + call.parameter("node"));
                                 duringExecution.get().ifPresent(kind -> {

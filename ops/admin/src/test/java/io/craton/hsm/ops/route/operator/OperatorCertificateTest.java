@@ -24,6 +24,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.ops.api.operator.CertificateApi;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.http.RouteCaller.Caller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
@@ -139,7 +140,7 @@ class OperatorCertificateTest {
             if (isFirst.getAndSet(false)) {
                 throw Refusal.conflict("Decided with the registry that this node remembers.");
             }
-            return new Change<>(List.of(), "Decided again.");
+            return new Change<>(List.of(), new CertificateApi.CertificatesChanged("olga", "", "Decided again."));
         });
 
         assertThat(changed.words()).isEqualTo("Decided again.");

@@ -4,6 +4,7 @@ import static io.craton.hsm.ops.route.Fixture.assertRefused;
 import static io.craton.hsm.ops.route.Fixture.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -15,8 +16,13 @@ import io.craton.hsm.auth.state.SignInLimits;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.PageRequest;
 import io.craton.hsm.ops.api.operator.ActionResult;
-import io.craton.hsm.audit.MemoryTrail;
+import io.craton.hsm.ops.api.operator.OperatorApi.OperatorName;
+import io.craton.hsm.ops.api.operator.OperatorApi.Operators;
+import io.craton.hsm.ops.api.operator.OperatorEntry;
+import io.craton.hsm.ops.api.operator.ProviderApi;
+import io.craton.hsm.ops.api.operator.ProviderApi.Providers;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.operators.MemorySettings;
@@ -24,18 +30,11 @@ import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.LocalOperators;
-import io.craton.hsm.ops.route.OperatorEntry;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
-import io.craton.hsm.ops.route.operator.OperatorResource.Operators;
-import io.craton.hsm.ops.route.operator.OperatorResource.PageRequest;
-import io.craton.hsm.ops.route.operator.OperatorResource.Subject;
-import io.craton.hsm.ops.route.operator.ProviderResource.Check;
-import io.craton.hsm.ops.route.operator.ProviderResource.Providers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,8 +65,8 @@ class OperatorResourceTest {
                 new OperatorSettingsService(configuration, key, new MemoryTrail().operators());
         service = OperatorSignInService.open(
                 configuration, settings, new MemorySettings(), state, key, new MemoryTrail().operators());
-        fixture.settings = Optional.of(settings);
-        fixture.service = Optional.of(service);
+        fixture.settings = settings;
+        fixture.signIn = service;
         routes = Stream.of(
                         new OperatorResource(fixture).routes(), new ProviderResource(configuration, fixture).routes())
                 .flatMap(List::stream)
@@ -90,7 +89,7 @@ class OperatorResourceTest {
         OperatorEntry.Session session = anne.sessions().getFirst();
         assertThat(session.roles()).containsExactly("viewer");
         assertThat(session.source()).isEqualTo("192.0.2.7");
-        assertThat(Instant.parse(session.endsAt())).isAfter(Instant.parse(session.openedAt()));
+        assertThat(session.endsAt()).isAfter(session.openedAt());
         assertThat(anne.toString()).doesNotContain(token.toHex());
     }
 
@@ -142,8 +141,8 @@ class OperatorResourceTest {
 
     @Test
     void refusesInvalidIdentities() {
-        for (Subject nobody :
-                List.of(new Subject("LDAP", "anne"), new Subject("ldap", ""), new Subject("ldap", "a\n"))) {
+        for (OperatorName nobody : List.of(
+                new OperatorName("LDAP", "anne"), new OperatorName("ldap", ""), new OperatorName("ldap", "a\n"))) {
             assertRefused(call("POST", "/unlock", nobody), 400, null);
         }
     }
@@ -151,12 +150,12 @@ class OperatorResourceTest {
     @Test
     void reportsWhyTheStateIsUnavailable() {
         state.away = true;
-        assertThat(Fixture.reason(call("POST", "/end-sessions", new Subject("ldap", "anne"))))
+        assertThat(Fixture.reason(call("POST", "/end-sessions", new OperatorName("ldap", "anne"))))
                 .isEqualTo("The request failed: " + LocalOperators.CAUSE + ".");
         assertRefused(call("GET", "", new PageRequest(null, null)), 503, null);
-        assertRefused(call("POST", "/end-sessions", new Subject("ldap", "anne")), 503, null);
+        assertRefused(call("POST", "/end-sessions", new OperatorName("ldap", "anne")), 503, null);
         assertRefused(
-                call("POST", "/providers/{provider}/test", new ProviderResource.TestRequest(null), "provider", "local"),
+                call("POST", "/providers/{provider}/test", new ProviderApi.TestRequest(null), "provider", "local"),
                 503,
                 null);
     }
@@ -166,22 +165,17 @@ class OperatorResourceTest {
         Providers found = value(call("GET", "/providers", new Nothing()), Providers.class);
         assertThat(found.providers().getLast().groups().getFirst().roles())
                 .containsExactly("security-officer", "cluster-admin");
-        Check check = value(
-                call("POST", "/providers/{provider}/test", new ProviderResource.TestRequest(null), "provider", "local"),
-                Check.class);
+        ProviderApi.TestResult check = value(
+                call("POST", "/providers/{provider}/test", new ProviderApi.TestRequest(null), "provider", "local"),
+                ProviderApi.TestResult.class);
         assertThat(check.ok()).isFalse();
         assertThat(check.words()).isEqualTo("There is no break-glass account.");
         assertRefused(
-                call("POST", "/providers/{provider}/test", new ProviderResource.TestRequest(null), "provider", "none"),
+                call("POST", "/providers/{provider}/test", new ProviderApi.TestRequest(null), "provider", "none"),
                 404,
                 null);
         assertRefused(
-                call(
-                        "POST",
-                        "/providers/{provider}/test",
-                        new ProviderResource.TestRequest("anne"),
-                        "provider",
-                        "local"),
+                call("POST", "/providers/{provider}/test", new ProviderApi.TestRequest("anne"), "provider", "local"),
                 404,
                 null);
     }
@@ -220,7 +214,7 @@ class OperatorResourceTest {
     }
 
     private ActionResult act(String act) {
-        return value(call("POST", "/" + act, new Subject("ldap", "anne")), ActionResult.class);
+        return value(call("POST", "/" + act, new OperatorName("ldap", "anne")), ActionResult.class);
     }
 
     private RouteResult<?> call(String method, String path, Record request, String... variables) {

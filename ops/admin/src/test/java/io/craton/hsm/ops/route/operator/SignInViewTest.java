@@ -11,6 +11,7 @@ import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.operator.SignInView;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +44,7 @@ class SignInViewTest {
     }
 
     private static Refusal refusal(Reason reason) {
-        return catchThrowableOfType(Refusal.class, () -> SignInView.of(SignIn.refused(reason, "for the log")));
+        return catchThrowableOfType(Refusal.class, () -> SignInViews.of(SignIn.refused(reason, "for the log")));
     }
 
     @Test
@@ -51,7 +52,7 @@ class SignInViewTest {
         Operator officer = new Operator(
                 new OperatorId("ldap", "anne"), Set.of(Role.SECURITY_OFFICER), Operator.SecondFactorUse.SHOWN);
 
-        assertThat(SignInView.OperatorView.of(officer, null).missingPermissions())
+        assertThat(SignInViews.operator(officer, null).missingPermissions())
                 .contains(new SignInView.MissingPermission("EXPIRE_BACKUPS", "cluster-admin"))
                 .noneMatch(it -> it.permission().equals("MANAGE_TOKENS"));
     }

@@ -6,8 +6,8 @@ import io.craton.hsm.auth.MemoryDirectory;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.Roles;
-import io.craton.hsm.ops.route.operator.ProviderResource.Check;
-import io.craton.hsm.ops.route.operator.ProviderResource.Group;
+import io.craton.hsm.ops.api.operator.ProviderApi;
+import io.craton.hsm.ops.api.operator.ProviderApi.GroupRoles;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,20 +23,21 @@ class UserCheckTest {
     @Test
     void showsTheGroupsOfAUserAndTheRolesOfTheirGroupsAndName() {
         assertThat(UserCheck.of(directory, MAPPING, "ANNE"))
-                .isEqualTo(new Check(
+                .isEqualTo(new ProviderApi.TestResult(
                         true,
                         "anne is in 2 groups and has these roles: auditor, approver.",
-                        List.of(new Group("audit", List.of("auditor")), new Group("staff", List.of()))));
+                        List.of(new GroupRoles("audit", List.of("auditor")), new GroupRoles("staff", List.of()))));
     }
 
     @Test
     void failsForAUserWhoCannotSignIn() {
         assertThat(UserCheck.of(directory, MAPPING, "bert"))
-                .isEqualTo(new Check(
+                .isEqualTo(new ProviderApi.TestResult(
                         false,
                         "bert is in 1 group and has no role, so cannot sign in.",
-                        List.of(new Group("staff", List.of()))));
+                        List.of(new GroupRoles("staff", List.of()))));
         assertThat(UserCheck.of(directory, MAPPING, "carl"))
-                .isEqualTo(new Check(false, "This user cannot sign in (unknown name): 0 entries", List.of()));
+                .isEqualTo(new ProviderApi.TestResult(
+                        false, "This user cannot sign in (unknown name): 0 entries", List.of()));
     }
 }

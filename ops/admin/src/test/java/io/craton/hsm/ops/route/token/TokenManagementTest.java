@@ -19,6 +19,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.Generated;
@@ -303,7 +304,7 @@ class TokenManagementTest {
     }
 
     private static <Q extends Record> Route<Q, ChangeSummary> describer(Route<Q, ?> route) {
-        return new Route<>(route.operation(), route.request(), ChangeSummary.class, route::describe);
+        return Route.of(new Endpoint<>(route.operation(), route.request(), ChangeSummary.class), route::describe);
     }
 
     private RouteResult<?> call(AdminOperation operation, Record request, String... variables) {

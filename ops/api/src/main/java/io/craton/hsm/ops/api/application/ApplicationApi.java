@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.application;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.ops.api.Endpoint;
@@ -9,6 +8,7 @@ import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.ResultOnRecord;
 import io.craton.hsm.ops.api.Unrecorded;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class ApplicationApi {
     public static final Endpoint<ApplicationQuery, ApplicationEntry> SHOW =
             new Endpoint<>(AdminOperation.APPLICATION_SHOW, ApplicationQuery.class, ApplicationEntry.class);
+    public static final Endpoint<Nothing, ApplicationChanged> DELETE =
+            new Endpoint<>(AdminOperation.APPLICATION_DELETE, Nothing.class, ApplicationChanged.class);
     public static final Endpoint<NewApplication, ApplicationChanged> CREATE =
             new Endpoint<>(AdminOperation.APPLICATION_CREATE, NewApplication.class, ApplicationChanged.class);
     public static final Endpoint<ApplicationChange, ApplicationChanged> SET =
@@ -41,30 +43,38 @@ public final class ApplicationApi {
             @Nullable String description,
             List<String> interfaces,
             @Nullable List<String> credentials,
-            @Nullable Integer signaturesPerSecond,
-            @Nullable Integer operationsPerSecond,
-            @Nullable Integer connections,
-            @Nullable Integer sessions,
-            @Nullable Integer requestMegabytes,
+            @Nullable LimitSettings limits,
             @Nullable String profile)
             implements OnRecord {}
 
-    /** An absent field stays as it is. {@code interfaces} replaces all of them. A limit of 0 removes the limit. */
+    /** An absent field stays as it is. {@code interfaces} replaces all of them. */
     public record ApplicationChange(
             @Nullable String description,
             @Nullable List<String> interfaces,
             @Nullable List<String> addCredentials,
             @Nullable List<String> removeCredentials,
+            @Nullable LimitSettings limits,
+            @Nullable String profile)
+            implements OnRecord {
+        public static ApplicationChange ofCredentials(@Nullable List<String> added, @Nullable List<String> removed) {
+            return new ApplicationChange(null, null, added, removed, null, null);
+        }
+    }
+
+    /**
+     * An absent limit stays as it is. 0 means no limit for the rates, and the node's default for the others.
+     *
+     * @param connections to each node
+     * @param sessions on each node
+     * @param requestMegabytes the memory for long requests on each node
+     */
+    public record LimitSettings(
             @Nullable Integer signaturesPerSecond,
             @Nullable Integer operationsPerSecond,
             @Nullable Integer connections,
             @Nullable Integer sessions,
-            @Nullable Integer requestMegabytes,
-            @Nullable String profile)
-            implements OnRecord {
-        public static ApplicationChange ofCredentials(@Nullable List<String> added, @Nullable List<String> removed) {
-            return new ApplicationChange(null, null, added, removed, null, null, null, null, null, null);
-        }
+            @Nullable Integer requestMegabytes) {
+        public static final LimitSettings NONE = new LimitSettings(null, null, null, null, null);
     }
 
     /** @param grant for example {@code slot=0 label=web allow=use} */
@@ -78,7 +88,6 @@ public final class ApplicationApi {
      * @param sessionsClosed only for a revocation: whether every token has confirmed the end of the sessions
      * @param words what is in effect, in sentences, with a hint if a new grant matches no key
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ApplicationChanged(
             @Nullable ApplicationEntry application,
             List<String> unconfirmedNodes,
@@ -92,7 +101,7 @@ public final class ApplicationApi {
     public record NewCredential(
             @Unrecorded String secret,
             String id,
-            String expiresAt,
+            Instant expiresAt,
 
             @Unrecorded List<String> unconfirmedNodes,
             @Unrecorded String words)

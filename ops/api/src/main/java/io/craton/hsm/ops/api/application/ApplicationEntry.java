@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.api.application;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.core.application.SecretKind;
+import io.craton.hsm.ops.api.ApiEnum;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,18 +10,16 @@ import org.jspecify.annotations.Nullable;
  * A registered application, as the API shows it.
  *
  * @param profile the KMIP product, or {@code none}
- * @param state {@code active} or {@code revoked}
  * @param interfaces on which its credentials work
  * @param blockedCredentials former credentials
  * @param settings only if a single, active application is shown
  * @param keys those that the grants select; only on request
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record ApplicationEntry(
         String name,
         String description,
         String profile,
-        String state,
+        State state,
         List<String> interfaces,
         List<Rule> credentials,
         List<GeneratedEntry> apiTokens,
@@ -28,7 +28,7 @@ public record ApplicationEntry(
         List<Rule> grants,
         Limits limits,
         String changedBy,
-        String changedAt,
+        Instant changedAt,
         @Nullable ClientSettings settings,
         @Nullable GrantedKeys keys) {
     /**
@@ -38,8 +38,20 @@ public record ApplicationEntry(
      */
     public record Rule(String text, String words) {}
 
-    /** @param state {@code valid}, {@code expiring} (within two weeks, and without a successor) or {@code expired} */
-    public record GeneratedEntry(String id, String state, String expiresAt) {}
+    public enum State implements ApiEnum {
+        ACTIVE,
+        REVOKED
+    }
+
+    /** An API token or an access key. */
+    public record GeneratedEntry(String id, Validity state, Instant expiresAt) {}
+
+    public enum Validity implements ApiEnum {
+        VALID,
+        /** It expires within two weeks, and has no successor. */
+        EXPIRING,
+        EXPIRED
+    }
 
     /** 0 means no limit for the rates, and the node's default for the others. */
     public record Limits(
@@ -53,4 +65,9 @@ public record ApplicationEntry(
 
     /** @param token its label */
     public record GrantedKey(int slot, String token, String label) {}
+
+    /** Its API tokens or its access keys. */
+    public List<GeneratedEntry> generated(SecretKind kind) {
+        return kind == SecretKind.API_TOKEN ? apiTokens : accessKeys;
+    }
 }

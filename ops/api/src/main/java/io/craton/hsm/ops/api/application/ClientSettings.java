@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.application;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +17,6 @@ public record ClientSettings(
     public static final String DIRECTORY_PLACEHOLDER = "<directory>";
 
     /** @param missing for example "needs an access key"; absent if the application has a suitable credential */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record InterfaceSettings(
             String name,
             String title,

@@ -127,17 +127,7 @@ public final class Onboarding<X extends Exception> {
             requireNoSecret();
             api.call(
                     ApplicationApi.CREATE,
-                    new NewApplication(
-                            plan.name(),
-                            plan.description(),
-                            interfaces,
-                            plan.credentials(),
-                            null,
-                            null,
-                            null,
-                            null,
-                            null,
-                            profile));
+                    new NewApplication(plan.name(), plan.description(), interfaces, plan.credentials(), null, profile));
         }
         Grant grant = plan.grant();
         if (grant != null && !isGranted) {

@@ -1,21 +1,29 @@
 package io.craton.hsm.ops.api.backup;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The list of the cluster's backups, and their schedule. Times are in ISO 8601. */
+/** The operations on the cluster's backups and their schedule. */
 public final class BackupApi {
     public static final Endpoint<Nothing, BackupList> LIST =
             new Endpoint<>(AdminOperation.BACKUP_LIST, Nothing.class, BackupList.class);
+    public static final Endpoint<BackupRequest, Backup> CREATE =
+            new Endpoint<>(AdminOperation.BACKUP_CREATE, BackupRequest.class, Backup.class);
+    public static final Endpoint<FilePart.From, FilePart> DOWNLOAD =
+            new Endpoint<>(AdminOperation.BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class);
+    public static final Endpoint<Nothing, Verified> VERIFY =
+            new Endpoint<>(AdminOperation.BACKUP_VERIFY, Nothing.class, Verified.class);
+    public static final Endpoint<ExpireRequest, Expired> EXPIRE =
+            new Endpoint<>(AdminOperation.BACKUP_EXPIRE, ExpireRequest.class, Expired.class);
     public static final Endpoint<ScheduleRequest, Schedule> SET_SCHEDULE =
             new Endpoint<>(AdminOperation.BACKUP_SCHEDULE_SET, ScheduleRequest.class, Schedule.class);
 
-    public record StoredBackup(String name, String created, long bytes) {}
+    public record StoredBackup(String name, Instant created, long bytes) {}
 
     /**
      * @param intervalSeconds 0 if no backups are scheduled
@@ -23,14 +31,13 @@ public final class BackupApi {
      * @param completed when the latest scheduled attempt stored its backup, on any node; absent unless it has
      * @param problem why the latest scheduled attempt failed
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Schedule(
             int intervalSeconds,
             int offsetSeconds,
             int keepCount,
             int keepDays,
-            @Nullable String next,
-            @Nullable String completed,
+            @Nullable Instant next,
+            @Nullable Instant completed,
             @Nullable String problem,
             String words) {}
 
@@ -60,6 +67,32 @@ public final class BackupApi {
             int total,
             List<StoredBackup> backups,
             List<String> progress) {}
+
+    /** @param local keep the backup on this node, whatever the configured destination */
+    public record BackupRequest(@Nullable Boolean local) implements OnRecord {}
+
+    /**
+     * @param node the node that created the backup
+     * @param file the path on that node, or the address in a bucket
+     */
+    public record Backup(
+            String name, String node, String file, long bytes, Instant created, List<GroupPosition> groups) {}
+
+    /** @param index the index of the last log entry in the backup */
+    public record GroupPosition(String name, long term, long index) {}
+
+    /** @param node the node that created the backup */
+    public record Verified(
+            String name, String node, String version, Instant created, List<GroupPosition> groups, String words) {}
+
+    /** Without {@code keepCount} and {@code keepDays}, those of the schedule apply. */
+    public record ExpireRequest(
+            @Nullable Integer keepCount,
+            @Nullable Integer keepDays,
+            @Nullable Boolean dryRun) implements OnRecord {}
+
+    /** @param expired the newest of {@code count} expired backups */
+    public record Expired(boolean dryRun, int count, int kept, List<StoredBackup> expired, String words) {}
 
     private BackupApi() {}
 }

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.api.download;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.ops.api.backup.FilePart;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;
@@ -13,7 +13,7 @@ public final class BackupParts {
     /** Requests the part that begins at an offset in bytes. */
     @FunctionalInterface
     public interface Source {
-        JsonNode read(long offset) throws IOException;
+        FilePart read(long offset) throws IOException;
     }
 
     private BackupParts() {}
@@ -22,14 +22,14 @@ public final class BackupParts {
     public static String copy(Source source, OutputStream out) throws IOException {
         MessageDigest digest = Sha256.newDigest();
         long offset = 0;
-        JsonNode part;
+        FilePart part;
         do {
             part = source.read(offset);
-            byte[] bytes = Base64.getDecoder().decode(part.path("data").asText());
+            byte[] bytes = Base64.getDecoder().decode(part.data());
             out.write(bytes);
             digest.update(bytes);
             offset += bytes.length;
-        } while (!part.path("last").asBoolean(true));
+        } while (!part.last());
         return HexFormat.of().formatHex(digest.digest());
     }
 }

@@ -1,17 +1,24 @@
 package io.craton.hsm.ops.api.download;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.audit.AuditApi;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
+import io.craton.hsm.ops.api.cluster.ClusterView;
+import io.craton.hsm.ops.api.cluster.Health;
+import io.craton.hsm.ops.api.cluster.NodeApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -27,10 +34,11 @@ public final class NodeBundle {
 
     public record Missing(String what, String reason) {}
 
-    /** Makes a request without parameters. Metrics are returned as a text node. */
-    @FunctionalInterface
+    /** Asks one node. */
     public interface Source {
-        JsonNode call(AdminOperation operation) throws IOException;
+        <R extends Record> R call(Endpoint<Nothing, R> endpoint) throws IOException;
+
+        String metrics() throws IOException;
     }
 
     @FunctionalInterface
@@ -44,7 +52,7 @@ public final class NodeBundle {
     private final List<Missing> missing = new ArrayList<>();
     private final long startNanos = System.nanoTime();
     private Optional<String> node = Optional.empty();
-    private JsonNode status = MissingNode.getInstance();
+    private Optional<ClusterView> status = Optional.empty();
     private int bytes;
 
     public NodeBundle(BundleArchive archive, String directory) {
@@ -52,17 +60,13 @@ public final class NodeBundle {
         this.directory = directory;
     }
 
-    public static boolean isHealthCheck(AdminOperation operation) {
-        return operation.path().startsWith("/health/");
-    }
-
     /** The node's name, if it has answered. */
     public Optional<String> node() {
         return node;
     }
 
-    /** The status of the cluster, or a missing node. */
-    public JsonNode cluster() {
+    /** The status of the cluster, if the node has answered. */
+    public Optional<ClusterView> cluster() {
         return status;
     }
 
@@ -79,15 +83,10 @@ public final class NodeBundle {
         attempt("configuration, process facts, log and threads", () -> diagnostics(client));
         attempt("health checks", () -> health(client));
         attempt("status", () -> status(client));
-        attempt(
-                "metrics",
-                () -> add(
-                        "metrics.txt",
-                        withoutKeyLabels(
-                                client.call(AdminOperation.METRICS_READ).asText())));
-        attempt("self-tests", () -> add("self-tests.json", client.call(AdminOperation.SELF_TEST_LIST)));
-        attempt("audit status", () -> add("audit-status.json", client.call(AdminOperation.AUDIT_STATUS)));
-        attempt("key replacement status", () -> add("key-status.json", client.call(AdminOperation.CLUSTER_KEY_SHOW)));
+        attempt("metrics", () -> add("metrics.txt", withoutKeyLabels(client.metrics())));
+        attempt("self-tests", () -> addJson("self-tests.json", client.call(ClusterApi.SELF_TESTS)));
+        attempt("audit status", () -> addJson("audit-status.json", client.call(AuditApi.STATUS)));
+        attempt("key replacement status", () -> addJson("key-status.json", client.call(ClusterKeyApi.SHOW)));
     }
 
     /** A bundle is given to others, who should not learn the labels of private keys. */
@@ -109,38 +108,38 @@ public final class NodeBundle {
 
     private void diagnostics(Source client) throws IOException {
         Instant sent = Instant.now();
-        JsonNode diagnostics = client.call(AdminOperation.DIAGNOSTICS_COLLECT);
-        node = Optional.of(diagnostics.path("node").asText());
-        add("configuration.txt", diagnostics.path("configuration").asText());
+        NodeApi.Diagnostics diagnostics = client.call(NodeApi.DIAGNOSTICS_COLLECT);
+        node = Optional.of(diagnostics.node());
+        add("configuration.txt", diagnostics.configuration());
         add(
                 "process.txt",
-                "[Node]\nversion: " + diagnostics.path("version").asText() + "\nclock of the node: "
-                        + diagnostics.path("time").asText() + "\nclock of the client: between " + sent + " and "
-                        + Instant.now() + "\n\n" + diagnostics.path("process").asText());
-        add("log.txt", diagnostics.path("log").asText());
-        add("threads.txt", diagnostics.path("threads").asText());
+                "[Node]\nversion: " + diagnostics.version() + "\nclock of the node: "
+                        + diagnostics.time() + "\nclock of the client: between " + sent + " and "
+                        + Instant.now() + "\n\n" + diagnostics.process());
+        add("log.txt", diagnostics.log());
+        add("threads.txt", diagnostics.threads());
     }
 
     /** Health checks need no sign-in, and a failed one has a document too. */
     private void health(Source client) throws IOException {
-        ObjectNode checks = JsonNodeFactory.instance.objectNode();
+        Map<String, Health> checks = new LinkedHashMap<>();
         for (AdminOperation operation : AdminOperation.values()) {
-            if (isHealthCheck(operation)) {
-                checks.set(operation.path(), client.call(operation));
+            if (operation.path().startsWith("/health/")) {
+                checks.put(operation.path(), client.call(Health.endpoint(operation)));
             }
         }
-        add("health.json", checks);
+        addJson("health.json", checks);
     }
 
     private void status(Source client) throws IOException {
-        JsonNode cluster = client.call(AdminOperation.CLUSTER_SHOW);
-        node = Optional.of(cluster.path("answeredBy").asText());
-        status = cluster;
-        add("status.json", cluster);
+        ClusterView cluster = client.call(ClusterApi.SHOW);
+        node = Optional.of(cluster.answeredBy());
+        status = Optional.of(cluster);
+        addJson("status.json", cluster);
     }
 
-    private void add(String name, JsonNode document) {
-        add(name, document.toPrettyString() + "\n");
+    private void addJson(String name, Object document) {
+        add(name, ApiJson.MAPPER.valueToTree(document).toPrettyString() + "\n");
     }
 
     public void add(String name, String text) {

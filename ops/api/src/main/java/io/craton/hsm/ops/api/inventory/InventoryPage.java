@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.inventory;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.api.key.AvailabilityView;
 import java.util.ArrayList;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param unavailableSlots the slots of this page that did not answer; some or all of their keys are missing
  * @param next the cursor of the next page; absent on the last. A page may be short without being the last.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record InventoryPage(
         String cluster,
         String checkedAt,
@@ -28,7 +26,6 @@ public record InventoryPage(
      * @param severity {@code warning} or {@code violation}
      * @param lastDay the last day on which it is a warning
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record InventoryCheck(
             String rule,
             String policy,
@@ -47,7 +44,6 @@ public record InventoryPage(
      * @param createdAt absent if the key is older than the statistics
      * @param findings the rules that the key does not meet
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record InventoryKey(
             int slot,
             String token,

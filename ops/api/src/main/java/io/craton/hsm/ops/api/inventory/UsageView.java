@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.inventory;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.Wording;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record UsageView(String since, List<BusyKey> keys, List<BusyUser> applications, List<Integer> unavailableSlots) {
     /** @param label absent for a private key while nobody is logged in to its token */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record BusyKey(
             int slot,
             String token,

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.key;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Digested;
 import io.craton.hsm.ops.api.Endpoint;
@@ -32,7 +31,6 @@ public final class AttestationApi {
      * @param active the key that signs statements; absent until one is certified
      * @param pending the fingerprint of the key that waits for its certificate, if any
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Status(@Nullable Active active, @Nullable String pending) {}
 
     /**

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.key;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,5 +9,4 @@ import org.jspecify.annotations.Nullable;
  * @param publicKey its handle; absent for a secret key
  * @param id hexadecimal
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record Generated(String key, @Nullable String publicKey, String id, String words) {}

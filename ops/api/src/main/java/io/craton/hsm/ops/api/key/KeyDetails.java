@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.key;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * @param permittedUsers the applications whose grants allow them to use the main object; absent while the node starts
  * @param loss sentences on what destroying all its objects means
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record KeyDetails(
         int slot,
         String token,

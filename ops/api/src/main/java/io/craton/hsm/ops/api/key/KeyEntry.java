@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.key;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.object.TagNotation;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * @param certifiedUntil the day in UTC on which its last certificate expires; in lists, only for the current version
  * @param uses the number of successful operations with any of its objects
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record KeyEntry(
         String key,
         String kind,

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.key;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param unlimited the operations that the key permits without a limit
  * @param oneTimeKeys only for a stateful key
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record KeyLimitView(
         String key,
         String day,

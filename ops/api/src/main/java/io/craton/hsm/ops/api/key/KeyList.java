@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.key;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  *     then be short or empty without being the last, and the versions of its last key can exceed the limit.
  * @param next the cursor of the next page; absent on the last
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record KeyList(
         String token,
         List<KeyEntry> keys,

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.key;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param holds why it is disabled: operator, application, deletion, version or minimum-version
  * @param name the key and its token, for messages; absent in the details of a key
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record KeyStateView(
         String key,
         String state,

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.key;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,5 +8,4 @@ import org.jspecify.annotations.Nullable;
  *
  * @param next the cursor of the next page; absent on the last
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record ObjectList(List<ObjectView> objects, @Nullable String next) {}

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.key;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param uses what the key may be used for
  * @param attributes all public ones; absent in lists
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record ObjectView(
         String object,
         @Nullable String objectClass,

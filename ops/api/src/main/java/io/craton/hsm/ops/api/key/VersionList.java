@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.key;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param schedule absent if the key has none
  * @param rotationWarning to show before a rotation; absent unless it can keep applications from decrypting
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record VersionList(
         List<VersionEntry> versions,
         @Nullable ScheduleEntry schedule,
@@ -20,7 +18,6 @@ public record VersionList(
      * @param stage {@code staged}, {@code current} or {@code previous}
      * @param activeUntil the end of its overlap or its end date, while it is active
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record VersionEntry(
             int version,
             String key,

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.operator;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.ApprovalPreset;
 import io.craton.hsm.core.admin.Effect;
@@ -23,7 +22,6 @@ public final class ApprovalRuleApi {
      * @param token a label; absent for the whole cluster
      * @param approvers 0 removes the rule
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Rule(String effect, @Nullable String token, Integer approvers) {
         @Override
         public String toString() {
@@ -47,7 +45,6 @@ public final class ApprovalRuleApi {
      * @param approvers the number in the rule for exactly this effect; 0 if there is none
      * @param needed more than {@code approvers} if the effect could lead to one with a stricter rule
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record RuleEntry(
             String effect, String meaning, @Nullable String token, int approvers, int needed) {}
 

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.operator;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
@@ -22,7 +21,6 @@ public final class RoleApi {
      *
      * @param tokens the labels of the tokens to which the roles are limited; absent for the whole cluster
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Assignment(
             String provider,
             @Nullable String group,

@@ -1,7 +1,6 @@
 package io.craton.hsm.ops.api.token;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param answers whether the token's leader responded; if not, {@code token} is absent
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record SlotView(int slot, boolean answers, @Nullable Token token) {
     /**
      * @param objects token objects, private ones included
@@ -23,7 +21,6 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
      * @param unattended whether the cluster keeps its data key
      * @param device absent if the token keeps its keys in software
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Token(
             boolean initialized,
             @Nullable String label,
@@ -77,7 +74,6 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
      * @param owners the applications and operators with failed attempts since their last successful login
      * @param words the state, for people
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Pin(
             boolean set,
             int failures,

@@ -20,6 +20,10 @@ public final class TokenApi {
 
     public static final Endpoint<Nothing, Slots> LIST =
             new Endpoint<>(AdminOperation.TOKEN_LIST, Nothing.class, Slots.class);
+    public static final Endpoint<Nothing, StatefulSigningView> STATEFUL_SIGNING =
+            new Endpoint<>(AdminOperation.TOKEN_STATEFUL_SIGNING_SHOW, Nothing.class, StatefulSigningView.class);
+    public static final Endpoint<StatefulSigningRequest, StatefulSigningView> SET_STATEFUL_SIGNING = new Endpoint<>(
+            AdminOperation.TOKEN_STATEFUL_SIGNING_SET, StatefulSigningRequest.class, StatefulSigningView.class);
     public static final Endpoint<Nothing, SlotView> SHOW =
             new Endpoint<>(AdminOperation.TOKEN_SHOW, Nothing.class, SlotView.class);
     public static final Endpoint<CreateRequest, TokenChanged> CREATE =
@@ -124,6 +128,12 @@ public final class TokenApi {
 
     /** @param serial the token's serial number, as a confirmation */
     public record BlankRequest(String serial) implements OnRecord {}
+
+    /** @param acceptRisk must be true to turn it on; without it, the refusal states the risk */
+    public record StatefulSigningRequest(
+            Boolean enabled, @Nullable Boolean acceptRisk) implements OnRecord {}
+
+    public record StatefulSigningView(boolean enabled, String risk, String words) {}
 
     private TokenApi() {}
 }

@@ -7,14 +7,14 @@ import io.craton.hsm.ops.api.Pin;
 
 /** The operations on unattended tokens, and on the PINs that applications have for them. Each has the path variable {@code slot}. */
 public final class UnattendedApi {
-    public static final Endpoint<ModeRequest, Changed> SET_MODE =
-            new Endpoint<>(AdminOperation.TOKEN_SET_UNATTENDED, ModeRequest.class, Changed.class);
-    public static final Endpoint<NewPinRequest, Changed> SET_PIN =
-            new Endpoint<>(AdminOperation.PIN_SET, NewPinRequest.class, Changed.class);
-    public static final Endpoint<ApplicationRequest, Changed> REVOKE_PIN =
-            new Endpoint<>(AdminOperation.PIN_REVOKE, ApplicationRequest.class, Changed.class);
-    public static final Endpoint<ApplicationRequest, Changed> REMOVE_PIN =
-            new Endpoint<>(AdminOperation.PIN_REMOVE, ApplicationRequest.class, Changed.class);
+    public static final Endpoint<ModeRequest, TokenApi.TokenChanged> SET_MODE =
+            new Endpoint<>(AdminOperation.TOKEN_SET_UNATTENDED, ModeRequest.class, TokenApi.TokenChanged.class);
+    public static final Endpoint<NewPinRequest, TokenApi.TokenChanged> SET_PIN =
+            new Endpoint<>(AdminOperation.PIN_SET, NewPinRequest.class, TokenApi.TokenChanged.class);
+    public static final Endpoint<ApplicationRequest, TokenApi.TokenChanged> REVOKE_PIN =
+            new Endpoint<>(AdminOperation.PIN_REVOKE, ApplicationRequest.class, TokenApi.TokenChanged.class);
+    public static final Endpoint<ApplicationRequest, TokenApi.TokenChanged> REMOVE_PIN =
+            new Endpoint<>(AdminOperation.PIN_REMOVE, ApplicationRequest.class, TokenApi.TokenChanged.class);
 
     public record ModeRequest(Boolean unattended, Pin userPin) implements OnRecord {}
 
@@ -23,9 +23,6 @@ public final class UnattendedApi {
 
     /** @param application the name of a registered application */
     public record ApplicationRequest(String application) implements OnRecord {}
-
-    /** @param words the result, for people */
-    public record Changed(String words) {}
 
     private UnattendedApi() {}
 }

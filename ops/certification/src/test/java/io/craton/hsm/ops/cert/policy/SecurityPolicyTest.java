@@ -89,7 +89,7 @@ class SecurityPolicyTest {
     void listsExactlyTheOperatorServices(@TempDir Path directory) throws Exception {
         assertThat(Api.routes(
                                 new NodeFiles(directory).load(),
-                                FakeNode.AWAY,
+                                new FakeNode(),
                                 () -> new Route.Text("text/plain", "numbers"),
                                 "test")
                         .stream()

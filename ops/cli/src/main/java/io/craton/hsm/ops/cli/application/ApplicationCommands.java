@@ -1,15 +1,21 @@
 package io.craton.hsm.ops.cli.application;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.application.ApplicationApi;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChanged;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
+import io.craton.hsm.ops.api.application.ApplicationApi.GrantRequest;
+import io.craton.hsm.ops.api.application.ApplicationApi.KeyFilter;
+import io.craton.hsm.ops.api.application.ApplicationApi.LimitSettings;
+import io.craton.hsm.ops.api.application.ApplicationEntry;
 import io.craton.hsm.ops.api.application.ClientKind;
 import io.craton.hsm.ops.cli.certificate.ClientCertificateCommands;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.TokenOption;
@@ -18,6 +24,7 @@ import io.craton.hsm.ops.program.ExitCode;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,6 +63,10 @@ public final class ApplicationCommands {
 
     private ApplicationCommands() {}
 
+    private static Stream<ApplicationEntry.Rule> grants(Response<ApplicationChanged> reply) {
+        return Stream.ofNullable(reply.value().application()).flatMap(it -> it.grants().stream());
+    }
+
     /** A command about one application. */
     abstract static class Named extends OperationCommand {
         @Parameters(paramLabel = "NAME", description = "Name of the application.")
@@ -66,8 +77,8 @@ public final class ApplicationCommands {
         }
 
         /** Reports a change, and which nodes have confirmed it. */
-        final int changed(JsonNode reply, String sentence) {
-            return done(reply, sentence + " " + reply.path("words").asText());
+        final int changed(Response<ApplicationChanged> reply, String sentence) {
+            return report(reply, it -> sentence + " " + it.words());
         }
     }
 
@@ -114,22 +125,15 @@ public final class ApplicationCommands {
                 description = "Memory for long requests on each node; 0 for the node's default.")
         private @Nullable Integer requestMegabytes;
 
-        RequestBody body() throws CliException {
-            RequestBody body = new RequestBody();
-            if (description != null) {
-                body.put("description", description);
-            }
-            if (!clients.isEmpty()) {
-                List<ClientKind> kinds = kinds();
-                body.put("interfaces", ClientKind.interfacesOf(kinds));
-                body.put("profile", ClientKind.profileOf(kinds).text());
-            }
-            put(body, "signaturesPerSecond", signatures);
-            put(body, "operationsPerSecond", operations);
-            put(body, "connections", connections);
-            put(body, "sessions", sessions);
-            put(body, "requestMegabytes", requestMegabytes);
-            return body;
+        ApplicationChange change(List<String> added, List<String> removed) throws CliException {
+            LimitSettings limits = new LimitSettings(signatures, operations, connections, sessions, requestMegabytes);
+            return new ApplicationChange(
+                    description,
+                    clients.isEmpty() ? null : ClientKind.interfacesOf(kinds()),
+                    added.isEmpty() ? null : added,
+                    removed.isEmpty() ? null : removed,
+                    limits.equals(LimitSettings.NONE) ? null : limits,
+                    clients.isEmpty() ? null : ClientKind.profileOf(kinds()).text());
         }
 
         private List<ClientKind> kinds() throws CliException {
@@ -137,12 +141,6 @@ public final class ApplicationCommands {
                 return ClientKind.parseAll(clients);
             } catch (IllegalArgumentException e) {
                 throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
-            }
-        }
-
-        private static void put(RequestBody body, String field, @Nullable Integer value) {
-            if (value != null) {
-                body.put(field, value);
             }
         }
     }
@@ -171,20 +169,8 @@ public final class ApplicationCommands {
         @Override
         public Integer call() throws CliException {
             AdminClient client = client();
-            List<String> query = new ArrayList<>();
-            if (token.isGiven()) {
-                query.add("slot=" + token.slot(client));
-            }
-            if (label != null) {
-                query.add("keyLabel=" + encoded(label));
-            }
-            if (id != null) {
-                query.add("keyId=" + encoded(id));
-            }
-            JsonNode list = client.get(AdminOperation.APPLICATION_LIST_REGISTERED.pathWith()
-                    + (query.isEmpty() ? "" : "?" + String.join("&", query)));
-            print(list, () -> ApplicationText.table(list));
-            return ExitCode.OK;
+            KeyFilter filter = new KeyFilter(token.isGiven() ? token.slot(client) : null, label, id);
+            return show(client.call(ApplicationApi.LIST, filter), ApplicationText::table);
         }
     }
 
@@ -196,10 +182,7 @@ public final class ApplicationCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode application = client().call(ApplicationApi.SHOW, new ApplicationQuery(true), name)
-                    .document();
-            print(application, () -> ApplicationText.details(application));
-            return ExitCode.OK;
+            return show(client().call(ApplicationApi.SHOW, new ApplicationQuery(true), name), ApplicationText::details);
         }
     }
 
@@ -230,17 +213,11 @@ public final class ApplicationCommands {
 
         @Override
         public Integer call() throws CliException {
-            RequestBody body = settings.body();
-            if (!added.isEmpty()) {
-                body.put("addCredentials", added);
-            }
-            if (!removed.isEmpty()) {
-                body.put("removeCredentials", removed);
-            }
-            if (body.isEmpty()) {
+            ApplicationChange change = settings.change(added, removed);
+            if (change.equals(ApplicationChange.ofCredentials(null, null))) {
                 throw new CliException(ExitCode.USAGE, "specify what to change; see --help");
             }
-            return changed(send(body, name), "Application " + name + " changed.");
+            return changed(client().call(ApplicationApi.SET, change, name), "Application " + name + " changed.");
         }
     }
 
@@ -263,12 +240,12 @@ public final class ApplicationCommands {
         @Override
         public Integer call() throws CliException {
             Grant grant = options.grant(client(), Right.USE);
-            JsonNode reply = send(new RequestBody().put("grant", grant.text()), name);
+            Response<ApplicationChanged> reply =
+                    client().call(ApplicationApi.GRANT, new GrantRequest(grant.text()), name);
             // The stored grant includes the operations of an earlier one for the same keys.
-            String words = reply.at("/application/grants")
-                    .valueStream()
-                    .filter(rule -> Grant.parse(rule.path("text").asText()).hasSameKeys(grant))
-                    .map(rule -> rule.path("words").asText())
+            String words = grants(reply)
+                    .filter(rule -> Grant.parse(rule.text()).hasSameKeys(grant))
+                    .map(rule -> rule.words())
                     .findFirst()
                     .orElseGet(grant::text);
             return changed(reply, "Granted to " + name + ": " + words + ".");
@@ -295,8 +272,9 @@ public final class ApplicationCommands {
         @Override
         public Integer call() throws CliException {
             Grant grant = options.grant(client(), EnumSet.allOf(Right.class));
-            JsonNode reply = send(new RequestBody().put("grant", grant.text()), name);
-            List<String> left = reply.path("application").path("grants").findValuesAsText("words");
+            Response<ApplicationChanged> reply =
+                    client().call(ApplicationApi.UNGRANT, new GrantRequest(grant.text()), name);
+            List<String> left = grants(reply).map(ApplicationEntry.Rule::words).toList();
             return changed(
                     reply,
                     "Grant removed. "
@@ -318,15 +296,16 @@ public final class ApplicationCommands {
         @Override
         public Integer call() throws CliException {
             confirmation.require(() -> {
-                int grants = client().call(AdminOperation.APPLICATION_SHOW, name)
-                        .path("grants")
+                int grants = client().call(ApplicationApi.SHOW, new ApplicationQuery(null), name)
+                        .value()
+                        .grants()
                         .size();
                 return "This ends all sessions of " + name + ", blocks its credentials and removes its " + grants
                         + (grants == 1 ? " grant." : " grants.") + " No key is destroyed.";
             });
-            JsonNode reply = request(name);
+            Response<ApplicationChanged> reply = client().call(ApplicationApi.REVOKE, new Nothing(), name);
             changed(reply, "Application " + name + " revoked.");
-            return reply.path("sessionsClosed").asBoolean() ? ExitCode.OK : ExitCode.UNAVAILABLE;
+            return Boolean.TRUE.equals(reply.value().sessionsClosed()) ? ExitCode.OK : ExitCode.UNAVAILABLE;
         }
     }
 
@@ -342,7 +321,8 @@ public final class ApplicationCommands {
         @Override
         public Integer call() throws CliException {
             confirmation.require(() -> "This unblocks the credentials of " + name + ".");
-            return changed(request(name), "Application " + name + " deleted.");
+            return changed(
+                    client().call(ApplicationApi.DELETE, new Nothing(), name), "Application " + name + " deleted.");
         }
     }
 }

@@ -1,14 +1,15 @@
 package io.craton.hsm.ops.cli.application;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.formats.file.PrivateFile;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.api.application.ApplicationApi;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
+import io.craton.hsm.ops.api.application.ApplicationApi.NewCredential;
+import io.craton.hsm.ops.api.application.ApplicationApi.SecretLifetime;
+import io.craton.hsm.ops.api.application.ApplicationEntry;
+import io.craton.hsm.ops.api.application.ApplicationEntry.GeneratedEntry;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
@@ -19,7 +20,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -100,20 +104,25 @@ abstract class CredentialCommands {
             if (file != null && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
                 throw new CliException(ExitCode.USAGE, file + " exists; use another --out");
             }
-            JsonNode reply = send(days == null ? new RequestBody() : new RequestBody().put("days", days), name);
-            String id = reply.path("id").asText();
-            String content = kind.file(id, reply.path("secret").asText());
-            String sentence = kind.title() + " " + id + " of " + name + " is valid until "
-                    + reply.path("expiresAt").asText() + ".";
+            Response<NewCredential> reply =
+                    client().call(ApplicationApi.creation(kind), new SecretLifetime(days), name);
+            NewCredential created = reply.value();
+            String content = kind.file(created.id(), created.secret());
+            String sentence =
+                    kind.title() + " " + created.id() + " of " + name + " is valid until " + created.expiresAt() + ".";
             if (file == null) {
                 print(reply, () -> content.strip() + System.lineSeparator());
-                note(sentence + " It cannot be shown again. "
-                        + reply.path("words").asText());
+                note(sentence + " It cannot be shown again. " + created.words());
                 return ExitCode.OK;
             }
-            write(file, content, id);
-            return changed(((ObjectNode) reply).without("secret"), sentence + " Wrote it to " + file + ".");
+            write(file, content, created.id());
+            return done(
+                    new Written(created.id(), created.expiresAt(), created.unconfirmedNodes()),
+                    sentence + " Wrote it to " + file + ". " + created.words());
         }
+
+        /** The response without the secret. */
+        record Written(String id, Instant expiresAt, List<String> unconfirmedNodes) {}
 
         private void write(Path file, String content, String id) throws CliException {
             try {
@@ -132,28 +141,26 @@ abstract class CredentialCommands {
 
     @Command(name = "list", description = "List these credentials of all applications, and when they expire.")
     static final class ListAll extends AdminCommand {
+        record Entry(String application, String id, ApplicationEntry.Validity state, Instant expiresAt) {}
+
         @ParentCommand
         @SuppressWarnings("NullAway.Init")
         private CredentialCommands parent;
 
         @Override
         public Integer call() throws CliException {
-            ObjectNode document = JsonNodeFactory.instance.objectNode();
-            ArrayNode entries = document.putArray(parent.kind.field());
+            List<Entry> entries = new ArrayList<>();
             TextTable table = new TextTable("APPLICATION", "ID", "STATE", "EXPIRES");
-            for (JsonNode application :
-                    client().call(AdminOperation.APPLICATION_LIST_REGISTERED).path("applications")) {
-                String name = application.path("name").asText();
-                for (JsonNode entry : application.path(parent.kind.field())) {
-                    entries.addObject().put("application", name).setAll((ObjectNode) entry);
-                    table.row(
-                            name,
-                            entry.path("id").asText(),
-                            entry.path("state").asText(),
-                            entry.path("expiresAt").asText());
+            for (ApplicationEntry application : client().call(
+                            ApplicationApi.LIST, new ApplicationApi.KeyFilter(null, null, null))
+                    .value()
+                    .applications()) {
+                for (GeneratedEntry it : application.generated(parent.kind)) {
+                    entries.add(new Entry(application.name(), it.id(), it.state(), it.expiresAt()));
+                    table.row(application.name(), it.id(), it.state(), it.expiresAt());
                 }
             }
-            print(document, table::toString);
+            print(Map.of(parent.kind.field(), entries), table::toString);
             return ExitCode.OK;
         }
     }
@@ -172,14 +179,10 @@ abstract class CredentialCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode reply = client().send(
-                            AdminOperation.APPLICATION_SET,
-                            new RequestBody().put("removeCredentials", List.of(credential())),
-                            name);
-            return done(
-                    reply,
-                    parent.kind.title() + " " + id + " revoked. "
-                            + reply.path("words").asText());
+            ApplicationChange change = ApplicationChange.ofCredentials(null, List.of(credential()));
+            return report(
+                    client().call(ApplicationApi.SET, change, name),
+                    it -> parent.kind.title() + " " + id + " revoked. " + it.words());
         }
 
         /** Checked here, because a secret that was given in place of its ID must not reach the audit log. */

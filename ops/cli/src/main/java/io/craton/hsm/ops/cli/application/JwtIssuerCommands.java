@@ -1,17 +1,16 @@
 package io.craton.hsm.ops.cli.application;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.CertificatesPem;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.application.JwtIssuerApi;
+import io.craton.hsm.ops.api.application.JwtIssuerApi.JwtIssuerRequest;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.InputFiles;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
-import io.craton.hsm.ops.program.ExitCode;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,21 +33,17 @@ final class JwtIssuerCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode list = request();
-            TextTable table = new TextTable("NAME", "ISSUER", "AUDIENCE", "KEYS", "APPLICATIONS");
-            for (JsonNode issuer : list.path("issuers")) {
-                table.row(
-                        issuer.path("name").asText(),
-                        issuer.path("issuer").asText(),
-                        issuer.path("audience").asText(),
-                        issuer.path("keys").asText(),
-                        issuer.path("applications")
-                                .valueStream()
-                                .map(JsonNode::asText)
-                                .collect(Collectors.joining(", ")));
-            }
-            print(list, table::toString);
-            return ExitCode.OK;
+            return show(client().call(JwtIssuerApi.LIST), list -> {
+                TextTable table = new TextTable("NAME", "ISSUER", "AUDIENCE", "KEYS", "APPLICATIONS");
+                list.issuers()
+                        .forEach(it -> table.row(
+                                it.name(),
+                                it.issuer(),
+                                it.audience(),
+                                it.keys(),
+                                String.join(", ", it.applications())));
+                return table.toString();
+            });
         }
     }
 
@@ -89,20 +84,15 @@ final class JwtIssuerCommands {
 
         @Override
         public Integer call() throws CliException {
-            RequestBody body = new RequestBody().put("issuer", issuer).put("audience", audience);
-            if (jwksUrl != null) {
-                body.put("jwksUrl", jwksUrl);
-            }
-            if (jwks != null) {
-                body.put("jwks", InputFiles.text(jwks));
-            }
-            if (authorities != null) {
-                body.put("authorities", CertificatesPem.write(InputFiles.certificates(authorities)));
-            }
-            JsonNode reply = send(body, name);
-            return done(
-                    reply,
-                    "JWT issuer " + name + " saved. " + reply.path("words").asText());
+            JwtIssuerRequest request = new JwtIssuerRequest(
+                    issuer,
+                    audience,
+                    jwksUrl,
+                    jwks == null ? null : InputFiles.text(jwks),
+                    authorities == null ? null : CertificatesPem.write(InputFiles.certificates(authorities)));
+            return report(
+                    client().call(JwtIssuerApi.SET, request, name),
+                    it -> "JWT issuer " + name + " saved. " + it.words());
         }
     }
 
@@ -121,10 +111,9 @@ final class JwtIssuerCommands {
         @Override
         public Integer call() throws CliException {
             confirmation.require(() -> "No node will accept the JWTs of " + name + ", or the sign-ins made with them.");
-            JsonNode reply = request(name);
-            return done(
-                    reply,
-                    "JWT issuer " + name + " removed. " + reply.path("words").asText());
+            return report(
+                    client().call(JwtIssuerApi.REMOVE, new Nothing(), name),
+                    it -> "JWT issuer " + name + " removed. " + it.words());
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.cli.application;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.secret.RandomPin;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
@@ -19,6 +19,7 @@ import io.craton.hsm.ops.api.application.ClientSettings;
 import io.craton.hsm.ops.api.application.Onboarding;
 import io.craton.hsm.ops.api.application.Onboarding.Plan;
 import io.craton.hsm.ops.api.application.Onboarding.Registered;
+import io.craton.hsm.ops.api.operator.SignInApi;
 import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.cli.certificate.ClientFiles;
 import io.craton.hsm.ops.cli.certificate.NewCertificate;
@@ -35,10 +36,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -81,7 +84,7 @@ final class OnboardCommand extends AdminCommand {
             String name,
             List<ApplicationEntry.Rule> grants,
             List<String> files,
-            @Nullable String expiresAt,
+            @Nullable Instant expiresAt,
             String settings) {}
 
     @Parameters(paramLabel = "NAME", description = "Name of the application.")
@@ -123,7 +126,7 @@ final class OnboardCommand extends AdminCommand {
     private ClientFiles files = new ClientFiles();
 
     private final List<String> written = new ArrayList<>();
-    private @Nullable String expiresAt;
+    private @Nullable Instant expiresAt;
 
     @Override
     public Integer call() throws CliException, IOException, GeneralSecurityException {
@@ -208,16 +211,14 @@ final class OnboardCommand extends AdminCommand {
     /** Returns the credential. Its key is on disk before the cluster trusts it. */
     private String certificate(AdminClient client, ClientProfile profile, Set<String> others)
             throws CliException, IOException, GeneralSecurityException {
-        String cluster = AdminClient.whileLimited(() -> client.call(AdminOperation.SIGN_IN_SHOW))
-                .path("cluster")
-                .asText();
+        String cluster = Objects.requireNonNull(
+                client.callPatiently(SignInApi.SHOW, new Nothing()).cluster());
         NewCertificate.Written certificate = files.resumeOrWrite(cluster, name, profile, others);
         certificate.files().stream().map(files.directory()::relativize).forEach(it -> written.add(it.toString()));
         expiresAt = PemFiles.certificates(certificate.files().getFirst())
                 .getFirst()
                 .getNotAfter()
-                .toInstant()
-                .toString();
+                .toInstant();
         String credential = "certificate:" + certificate.fingerprint();
         boolean isKnown = new ApiCalls(client)
                 .find().stream()
@@ -269,7 +270,7 @@ final class OnboardCommand extends AdminCommand {
         }
         show(
                 Response.of(new Onboarded(name, registered.application().grants(), written, expiresAt, settings)),
-                _ -> ApplicationText.plain(lines));
+                _ -> PlainText.lines(lines));
         registered.hints().forEach(this::note);
         return ExitCode.OK;
     }
@@ -323,8 +324,7 @@ final class OnboardCommand extends AdminCommand {
         @Override
         public <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q request, Object... path)
                 throws CliException {
-            R response = AdminClient.whileLimited(() -> client.call(endpoint, request, path))
-                    .value();
+            R response = client.callPatiently(endpoint, request, path);
             if (credentials.isEmpty()
                     && (endpoint.equals(ApplicationApi.CREATE) || endpoint.equals(ApplicationApi.SET))) {
                 files.markEnrolled();

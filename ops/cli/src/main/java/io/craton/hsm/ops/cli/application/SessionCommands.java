@@ -1,9 +1,12 @@
 package io.craton.hsm.ops.cli.application;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.PageRequest;
+import io.craton.hsm.ops.api.application.SessionApi;
+import io.craton.hsm.ops.api.application.SessionApi.SessionPageRequest;
+import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.Paging;
 import io.craton.hsm.ops.cli.command.TextTable;
@@ -42,26 +45,27 @@ public final class SessionCommands {
 
         @Override
         public Integer call() throws CliException {
+            AdminClient client = client();
+            int slot = token.slot(client);
             paging.print(
                     this,
-                    client(),
-                    AdminOperation.SESSION_LIST.pathWith(token.slot(client())),
-                    application == null ? "" : "application=" + encoded(application),
                     "sessions",
-                    page -> table(page));
+                    (cursor, limit) ->
+                            client.call(SessionApi.LIST, new SessionPageRequest(application, cursor, limit), slot),
+                    List::table);
             return ExitCode.OK;
         }
 
-        private static String table(JsonNode sessions) {
+        private static String table(SessionApi.Sessions sessions) {
             TextTable table = new TextTable("SESSION", "APPLICATION", "FROM", "READ-WRITE", "FIPS-APPROVED", "PROCESS");
-            for (JsonNode session : sessions.path("sessions")) {
+            for (SessionApi.Session session : sessions.sessions()) {
                 table.row(
-                        session.path("session").asText(),
-                        session.path("name").asText(),
-                        session.path("source").asText(),
-                        session.path("readWrite").asText(),
-                        session.path("fipsApproved").asText("-"),
-                        session.path("application").asText());
+                        session.session(),
+                        session.name(),
+                        session.source(),
+                        session.readWrite(),
+                        session.fipsApproved(),
+                        session.application());
             }
             return table.toString();
         }
@@ -77,28 +81,28 @@ public final class SessionCommands {
 
         @Override
         public Integer call() throws CliException {
+            AdminClient client = client();
+            int slot = token.slot(client);
             paging.print(
                     this,
-                    client(),
-                    AdminOperation.APPLICATION_LIST.pathWith(token.slot(client())),
-                    "",
                     "applications",
-                    page -> table(page));
+                    (cursor, limit) -> client.call(SessionApi.PROCESSES, new PageRequest(cursor, limit), slot),
+                    Applications::table);
             return ExitCode.OK;
         }
 
-        private static String table(JsonNode found) {
+        private static String table(SessionApi.Processes found) {
             TextTable table =
                     new TextTable("APPLICATION", "FROM", "LOGIN", "NODES", "SESSIONS", "READ-WRITE", "PROCESS");
-            for (JsonNode application : found.path("applications")) {
+            for (SessionApi.ClientProcess application : found.applications()) {
                 table.row(
-                        application.path("name").asText(),
-                        application.path("source").asText(),
-                        application.path("login").asText(),
-                        ClusterText.joined(application.path("nodes")),
-                        application.path("sessions").asText(),
-                        application.path("readWriteSessions").asText(),
-                        application.path("application").asText());
+                        application.name(),
+                        application.source(),
+                        application.login(),
+                        application.nodes(),
+                        application.sessions(),
+                        application.readWriteSessions(),
+                        application.application());
             }
             return table.toString();
         }
@@ -119,10 +123,10 @@ public final class SessionCommands {
         @Override
         public Integer call() throws CliException {
             String where = token.describe(client());
-            JsonNode closed = request(token.slot(client()), session);
-            String name = closed.path("name").asText();
-            return done(
-                    closed, "Session " + session + (name.isEmpty() ? "" : " of " + name) + " closed in " + where + ".");
+            return report(
+                    client().call(SessionApi.CLOSE, new Nothing(), token.slot(client()), session),
+                    it -> "Session " + session + (it.name().isEmpty() ? "" : " of " + it.name()) + " closed in " + where
+                            + ".");
         }
     }
 
@@ -145,15 +149,11 @@ public final class SessionCommands {
 
         @Override
         public Integer call() throws CliException {
-            int slot = token.slot(client());
             String where = token.describe(client());
-            JsonNode evicted = request(slot, application);
-            String name = evicted.path("name").asText();
-            int processes = evicted.path("processes").asInt(1);
-            return done(
-                    evicted,
-                    "Application " + (name.isEmpty() ? application : name) + " evicted from " + where + " (" + processes
-                            + (processes == 1 ? " process)." : " processes)."));
+            return report(
+                    client().call(SessionApi.EVICT, new Nothing(), token.slot(client()), application),
+                    it -> "Application " + (it.name().isEmpty() ? application : it.name()) + " evicted from " + where
+                            + " (" + it.processes() + (it.processes() == 1 ? " process)." : " processes)."));
         }
     }
 }

@@ -89,7 +89,7 @@ final class ApplicationPlanner {
         List<Access> grants = Objects.requireNonNullElse(wanted.grants(), List.of());
         if (grants.isEmpty()
                 || present.changedBy().equals(operator)
-                || present.state().equals("revoked")) {
+                || present.state() == ApplicationEntry.State.REVOKED) {
             return false;
         }
         SlotSet held = texts(present.grants()).stream()
@@ -120,24 +120,14 @@ final class ApplicationPlanner {
         List<String> credentials = settings.of("credentials", null, wanted.credentials());
         refuseTaken(Objects.requireNonNullElse(credentials, List.of()));
         ApplicationChange values = settings(settings, null, wanted);
-        var request = new NewApplication(
-                name,
-                values.description(),
-                interfaces,
-                credentials,
-                values.signaturesPerSecond(),
-                values.operationsPerSecond(),
-                values.connections(),
-                values.sessions(),
-                values.requestMegabytes(),
-                null);
+        var request = new NewApplication(name, values.description(), interfaces, credentials, values.limits(), null);
         subject.add(Plan.Action.add, settings.after("register"), () -> client.call(ApplicationApi.CREATE, request));
         subject.barrier();
         missing(List.of(), wanted).forEach(this::grant);
     }
 
     private void change(ApplicationEntry present, DesiredState.Application wanted) throws CliException {
-        if (present.state().equals("revoked")) {
+        if (present.state() == ApplicationEntry.State.REVOKED) {
             subject.conflict("it was revoked; remove it from the file, or first run 'craton-admin application delete "
                     + name + "'");
             return;
@@ -198,20 +188,21 @@ final class ApplicationPlanner {
                 settings.of("interfaces", present == null ? null : present.interfaces(), wanted.interfaces()),
                 null,
                 null,
-                settings.of(
-                        "signatures-per-second",
-                        limits == null ? null : limits.signaturesPerSecond(),
-                        wanted.signaturesPerSecond()),
-                settings.of(
-                        "operations-per-second",
-                        limits == null ? null : limits.operationsPerSecond(),
-                        wanted.operationsPerSecond()),
-                settings.of("connections", limits == null ? null : limits.connections(), wanted.connections()),
-                settings.of("sessions", limits == null ? null : limits.sessions(), wanted.sessions()),
-                settings.of(
-                        "request-megabytes",
-                        limits == null ? null : limits.requestMegabytes(),
-                        wanted.requestMegabytes()),
+                new ApplicationApi.LimitSettings(
+                        settings.of(
+                                "signatures-per-second",
+                                limits == null ? null : limits.signaturesPerSecond(),
+                                wanted.signaturesPerSecond()),
+                        settings.of(
+                                "operations-per-second",
+                                limits == null ? null : limits.operationsPerSecond(),
+                                wanted.operationsPerSecond()),
+                        settings.of("connections", limits == null ? null : limits.connections(), wanted.connections()),
+                        settings.of("sessions", limits == null ? null : limits.sessions(), wanted.sessions()),
+                        settings.of(
+                                "request-megabytes",
+                                limits == null ? null : limits.requestMegabytes(),
+                                wanted.requestMegabytes())),
                 null);
     }
 

@@ -1,9 +1,6 @@
 package io.craton.hsm.ops.cli.apply;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationEntry;
@@ -11,8 +8,9 @@ import io.craton.hsm.ops.api.backup.BackupApi;
 import io.craton.hsm.ops.api.inventory.InventoryApi;
 import io.craton.hsm.ops.api.inventory.InventoryPage;
 import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
+import io.craton.hsm.ops.api.operator.SignInApi;
+import io.craton.hsm.ops.api.operator.SignInView;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.OutputFormat;
@@ -125,9 +123,8 @@ public final class ApplyCommand extends AdminCommand {
 
     private int export(Secrets secrets) throws CliException {
         AdminClient client = client();
-        String cluster =
-                client.call(AdminOperation.SIGN_IN_SHOW).path("cluster").asText();
-        JsonNode state = new Export(client, new Tokens(client, secrets), it -> note("Left out: " + it + "."))
+        String cluster = client.call(SignInApi.SHOW).value().cluster();
+        var state = new Export(client, new Tokens(client, secrets), it -> note("Left out: " + it + "."))
                 .of(cluster, sections, pinDirectory != null);
         String text = OutputFormat.yaml.text(state);
         if (text.getBytes(StandardCharsets.UTF_8).length > StateFile.MAX_BYTES) {
@@ -145,24 +142,19 @@ public final class ApplyCommand extends AdminCommand {
                             + PRUNED.stream().map(Section::name).collect(Collectors.joining(", ")));
         }
         AdminClient client = client();
-        JsonNode operator = client.call(AdminOperation.SIGN_IN_SHOW);
-        String cluster = operator.path("cluster").asText();
+        SignInView.OperatorView operator = client.call(SignInApi.SHOW).value();
+        String cluster = operator.cluster();
         if (wanted.cluster() != null && !wanted.cluster().equals(cluster)) {
             throw new CliException(
                     ExitCode.USAGE,
                     file + " is for the cluster " + Wording.quote(wanted.cluster()) + ", but this is "
                             + Wording.quote(cluster) + "; check --profile");
         }
-        for (JsonNode missing : operator.path("missingPermissions")) {
-            missingRoles.put(
-                    missing.path("permission").asText(), missing.path("roles").asText());
+        for (var missing : operator.missingPermissions()) {
+            missingRoles.put(missing.permission(), missing.roles());
         }
         Tokens tokens = new Tokens(client, secrets);
-        compare(
-                client,
-                tokens,
-                wanted,
-                operator.path("provider").asText() + ":" + operator.path("name").asText());
+        compare(client, tokens, wanted, operator.provider() + ":" + operator.name());
         compareOperators(client, tokens, secrets, wanted);
         try {
             int exitCode = apply(tokens, secrets, cluster);
@@ -171,10 +163,7 @@ public final class ApplyCommand extends AdminCommand {
             }
             return exitCode;
         } finally {
-            print(
-                    Response.of(new Plan.Report(cluster, plan.entries(), plan.notCompared()))
-                            .document(),
-                    () -> "");
+            print(new Plan.Report(cluster, plan.entries(), plan.notCompared()), () -> "");
         }
     }
 
@@ -283,7 +272,7 @@ public final class ApplyCommand extends AdminCommand {
         }
         List<Plan.Change> replacements = plan.changes(Section.applications);
         for (ApplicationEntry entry : present) {
-            if (prune && !wanted.containsKey(entry.name()) && entry.state().equals("active")) {
+            if (prune && !wanted.containsKey(entry.name()) && entry.state() == ApplicationEntry.State.ACTIVE) {
                 new ApplicationPlanner(client, tokens, plan, present, entry.name())
                         .revoke()
                         .after(replacements);
@@ -377,7 +366,7 @@ public final class ApplyCommand extends AdminCommand {
     /** With {@code -o json} or {@code -o yaml}, standard output has only the final document. */
     private void say(String line) {
         if (options().output() == OutputFormat.table) {
-            done(NullNode.getInstance(), line);
+            done(line, line);
         } else {
             note(line);
         }

@@ -15,6 +15,7 @@ import io.craton.hsm.ops.api.application.ApplicationEntry;
 import io.craton.hsm.ops.api.backup.BackupApi;
 import io.craton.hsm.ops.api.operator.ApprovalRuleApi.Rule;
 import io.craton.hsm.ops.api.operator.ApprovalRuleApi.RuleChange;
+import io.craton.hsm.ops.api.operator.ProviderApi;
 import io.craton.hsm.ops.api.operator.RoleApi;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.cli.client.AdminClient;
@@ -123,7 +124,7 @@ final class Export {
                 .applications();
         ObjectNode all = file.putObject("applications");
         registered.stream()
-                .filter(it -> it.state().equals("active"))
+                .filter(it -> it.state() == ApplicationEntry.State.ACTIVE)
                 .forEach(it -> application(it, all.putObject(it.name())));
         return file;
     }
@@ -188,17 +189,14 @@ final class Export {
     }
 
     private JsonNode providers() throws CliException {
-        List<JsonNode> providers = ProviderRequest.list(client);
+        List<ProviderApi.Provider> providers = ProviderRequest.list(client);
         ObjectNode all = file.putObject("providers");
-        for (JsonNode provider : providers) {
+        for (ProviderApi.Provider provider : providers) {
             Map<String, String> settings = ProviderRequest.settings(provider);
             if (!settings.isEmpty()) {
-                ObjectNode entry = all.putObject(provider.path("name").asText())
-                        .put("kind", provider.path("type").asText());
+                ObjectNode entry = all.putObject(provider.name()).put("kind", provider.type());
                 settings.forEach(entry::put);
-                entry.put(
-                        DesiredState.Provider.TRUSTED_CA,
-                        provider.path("authorities").asText());
+                entry.put(DesiredState.Provider.TRUSTED_CA, provider.authorities());
             }
         }
         return file;

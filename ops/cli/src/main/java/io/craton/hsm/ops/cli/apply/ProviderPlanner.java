@@ -1,12 +1,13 @@
 package io.craton.hsm.ops.cli.apply;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.operator.ActionResult;
+import io.craton.hsm.ops.api.operator.ProviderApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.operator.ProviderRequest;
 import io.craton.hsm.ops.program.CliException;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,7 @@ final class ProviderPlanner {
     private final Secrets secrets;
     private final Plan plan;
     private final Map<String, DesiredState.Provider> wanted;
-    private final Map<String, JsonNode> present = new LinkedHashMap<>();
+    private final Map<String, ProviderApi.Provider> present = new LinkedHashMap<>();
     private final Map<String, Plan.Change> saves = new HashMap<>();
 
     ProviderPlanner(AdminClient client, Secrets secrets, Plan plan, Map<String, DesiredState.Provider> wanted) {
@@ -39,8 +40,7 @@ final class ProviderPlanner {
 
     /** Adds and changes the providers of the file. */
     void plan() throws CliException {
-        AdminClient.whileLimited(() -> ProviderRequest.list(client))
-                .forEach(it -> present.put(it.path("name").asText(), it));
+        AdminClient.whileLimited(() -> ProviderRequest.list(client)).forEach(it -> present.put(it.name(), it));
         for (var provider : wanted.entrySet()) {
             plan(provider.getKey(), provider.getValue());
         }
@@ -48,8 +48,8 @@ final class ProviderPlanner {
 
     private void plan(String name, DesiredState.Provider provider) throws CliException {
         Plan.Subject subject = subject(name);
-        JsonNode stored = present.get(name);
-        if (stored != null && !stored.path("type").asText().equals(provider.kind())) {
+        ProviderApi.Provider stored = present.get(name);
+        if (stored != null && !stored.type().equals(provider.kind())) {
             subject.conflict("a provider of another kind has this name");
             return;
         }
@@ -63,9 +63,7 @@ final class ProviderPlanner {
         });
         ProviderRequest request = ProviderRequest.of(provider.kind(), provider.settings());
         List<X509Certificate> authorities = provider.authorities();
-        String trusted = stored == null
-                ? null
-                : words(CertificatesPem.read(stored.path("authorities").asText()));
+        String trusted = stored == null ? null : words(CertificatesPem.read(stored.authorities()));
         if (authorities != null
                 && differences.of(DesiredState.Provider.TRUSTED_CA, trusted, words(authorities)) != null) {
             request.trust(authorities);
@@ -96,10 +94,10 @@ final class ProviderPlanner {
                 .collect(Collectors.joining("; ", "", " (checksum " + Sha256.hex(pem) + ")"));
     }
 
-    private JsonNode save(String name, ProviderRequest request) throws CliException {
+    private Response<ActionResult> save(String name, ProviderRequest request) throws CliException {
         char[] secret = secret(name).copy();
         try {
-            return request.send(client, AdminOperation.PROVIDER_SET, name, secret);
+            return request.send(client, ProviderApi.SET, name, secret);
         } finally {
             Arrays.fill(secret, '\0');
         }
@@ -129,7 +127,7 @@ final class ProviderPlanner {
                         .add(
                                 Plan.Action.remove,
                                 "remove: this deletes its secret and its roles, and signs out its operators",
-                                () -> ProviderRequest.remove(client, name))
+                                () -> client.call(ProviderApi.REMOVE, new ProviderApi.Removal(name)))
                         .after(replacements);
             }
         });

@@ -1,15 +1,17 @@
 package io.craton.hsm.ops.cli.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.audit.AuditApi;
+import io.craton.hsm.ops.api.audit.AuditApi.LogStatus;
+import io.craton.hsm.ops.api.audit.AuditApi.TreeStatus;
 import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
-import java.util.stream.Collectors;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -39,21 +41,14 @@ public final class AuditCommands {
     static final class Status extends AdminCommand {
         @Override
         public Integer call() throws CliException {
-            JsonNode tree = client().call(AdminOperation.AUDIT_STATUS);
-            print(tree, () -> table(tree));
-            return ClusterText.stream(tree.path("logs")).noneMatch(log -> log.has("broken"))
-                    ? ExitCode.OK
-                    : ExitCode.FAILED;
+            Response<TreeStatus> tree = client().call(AuditApi.STATUS);
+            show(tree, Status::table);
+            return tree.value().logs().stream().allMatch(log -> log.broken() == null) ? ExitCode.OK : ExitCode.FAILED;
         }
 
-        private static String table(JsonNode tree) {
+        private static String table(TreeStatus tree) {
             TextTable table = new TextTable("NODE", "LAST ANCHORED", "ANCHORED AT", "PROBLEM");
-            tree.path("logs")
-                    .forEach(log -> table.row(
-                            log.path("node").asText(),
-                            log.path("anchored").asText(),
-                            log.path("time").asText(),
-                            log.path("broken").asText()));
+            tree.logs().forEach(log -> table.row(log.node(), log.anchored(), log.time(), log.broken()));
             return table.toString();
         }
     }
@@ -67,12 +62,8 @@ public final class AuditCommands {
     static final class Keys extends AdminCommand {
         @Override
         public Integer call() throws CliException {
-            JsonNode tree = client().call(AdminOperation.AUDIT_STATUS);
-            print(
-                    tree.path("logs"),
-                    () -> ClusterText.stream(tree.path("logs"))
-                            .map(log -> PlainText.of(log.path("key").asText()) + System.lineSeparator())
-                            .collect(Collectors.joining()));
+            List<LogStatus> logs = client().call(AuditApi.STATUS).value().logs();
+            print(logs, () -> PlainText.lines(logs.stream().map(LogStatus::key).toList()));
             return ExitCode.OK;
         }
     }
@@ -93,10 +84,9 @@ public final class AuditCommands {
         @Override
         public Integer call() throws CliException {
             confirmation.require(() -> "This ends the integrity checks of the current audit log of " + node + ".");
-            JsonNode answer = client().call(AdminOperation.AUDIT_RENEW, node);
-            return done(
-                    answer,
-                    answer.path("changed").asBoolean()
+            return report(
+                    client().call(AuditApi.RENEW, new Nothing(), node),
+                    it -> it.changed()
                             ? "Node " + node + " may start a new audit log."
                             : "No audit log is known for node " + node + ".");
         }

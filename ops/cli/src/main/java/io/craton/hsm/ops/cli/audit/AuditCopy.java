@@ -1,16 +1,16 @@
 package io.craton.hsm.ops.cli.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.formats.log.AuditFiles;
 import io.craton.hsm.formats.log.Lines;
 import io.craton.hsm.formats.log.Verification;
 import io.craton.hsm.formats.record.AuditRecord;
+import io.craton.hsm.ops.api.audit.AuditApi;
+import io.craton.hsm.ops.api.audit.AuditApi.ExportConfirmation;
+import io.craton.hsm.ops.api.audit.AuditApi.FilesRequest;
+import io.craton.hsm.ops.api.audit.AuditApi.LogFiles;
+import io.craton.hsm.ops.api.audit.AuditApi.PartRequest;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.RequestBody;
-import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
@@ -42,14 +42,10 @@ public final class AuditCopy {
     private final AdminClient client;
     private final String node;
 
-    /** Selects the node in a request; empty for the node behind the client. */
-    private final String query;
-
     private final Path directory;
     private long bytes;
 
-    private AuditCopy(AdminClient client, String node, String query, Path directory) {
-        this.query = query;
+    private AuditCopy(AdminClient client, String node, Path directory) {
         this.client = client;
         this.node = node;
         this.directory = directory;
@@ -57,23 +53,18 @@ public final class AuditCopy {
 
     /** Copies the audit tree files of the node behind {@code client} into a directory named after the node. */
     public static AuditCopy copyTree(AdminClient client, Path parent) throws CliException, IOException {
-        JsonNode all = client.call(AdminOperation.AUDIT_LIST_FILES);
-        AuditCopy copy = of(client, all.path("node").asText(), "", parent);
+        LogFiles all = client.call(AuditApi.LIST_FILES, new FilesRequest(null)).value();
+        AuditCopy copy = of(client, all.node(), parent);
         copy.fetchCurrent(all, RECORDS.negate());
         return copy;
     }
 
     /** A copy of any node's log, which the node behind {@code client} passes on. Copies nothing yet. */
-    public static AuditCopy through(AdminClient client, String node, Path parent) throws CliException, IOException {
-        return of(client, node, "node=" + AdminCommand.encoded(node), parent);
-    }
-
-    private static AuditCopy of(AdminClient client, String node, String query, Path parent)
-            throws CliException, IOException {
+    public static AuditCopy of(AdminClient client, String node, Path parent) throws CliException, IOException {
         if (!node.matches("[a-z0-9-]{1,32}")) {
             throw new CliException(ExitCode.FAILED, "the node returned an invalid node name");
         }
-        AuditCopy copy = new AuditCopy(client, node, query, parent.resolve(node));
+        AuditCopy copy = new AuditCopy(client, node, parent.resolve(node));
         Files.createDirectories(
                 copy.directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         return copy;
@@ -93,12 +84,12 @@ public final class AuditCopy {
     }
 
     void copyRecords() throws CliException, IOException {
-        fetchCurrent(client.call(AdminOperation.AUDIT_LIST_FILES), RECORDS);
+        fetchCurrent(list(), RECORDS);
     }
 
     /** Lists the files again if the node has compressed or deleted one since it was listed. */
-    private void fetchCurrent(JsonNode listed, Predicate<String> filter) throws CliException, IOException {
-        JsonNode all = listed;
+    private void fetchCurrent(LogFiles listed, Predicate<String> filter) throws CliException, IOException {
+        LogFiles all = listed;
         for (int attempt = 1; ; attempt++) {
             try {
                 requireContinuation(all);
@@ -109,7 +100,7 @@ public final class AuditCopy {
                     throw e;
                 }
             }
-            all = client.call(AdminOperation.AUDIT_LIST_FILES);
+            all = list();
         }
     }
 
@@ -120,9 +111,9 @@ public final class AuditCopy {
      * @return whether the node says that it records uses of keys
      */
     public boolean copyRecordsSince(Instant since, Runnable copied) throws CliException, IOException {
-        JsonNode all = client.getPatiently(AdminOperation.AUDIT_LIST_FILES.path() + "?" + query);
-        List<String> segments = ClusterText.stream(all.path("files"))
-                .map(file -> file.path("name").asText())
+        LogFiles all = list();
+        List<String> segments = all.files().stream()
+                .map(file -> file.name())
                 .filter(RECORDS)
                 .sorted(Comparator.reverseOrder())
                 .toList();
@@ -147,27 +138,27 @@ public final class AuditCopy {
                 }
             }
         }
-        return all.path("keyUses").asBoolean();
+        return all.keyUses();
     }
 
-    private void requireContinuation(JsonNode all) throws CliException, IOException {
+    private void requireContinuation(LogFiles all) throws CliException, IOException {
         bytes += requireContinuation(directory, sizes(all), this::read);
     }
 
     /** The listed files, in the order of the list. */
-    private static Map<String, Long> sizes(JsonNode all) throws CliException {
+    private static Map<String, Long> sizes(LogFiles all) throws CliException {
         Map<String, Long> sizes = new LinkedHashMap<>();
-        for (JsonNode file : all.path("files")) {
-            String name = file.path("name").asText();
+        for (AuditFiles.Entry file : all.files()) {
+            String name = file.name();
             if (!AuditFiles.isFileName(name)) {
                 throw new CliException(ExitCode.FAILED, "the node listed a file that is not an audit log file");
             }
-            sizes.put(name, file.path("bytes").asLong());
+            sizes.put(name, file.bytes());
         }
         return sizes;
     }
 
-    private void fetch(JsonNode all, Predicate<String> filter) throws CliException, IOException {
+    private void fetch(LogFiles all, Predicate<String> filter) throws CliException, IOException {
         for (Map.Entry<String, Long> file : sizes(all).entrySet()) {
             if (filter.test(file.getKey())) {
                 bytes += CopiedFile.update(directory.resolve(file.getKey()), file.getValue(), this::read);
@@ -201,12 +192,14 @@ public final class AuditCopy {
         return copied;
     }
 
+    private LogFiles list() throws CliException {
+        return client.callPatiently(AuditApi.LIST_FILES, new FilesRequest(node));
+    }
+
     private byte[] read(String name, long offset) throws CliException {
         return Base64.getDecoder()
-                .decode(client.getPatiently(AdminOperation.AUDIT_READ_FILE.pathWith(name) + "?offset=" + offset
-                                + (query.isEmpty() ? "" : "&" + query))
-                        .path("content")
-                        .asText());
+                .decode(client.callPatiently(AuditApi.READ_FILE, new PartRequest(node, offset), name)
+                        .content());
     }
 
     /**
@@ -224,10 +217,8 @@ public final class AuditCopy {
                     directory + " failed verification and was not confirmed; run 'audit verify' for details");
         }
         Verification.Log log = result.logs().getFirst();
-        try (RequestBody body = new RequestBody()) {
-            body.put("record", log.last())
-                    .put("hash", log.head().map(Octets::toHex).orElse(""));
-            var _ = client.send(AdminOperation.AUDIT_CONFIRM_EXPORT, body);
-        }
+        client.call(
+                AuditApi.CONFIRM_EXPORT,
+                new ExportConfirmation(log.last(), log.head().map(Octets::toHex).orElse("")));
     }
 }

@@ -1,8 +1,5 @@
 package io.craton.hsm.ops.cli.audit;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.program.CliException;
@@ -12,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -118,14 +116,14 @@ final class AuditExport extends AdminCommand {
         return new CliException(ExitCode.FAILED, "cannot write: " + FileErrors.describe(e));
     }
 
-    private static ObjectNode document(List<AuditCopy> copies) {
-        ObjectNode document = JsonNodeFactory.instance.objectNode();
-        ArrayNode nodes = document.putArray("copies");
-        copies.forEach(copy -> nodes.addObject()
-                .put("node", copy.node())
-                .put("directory", copy.directory().toString())
-                .put("bytes", copy.bytes()));
-        return document;
+    record Copied(String node, String directory, long bytes) {}
+
+    private static Map<String, List<Copied>> document(List<AuditCopy> copies) {
+        return Map.of(
+                "copies",
+                copies.stream()
+                        .map(it -> new Copied(it.node(), it.directory().toString(), it.bytes()))
+                        .toList());
     }
 
     private static String lines(List<AuditCopy> copies) {

@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.cli.audit;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.formats.log.AuditLogException;
@@ -9,6 +7,7 @@ import io.craton.hsm.formats.log.Proof;
 import io.craton.hsm.formats.log.Proofs;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.NodeKeys;
+import io.craton.hsm.ops.cli.command.OutputFormat;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.FileErrors;
@@ -18,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,8 +38,8 @@ final class AuditProofs {
         @Override
         public Integer call() throws CliException {
             try {
-                ObjectNode document = make().document();
-                print(document, () -> document.toPrettyString() + System.lineSeparator());
+                Object document = make().document();
+                print(document, () -> OutputFormat.json.text(document));
                 return ExitCode.OK;
             } catch (AuditLogException e) {
                 throw new CliException(ExitCode.FAILED, String.valueOf(e.getMessage()));
@@ -122,7 +122,7 @@ final class AuditProofs {
                 if (flaw.isPresent()) {
                     throw new CliException(ExitCode.FAILED, "invalid proof: " + flaw.get());
                 }
-                return done(JsonNodeFactory.instance.objectNode().put("proved", true), describe(proof));
+                return done(Map.of("proved", true), describe(proof));
             } catch (CorruptRecordException e) {
                 throw new CliException(ExitCode.FAILED, "invalid proof: " + e.getMessage());
             } catch (IOException e) {

@@ -1,17 +1,17 @@
 package io.craton.hsm.ops.cli.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.formats.log.AuditFiles;
 import io.craton.hsm.formats.log.Search;
+import io.craton.hsm.formats.query.LogCoverage;
 import io.craton.hsm.formats.record.AuditRecord;
 import io.craton.hsm.formats.record.RecordFormat;
+import io.craton.hsm.ops.api.audit.AuditApi;
+import io.craton.hsm.ops.api.audit.AuditApi.ClusterRecords;
+import io.craton.hsm.ops.api.audit.AuditApi.SearchRequest;
+import io.craton.hsm.ops.api.audit.RecordEntry;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.PeriodOptions;
-import io.craton.hsm.ops.cli.command.QueryText;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
@@ -24,9 +24,12 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -58,6 +61,8 @@ final class AuditSearch extends AdminCommand {
     private static final int DEFAULT_LIMIT = 100;
     private static final int DEFAULT_FILE_LIMIT = 1_000;
     private static final int PAGE = 1_000;
+    private static final DateTimeFormatter TIME =
+            new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
     private static final int BUFFER_BYTES = 64 * 1024;
 
     @Parameters(
@@ -148,9 +153,7 @@ final class AuditSearch extends AdminCommand {
         List<AuditRecord> found = new ArrayList<>();
         int maximum = limit != null ? limit : files.isEmpty() ? DEFAULT_LIMIT : DEFAULT_FILE_LIMIT;
         search(maximum, record -> found.add(record) && found.size() < maximum);
-        ArrayNode all = JsonNodeFactory.instance.arrayNode();
-        found.forEach(record -> all.add(record.fields()));
-        print(all, () -> table(found));
+        print(found.stream().map(AuditRecord::fields).toList(), () -> table(found));
         if (found.size() >= maximum) {
             note("There may be more records: raise --limit, or set " + (files.isEmpty() ? "--until" : "--since")
                     + " to the time of the last record.");
@@ -174,7 +177,7 @@ final class AuditSearch extends AdminCommand {
     private void search(long maximum, Search.Found found) throws CliException, IOException {
         PeriodOptions.Period time = period.period(Instant.now());
         if (files.isEmpty()) {
-            inCluster(query(time).put("limit", Math.min(PAGE, maximum)).toString(), found);
+            inCluster(time, (int) Math.min(PAGE, maximum), found);
             return;
         }
         Search.Names names = new Search.Names(application, operator, token, key);
@@ -184,46 +187,48 @@ final class AuditSearch extends AdminCommand {
                         record -> (node != null && !node.equals(record.node())) || found.test(record));
     }
 
-    private QueryText query(PeriodOptions.Period time) {
-        return new QueryText()
-                .put("since", time.since())
-                .put("until", time.until())
-                .put("node", node)
-                .put("application", application)
-                .put("operator", operator)
-                .put("actor", actor)
-                .put("operation", operation)
-                .put("result", result)
-                .put("token", token)
-                .put("slot", slot)
-                .put("key", key)
-                .put("object", object)
-                .put("changes", changes ? "true" : null);
+    private SearchRequest request(PeriodOptions.Period time, @Nullable String cursor, int pageSize) {
+        return new SearchRequest(
+                Objects.toString(time.since(), null),
+                Objects.toString(time.until(), null),
+                node,
+                actor,
+                application,
+                operator,
+                operation,
+                result,
+                slot,
+                token,
+                key,
+                object,
+                changes ? true : null,
+                cursor,
+                pageSize);
     }
 
-    private void inCluster(String query, Search.Found found) throws CliException, IOException {
+    private void inCluster(PeriodOptions.Period time, int pageSize, Search.Found found)
+            throws CliException, IOException {
         AdminClient client = client();
-        String cursor = "";
+        String cursor = null;
         while (true) {
-            JsonNode page = client.getPatiently(AdminOperation.AUDIT_SEARCH_CLUSTER.path() + "?" + query + cursor);
-            for (JsonNode log : page.path("nodes")) {
-                allAnswered &= log.path("answered").asBoolean();
-                log.path("gaps").forEach(gap -> gaps.add(gap.asText()));
+            ClusterRecords page = client.callPatiently(AuditApi.SEARCH_CLUSTER, request(time, cursor, pageSize));
+            for (LogCoverage log : page.nodes()) {
+                allAnswered &= log.answered();
+                gaps.addAll(log.gaps());
             }
-            for (JsonNode entry : page.path("records")) {
-                Optional<AuditRecord> record =
-                        AuditRecord.parse(entry.path("line").asText().getBytes(StandardCharsets.UTF_8));
+            for (RecordEntry entry : page.records()) {
+                Optional<AuditRecord> record = AuditRecord.parse(entry.line().getBytes(StandardCharsets.UTF_8));
                 if (record.isPresent() && !found.test(record.get())) {
                     return;
                 }
             }
-            if (!page.has("next")) {
+            if (page.next() == null) {
                 return;
             }
-            if (page.path("records").isEmpty()) {
+            if (page.records().isEmpty()) {
                 progress("Searching older records...");
             }
-            cursor = "&cursor=" + encoded(page.path("next").asText());
+            cursor = page.next();
         }
     }
 
@@ -232,7 +237,7 @@ final class AuditSearch extends AdminCommand {
                 "TIME", "NODE", "RECORD", "ACTOR", "FROM", "OPERATION", "TOKEN", "KEY", "RESULT", "DETAILS");
         for (AuditRecord record : found) {
             table.row(
-                    record.fields().path("time").asText(),
+                    TIME.format(record.time()),
                     record.node(),
                     Long.toString(record.sequence()),
                     record.actorName(),

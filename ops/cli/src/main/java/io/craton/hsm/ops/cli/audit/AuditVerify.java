@@ -1,8 +1,5 @@
 package io.craton.hsm.ops.cli.audit;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.audit.Finding;
 import io.craton.hsm.core.audit.NoteKey;
 import io.craton.hsm.formats.log.Verification;
@@ -75,29 +72,20 @@ final class AuditVerify extends AdminCommand {
         return result.isWhole() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    private static ObjectNode document(Verification.Result result) {
-        ObjectNode document = JsonNodeFactory.instance.objectNode();
-        document.put("whole", result.isWhole());
-        ArrayNode logs = document.putArray("logs");
-        for (Verification.Log log : result.logs()) {
-            logs.addObject()
-                    .put("node", log.node())
-                    .put("first", log.first())
-                    .put("last", log.last())
-                    .put("records", log.records())
-                    .put("anchored", log.anchored());
-        }
-        result.head().ifPresent(head -> document.put("checkpoint", head.text()));
-        document.put("found", result.found());
-        ArrayNode findings = document.putArray("findings");
-        for (Finding finding : result.findings()) {
-            findings.addObject()
-                    .put("node", finding.node())
-                    .put("first", finding.first())
-                    .put("last", finding.last())
-                    .put("words", finding.words());
-        }
-        return document;
+    record Verified(
+            boolean whole, List<VerifiedLog> logs, @Nullable String checkpoint, long found, List<Finding> findings) {}
+
+    record VerifiedLog(String node, long first, long last, long records, long anchored) {}
+
+    private static Verified document(Verification.Result result) {
+        return new Verified(
+                result.isWhole(),
+                result.logs().stream()
+                        .map(it -> new VerifiedLog(it.node(), it.first(), it.last(), it.records(), it.anchored()))
+                        .toList(),
+                result.head().map(head -> head.text()).orElse(null),
+                result.found(),
+                result.findings());
     }
 
     private static String table(Verification.Result result) {

@@ -1,12 +1,11 @@
 package io.craton.hsm.ops.cli.certificate;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.TextTable;
+import java.util.List;
+import java.util.Map;
 
 /** Formats the certificates of all nodes from the cluster status. */
 public final class CertificateText {
@@ -15,42 +14,40 @@ public final class CertificateText {
 
     private CertificateText() {}
 
+    public record NodeCertificates(String name, boolean answers, List<ClusterView.Certificate> certificates) {}
+
     /** The JSON and YAML output: only the nodes and their certificates. */
-    public static JsonNode document(JsonNode cluster) {
-        ObjectNode document = JsonNodeFactory.instance.objectNode();
-        ArrayNode nodes = document.putArray("nodes");
-        for (JsonNode node : cluster.path("nodes")) {
-            ObjectNode it = nodes.addObject();
-            it.set("name", node.path("name"));
-            it.set("answers", node.path("answers"));
-            it.set("certificates", node.path("certificates"));
-        }
-        return document;
+    public static Map<String, List<NodeCertificates>> document(ClusterView cluster) {
+        return Map.of(
+                "nodes",
+                cluster.nodes().stream()
+                        .map(it -> new NodeCertificates(it.name(), it.answers(), it.certificates()))
+                        .toList());
     }
 
-    public static String table(JsonNode cluster) {
+    public static String table(ClusterView cluster) {
         TextTable table = new TextTable("NODE", "USE", "SUBJECT", "ISSUER", "FINGERPRINT", "EXPIRES", "LOADED AT");
         StringBuilder refused = new StringBuilder();
-        for (JsonNode node : cluster.path("nodes")) {
-            String name = node.path("name").asText();
-            if (!node.path("answers").asBoolean()) {
+        for (ClusterView.Node node : cluster.nodes()) {
+            String name = node.name();
+            if (!node.answers()) {
                 table.row(name, ClusterText.state(node), "", "", "", "", "");
             }
-            for (JsonNode certificate : node.path("certificates")) {
-                String fingerprint = certificate.path("fingerprint").asText();
-                String use = certificate.path("use").asText();
+            for (ClusterView.Certificate certificate : node.certificates()) {
+                String fingerprint = certificate.fingerprint();
+                String use = certificate.use();
                 table.row(
                         name,
                         use,
-                        certificate.path("subject").asText(),
-                        certificate.path("issuer").asText(),
+                        certificate.subject(),
+                        certificate.issuer(),
                         fingerprint.substring(0, Math.min(FINGERPRINT_CHARS, fingerprint.length())),
-                        certificate.path("notAfter").asText(),
-                        certificate.path("loadedAt").asText());
-                if (certificate.has("refused")) {
+                        certificate.notAfter(),
+                        certificate.loadedAt());
+                if (certificate.refused() != null) {
                     refused.append(PlainText.of(name + " rejected its new certificate files for " + use + " ("
-                                    + certificate.path("refused").path("at").asText() + "): "
-                                    + certificate.path("refused").path("reason").asText() + "."))
+                                    + certificate.refused().at() + "): "
+                                    + certificate.refused().reason() + "."))
                             .append(System.lineSeparator());
                 }
             }
@@ -58,9 +55,9 @@ public final class CertificateText {
         return table + refused.toString();
     }
 
-    public static boolean anyRejected(JsonNode cluster) {
-        return ClusterText.stream(cluster.path("nodes"))
-                .flatMap(node -> ClusterText.stream(node.path("certificates")))
-                .anyMatch(certificate -> certificate.has("refused"));
+    public static boolean anyRejected(ClusterView cluster) {
+        return cluster.nodes().stream()
+                .flatMap(node -> node.certificates().stream())
+                .anyMatch(certificate -> certificate.refused() != null);
     }
 }

@@ -1,15 +1,21 @@
 package io.craton.hsm.ops.cli.certificate;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.tls.EnrolledClients;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.formats.certificate.SelfSigned;
 import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.api.application.ApplicationApi;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
+import io.craton.hsm.ops.api.operator.CertificateApi;
+import io.craton.hsm.ops.api.operator.CertificateApi.CertificateEnrolment;
+import io.craton.hsm.ops.api.operator.CertificateApi.CertificatesChanged;
+import io.craton.hsm.ops.api.operator.SignInApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.TextTable;
@@ -44,18 +50,12 @@ public final class ClientCertificateCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode found = request();
-            TextTable table = new TextTable("TYPE", "NAME", "SERIAL", "STATE", "EXPIRES");
-            for (JsonNode it : found.path("certificates")) {
-                table.row(
-                        it.path("type").asText(),
-                        it.path("name").asText(),
-                        it.path("serial").asText(),
-                        it.path("state").asText(),
-                        it.path("expires").asText());
-            }
-            print(found, table::toString);
-            return ExitCode.OK;
+            return show(client().call(CertificateApi.CLIENT_CERTIFICATE_LIST), found -> {
+                TextTable table = new TextTable("TYPE", "NAME", "SERIAL", "STATE", "EXPIRES");
+                found.certificates()
+                        .forEach(it -> table.row(it.type(), it.name(), it.serial(), it.state(), it.expires()));
+                return table.toString();
+            });
         }
     }
 
@@ -97,7 +97,7 @@ public final class ClientCertificateCommands {
                     current.getSubjectX500Principal(),
                     keys,
                     NewCertificate.lifetime(days, NewCertificate.DEFAULT_DAYS));
-            String name = client.call(AdminOperation.SIGN_IN_SHOW).path("name").asText();
+            String name = client.call(SignInApi.SHOW).value().name();
             if (pkcs12 != null) {
                 PrivateFile.replace(pkcs12, NewCertificate.pkcs12(name, keys, renewed, passwordFile));
             }
@@ -108,13 +108,13 @@ public final class ClientCertificateCommands {
         private int enrol(AdminClient client, String name, byte[] pem, Path file) throws CliException, IOException {
             Path draft = file.resolveSibling(file.getFileName() + ".renewed");
             PrivateFile.replace(draft, pem);
-            try (RequestBody body = new RequestBody()
-                    .put("name", name)
-                    .put("certificate", new String(pem, StandardCharsets.US_ASCII))) {
-                JsonNode reply = client.send(AdminOperation.OPERATOR_CERTIFICATE_RENEW, body);
+            try {
+                Response<CertificatesChanged> reply = client.call(
+                        CertificateApi.RENEW,
+                        new CertificateEnrolment(name, new String(pem, StandardCharsets.US_ASCII)));
                 PrivateFile.replace(file, pem);
                 Files.delete(draft);
-                return done(reply, reply.path("words").asText() + " Replaced " + file + ".");
+                return report(reply, it -> it.words() + " Replaced " + file + ".");
             } catch (CliException e) {
                 if (e.isRefusal()) {
                     Files.delete(draft);
@@ -146,18 +146,18 @@ public final class ClientCertificateCommands {
         @Override
         public Integer call() throws CliException, IOException, GeneralSecurityException {
             AdminClient client = client();
-            ClientProfile profile = ClientProfile.parse(client.call(AdminOperation.APPLICATION_SHOW, name)
-                    .path("profile")
-                    .asText());
+            ClientProfile profile =
+                    ClientProfile.parse(client.call(ApplicationApi.SHOW, new ApplicationQuery(null), name)
+                            .value()
+                            .profile());
             // The key is on disk before the cluster trusts it.
             NewCertificate.Written written = files.write(name, profile);
-            try (RequestBody body =
-                    new RequestBody().put("addCredentials", List.of("certificate:" + written.fingerprint()))) {
-                JsonNode reply = client.send(AdminOperation.APPLICATION_SET, body, name);
-                return done(
-                        reply,
-                        written.words() + " Give the files to " + name + ". "
-                                + reply.path("words").asText());
+            try {
+                ApplicationChange change =
+                        ApplicationChange.ofCredentials(List.of("certificate:" + written.fingerprint()), null);
+                return report(
+                        client.call(ApplicationApi.SET, change, name),
+                        it -> written.words() + " Give the files to " + name + ". " + it.words());
             } catch (CliException e) {
                 if (e.isRefusal()) {
                     written.delete();

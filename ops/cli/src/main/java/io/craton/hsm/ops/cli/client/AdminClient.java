@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.admin.HttpMethod;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.token.TokenBackupApi;
 import io.craton.hsm.ops.cli.client.ApiTransport.NoAnswerException;
 import io.craton.hsm.ops.cli.client.ApiTransport.Request;
 import io.craton.hsm.ops.program.CliException;
@@ -78,29 +78,31 @@ public final class AdminClient {
         return this;
     }
 
-    /** Calls an operation that has no request fields. */
-    public JsonNode call(AdminOperation operation, Object... pathValues) throws CliException {
-        if (!operation.method().changes()) {
-            return get(operation.pathWith(pathValues));
-        }
-        try (RequestBody empty = new RequestBody()) {
-            return send(operation, empty, pathValues);
-        }
+    /** Calls an operation that has neither fields nor path variables. */
+    public <R extends Record> Response<R> call(Endpoint<Nothing, R> endpoint) throws CliException {
+        return call(endpoint, new Nothing());
+    }
+
+    /** As {@link #call}, for one of many requests in a row: waits while the node limits their rate. */
+    public <Q extends Record, R extends Record> R callPatiently(
+            Endpoint<Q, R> endpoint, Q request, Object... pathValues) throws CliException {
+        return whileLimited(() -> call(endpoint, request, pathValues)).value();
     }
 
     /**
      * Reads from one node after another until a response is wanted, and stays with that node. A node that is cut off
      * cannot tell whether the others have a quorum. Returns the first response if none is wanted.
      */
-    public JsonNode readPreferring(AdminOperation operation, Predicate<JsonNode> isWanted) throws CliException {
-        JsonNode response = call(operation);
-        if (isWanted.test(response)) {
+    public <R extends Record> Response<R> readPreferring(Endpoint<Nothing, R> endpoint, Predicate<R> isWanted)
+            throws CliException {
+        Response<R> response = call(endpoint);
+        if (isWanted.test(response.value())) {
             return response;
         }
         for (int other = preferred + 1; other < endpoints.size(); other++) {
             try {
-                JsonNode next = new AdminClient(endpoints.get(other), transport).call(operation);
-                if (isWanted.test(next)) {
+                Response<R> next = new AdminClient(endpoints.get(other), transport).call(endpoint);
+                if (isWanted.test(next.value())) {
                     preferred = other;
                     return next;
                 }
@@ -125,7 +127,9 @@ public final class AdminClient {
                     exchange(method, path + (query.isEmpty() ? "" : "?" + query), null, headers, ApiReply::document),
                     endpoint.response());
         }
-        try (RequestBody body = new RequestBody()) {
+        try (RequestBody body = operation == AdminOperation.TOKEN_BACKUP_UPLOAD
+                ? new RequestBody(TokenBackupApi.MAX_UPLOAD_BYTES)
+                : new RequestBody()) {
             RequestFields.write(request, body);
             return Response.read(exchange(method, path, body, headers, ApiReply::document), endpoint.response());
         }
@@ -136,28 +140,6 @@ public final class AdminClient {
             throws CliException {
         String path = endpoint.operation().pathWith() + "?" + RequestFields.query(request);
         return Response.read(exchange("GET", path, null, token.headers(), ApiReply::document), endpoint.response());
-    }
-
-    /** Calls an operation that changes something. The caller closes {@code body}. */
-    public JsonNode send(AdminOperation operation, RequestBody body, Object... pathValues) throws CliException {
-        HttpMethod method = operation.method();
-        return exchange(
-                method.name(), operation.pathWith(pathValues), method.hasBody() ? body : null, ApiReply::document);
-    }
-
-    /** Calls a DELETE operation whose path is followed by a query. */
-    public JsonNode delete(String path) throws CliException {
-        return exchange("DELETE", path, null, ApiReply::document);
-    }
-
-    /** @param path from {@link AdminOperation#pathWith}, optionally followed by a query */
-    public JsonNode get(String path) throws CliException {
-        return exchange("GET", path, null, ApiReply::document);
-    }
-
-    /** As {@link #get}, for one of many requests in a row: waits while the node limits their rate. */
-    public JsonNode getPatiently(String path) throws CliException {
-        return whileLimited(() -> get(path));
     }
 
     /** One request. */
@@ -179,27 +161,14 @@ public final class AdminClient {
         }
     }
 
-    /** Calls an operation without request fields once, and returns the response whatever its status. */
-    public ApiReply fetch(AdminOperation operation) throws CliException {
-        try (RequestBody empty = new RequestBody()) {
-            return fetch(operation, empty);
-        }
-    }
-
-    /** The same with request fields. The caller closes {@code body}. */
-    public ApiReply fetch(AdminOperation operation, RequestBody body) throws CliException {
-        HttpMethod method = operation.method();
-        return exchange(method.name(), operation.pathWith(), method.hasBody() ? body : null, reply -> reply);
+    /** The metrics of the node, in the text format of Prometheus. */
+    public String metrics() throws CliException {
+        return exchange("GET", AdminOperation.METRICS_READ.path(), null, Map.of(), ApiReply::text);
     }
 
     /** Turns a response into the result of a call. */
     private interface ReplyReader<T> {
         T read(ApiReply reply) throws CliException;
-    }
-
-    private <T> T exchange(String method, String path, @Nullable RequestBody body, ReplyReader<T> reader)
-            throws CliException {
-        return exchange(method, path, body, Map.of(), reader);
     }
 
     private <T> T exchange(

@@ -1,26 +1,34 @@
 package io.craton.hsm.ops.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.ops.api.Problem;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
+import java.util.Objects;
 
 /** Maps a problem document of the API to an exit code and a message. */
 final class ApiErrors {
     private static final String TYPE = "urn:craton-hsm:problem:";
 
+    private static final String CURRENT_VERSION =
+            " Destroy the whole key with 'craton-admin key destroy --all-versions'."
+                    + " Or make another version current with 'key rotate' or 'key rotate --undo', and then destroy this one.";
+
     private ApiErrors() {}
 
-    static CliException of(int status, JsonNode problem) {
-        String type = problem.path("type").asText();
-        String kind = type.startsWith(TYPE) ? type.substring(TYPE.length()) : "";
-        String detail = problem.path("detail").asText();
-        String title = problem.path("title").asText("the node returned status " + status);
-        String message = detail.isEmpty() ? title : detail;
+    /** @param problem lacks all fields if a proxy has answered */
+    static CliException of(int status, Problem problem) {
+        String type = Objects.toString(problem.type(), "");
+        if (!type.startsWith(TYPE)) {
+            return new CliException(exitCode(status, ""), "the node returned status " + status);
+        }
+        String kind = type.substring(TYPE.length());
+        String advice = problem.is(KeyRefusal.CURRENT_VERSION) ? CURRENT_VERSION : advice(kind);
         return new CliException(
                 exitCode(status, kind),
-                PlainText.of(message) + advice(kind),
+                PlainText.of(problem.detail()) + advice,
                 kind,
-                problem.path("fault").asText());
+                Objects.toString(problem.fault(), ""));
     }
 
     /** For a refusal whose problem document was lost. */
@@ -60,6 +68,7 @@ final class ApiErrors {
                         + " PIN with 'craton-admin token unlock'.";
             case "unavailable", "outcome-unknown" -> " Run 'craton-admin status' to see which nodes are reachable.";
             case "ambiguous-name" -> " Give --handle N instead of the name.";
+            case "name-taken" -> " Choose another label or ID, or replace that key with 'craton-admin key rotate'.";
             case "sealed" -> " Run 'craton-admin unseal'.";
             case "too-many-requests" -> " Wait a second and try again.";
             default -> "";

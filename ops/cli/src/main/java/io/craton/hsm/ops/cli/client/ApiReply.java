@@ -1,8 +1,10 @@
 package io.craton.hsm.ops.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.Problem;
+import io.craton.hsm.ops.api.operator.PendingApproval;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
@@ -10,12 +12,10 @@ import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 
 /** A response of the administration API. */
 public final class ApiReply {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final String endpoint;
     private final int status;
@@ -45,13 +45,6 @@ public final class ApiReply {
         return headerNames.stream().anyMatch(name::equalsIgnoreCase);
     }
 
-    /** The ID of the approval request, if the change waits for one. */
-    public Optional<String> pendingApproval() throws CliException {
-        return status == HttpURLConnection.HTTP_ACCEPTED
-                ? Optional.of(json().path("approval").asText())
-                : Optional.empty();
-    }
-
     /** The text of a successful response. */
     public String text() throws CliException {
         requireSuccess();
@@ -59,9 +52,11 @@ public final class ApiReply {
     }
 
     /** The JSON document of a response with any status. */
-    public JsonNode json() throws CliException {
+    private JsonNode json() throws CliException {
         try {
-            return body.length == 0 ? JsonNodeFactory.instance.objectNode() : JSON.readValue(body, JsonNode.class);
+            return body.length == 0
+                    ? JsonNodeFactory.instance.objectNode()
+                    : ApiJson.MAPPER.readValue(body, JsonNode.class);
         } catch (IOException e) {
             throw new CliException(
                     ExitCode.FAILED,
@@ -71,13 +66,14 @@ public final class ApiReply {
     }
 
     private void requireSuccess() throws CliException {
-        if (status >= 300) {
-            throw ApiErrors.of(status, json());
+        // A failed health check has an error status, but its usual body.
+        if (status >= 300 && !json().has("ok")) {
+            throw ApiErrors.of(status, Response.read(json(), Problem.class).value());
         }
         if (status == HttpURLConnection.HTTP_ACCEPTED) {
-            throw new CliException(
-                    ExitCode.APPROVAL_PENDING,
-                    PlainText.of(json().path("words").asText("the change requires approval by other operators")));
+            PendingApproval pending =
+                    Response.read(json(), PendingApproval.class).value();
+            throw CliException.pending(PlainText.of(pending.words()), pending.approval());
         }
     }
 }

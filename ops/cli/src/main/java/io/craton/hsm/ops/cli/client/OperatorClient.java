@@ -1,14 +1,11 @@
 package io.craton.hsm.ops.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
 import io.craton.hsm.ops.program.CliException;
-import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The administration API of one node for other programs, with an operator's certificate. Thread-safe. */
@@ -26,31 +23,13 @@ public final class OperatorClient {
     /**
      * Calls an operation once.
      *
-     * @param fields of the request: strings, lists of strings, integers, booleans, and secrets as {@code char[]}
-     * @return the response; empty if the change now waits for approval
+     * @throws CliException also if the change now waits for approval
      */
-    public Optional<JsonNode> call(AdminOperation operation, Map<String, ?> fields, Object... pathValues)
+    public <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q request, Object... pathValues)
             throws CliException {
-        AdminClient client = new AdminClient(settings, Optional.empty());
-        try (RequestBody body = new RequestBody()) {
-            fields.forEach((name, value) -> {
-                switch (value) {
-                    case Integer number -> body.put(name, number.longValue());
-                    case char[] secret -> body.secret(name, secret);
-                    case Boolean flag -> body.put(name, flag.booleanValue());
-                    case String text -> body.put(name, text);
-                    case List<?> texts ->
-                        body.put(name, texts.stream().map(String.class::cast).toList());
-                    default -> throw new IllegalArgumentException("the field " + name + " has an unsupported type");
-                }
-            });
-            return Optional.of(client.send(operation, body, pathValues));
-        } catch (CliException e) {
-            if (e.exitCode() == ExitCode.APPROVAL_PENDING) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return new AdminClient(settings, Optional.empty())
+                .call(endpoint, request, pathValues)
+                .value();
     }
 
     /**

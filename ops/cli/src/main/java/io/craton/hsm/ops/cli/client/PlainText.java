@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.cli.client;
 
+import java.util.List;
+import java.util.stream.Collectors;
+
 /** Sanitises untrusted text for a terminal, so that a label cannot move the cursor or start a new line. */
 public final class PlainText {
     private PlainText() {}
@@ -9,6 +12,11 @@ public final class PlainText {
                 .map(point -> isPlain(point) ? point : '?')
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
+    }
+
+    /** The sanitised lines, each with its line break. */
+    public static String lines(List<String> lines) {
+        return lines.stream().map(line -> of(line) + System.lineSeparator()).collect(Collectors.joining());
     }
 
     private static boolean isPlain(int point) {

@@ -88,8 +88,13 @@ public final class RequestBody implements AutoCloseable {
         return this;
     }
 
-    public boolean isEmpty() {
-        return length == 1;
+    /** Adds an object. {@code fields} adds its fields to this body. */
+    RequestBody object(String field, Runnable fields) {
+        name(field);
+        append('{');
+        fields.run();
+        append('}');
+        return this;
     }
 
     private RequestBody quoted(char[] value) {

@@ -51,6 +51,7 @@ public final class RequestFields {
                 case Number number -> body.put(name, number.longValue());
                 case Boolean flag -> body.put(name, flag.booleanValue());
                 case Pin secret -> body.take(name, secret.copy());
+                case Record nested -> body.object(name, () -> writeFields(nested, body));
                 case List<?> list
                 when list.stream().allMatch(Record.class::isInstance) ->
                     body.objects(name, list, it -> writeFields((Record) it, body));

@@ -1,7 +1,8 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterApi.Alerts;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.AlertText;
 import io.craton.hsm.ops.program.CliException;
@@ -20,9 +21,9 @@ import picocli.CommandLine.Command;
 public final class AlertsCommand extends AdminCommand {
     @Override
     public Integer call() throws CliException {
-        JsonNode alerts = client().readPreferring(
-                        AdminOperation.ALERT_LIST, it -> AlertText.exitCode(it) != ExitCode.UNAVAILABLE);
-        print(alerts, () -> AlertText.details(alerts));
-        return AlertText.exitCode(alerts);
+        Response<Alerts> alerts = client().readPreferring(
+                        ClusterApi.ALERTS, it -> AlertText.exitCode(it.alerts()) != ExitCode.UNAVAILABLE);
+        show(alerts, it -> AlertText.details(it.alerts()));
+        return AlertText.exitCode(alerts.value().alerts());
     }
 }

@@ -1,14 +1,12 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.ops.api.backup.BackupApi;
+import io.craton.hsm.ops.api.backup.BackupApi.BackupList;
+import io.craton.hsm.ops.api.backup.BackupApi.StoredBackup;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.PlainText;
-import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.BackupDownload;
@@ -17,6 +15,7 @@ import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,10 +43,9 @@ public final class BackupCommands {
     private BackupCommands() {}
 
     private static AdminClient.Attempt<String> status(AdminClient client) {
-        return () -> client.ofSameNode()
-                .call(AdminOperation.BACKUP_LIST)
-                .at("/progress/0")
-                .asText("Waiting for the node");
+        return () -> client.ofSameNode().call(BackupApi.LIST).value().progress().stream()
+                .findFirst()
+                .orElse("Waiting for the node");
     }
 
     @Command(
@@ -65,15 +63,12 @@ public final class BackupCommands {
         @Override
         public Integer call() throws CliException {
             progress("Creating backup...");
-            try (RequestBody body = local ? new RequestBody().put("local", true) : new RequestBody()) {
-                AdminClient client = client().patient();
-                JsonNode made = withProgress(() -> client.send(AdminOperation.BACKUP_CREATE, body), status(client));
-                return done(
-                        made,
-                        "Created " + made.path("file").asText() + " on "
-                                + made.path("node").asText() + " ("
-                                + made.path("bytes").asLong() + " bytes).");
-            }
+            AdminClient client = client().patient();
+            return report(
+                    withProgress(
+                            () -> client.call(BackupApi.CREATE, new BackupApi.BackupRequest(local ? true : null)),
+                            status(client)),
+                    made -> "Created " + made.file() + " on " + made.node() + " (" + made.bytes() + " bytes).");
         }
     }
 
@@ -137,42 +132,35 @@ public final class BackupCommands {
     static final class ListAll extends AdminCommand {
         @Override
         public Integer call() throws CliException {
-            JsonNode list = client().patient().call(AdminOperation.BACKUP_LIST);
-            print(list, () -> heading(list) + table(list.path("backups")));
-            if (list.path("total").asInt() == 0) {
+            Response<BackupList> list = client().patient().call(BackupApi.LIST);
+            show(list, it -> heading(it) + table(it.backups()));
+            if (list.value().total() == 0) {
                 note("Other nodes may have backups in their own directories. Ask them with --endpoint.");
             }
             return ExitCode.OK;
         }
 
-        private static String heading(JsonNode list) {
-            JsonNode schedule = list.path("schedule");
-            long seconds = schedule.path("intervalSeconds").asLong();
-            String next =
-                    schedule.has("next") ? "next at " + schedule.path("next").asText() : "starts when this node serves";
+        private static String heading(BackupList list) {
+            BackupApi.Schedule schedule = list.schedule();
+            long seconds = schedule.intervalSeconds();
+            String next = schedule.next() != null ? "next at " + schedule.next() : "starts when this node serves";
             return Stream.of(
-                            "Destination: " + list.path("destination").asText() + " (node "
-                                    + list.path("node").asText() + ")",
+                            "Destination: " + list.destination() + " (node " + list.node() + ")",
                             "Schedule:    " + (seconds == 0 ? "none" : "every " + seconds + " s, " + next),
-                            schedule.has("problem")
-                                    ? "Problem:     " + schedule.path("problem").asText()
-                                    : "",
-                            list.path("progress").isEmpty()
+                            schedule.problem() != null ? "Problem:     " + schedule.problem() : "",
+                            list.progress().isEmpty()
                                     ? ""
-                                    : "In progress: " + list.at("/progress/0").asText(),
-                            "Backups:     " + list.path("total").asInt())
+                                    : "In progress: " + list.progress().getFirst(),
+                            "Backups:     " + list.total())
                     .filter(line -> !line.isEmpty())
                     .map(line -> PlainText.of(line) + "\n")
                     .collect(Collectors.joining());
         }
     }
 
-    private static String table(JsonNode backups) {
+    private static String table(List<StoredBackup> backups) {
         TextTable table = new TextTable("NAME", "CREATED", "BYTES");
-        backups.forEach(it -> table.row(
-                it.path("name").asText(),
-                it.path("created").asText(),
-                it.path("bytes").asText()));
+        backups.forEach(it -> table.row(it.name(), it.created(), it.bytes()));
         return backups.isEmpty() ? "" : "\n" + table;
     }
 
@@ -184,9 +172,10 @@ public final class BackupCommands {
         final String name(AdminClient client) throws CliException {
             String chosen = name != null
                     ? name
-                    : client.call(AdminOperation.BACKUP_LIST)
-                            .at("/backups/0/name")
-                            .asText();
+                    : client.call(BackupApi.LIST).value().backups().stream()
+                            .map(StoredBackup::name)
+                            .findFirst()
+                            .orElse("");
             if (chosen.isEmpty()) {
                 throw new CliException(ExitCode.FAILED, "there is no backup; run 'craton-admin backup create'");
             }
@@ -205,6 +194,8 @@ public final class BackupCommands {
                 "Example: craton-admin backup download --out prod.backup"
             })
     static final class Download extends OfBackup {
+        record Saved(String name, String file, long bytes) {}
+
         @Option(names = "--out", paramLabel = "FILE", description = "A new file (default: the name of the backup).")
         private @Nullable Path out;
 
@@ -214,15 +205,8 @@ public final class BackupCommands {
             String name = name(client);
             Path file = out == null ? Path.of(name) : out;
             BackupDownload.requireNew(file);
-            long bytes =
-                    BackupDownload.save(this, client, AdminOperation.BACKUP_DOWNLOAD, name, file, Optional.empty());
-            return done(
-                    JsonNodeFactory.instance
-                            .objectNode()
-                            .put("name", name)
-                            .put("file", file.toString())
-                            .put("bytes", bytes),
-                    "Saved " + file + " (" + bytes + " bytes).");
+            long bytes = BackupDownload.save(this, client, BackupApi.DOWNLOAD, name, file, Optional.empty());
+            return done(new Saved(name, file.toString(), bytes), "Saved " + file + " (" + bytes + " bytes).");
         }
     }
 
@@ -238,9 +222,9 @@ public final class BackupCommands {
         public Integer call() throws CliException {
             AdminClient client = client().patient();
             progress("Verifying...");
-            JsonNode verified =
-                    withProgress(() -> client.call(AdminOperation.BACKUP_VERIFY, name(client)), status(client));
-            return done(verified, verified.path("words").asText());
+            return report(
+                    withProgress(() -> client.call(BackupApi.VERIFY, new Nothing(), name(client)), status(client)),
+                    BackupApi.Verified::words);
         }
     }
 
@@ -271,17 +255,9 @@ public final class BackupCommands {
             if (!dryRun) {
                 confirmation.require(() -> "This deletes old backups permanently. To see which, use --dry-run.");
             }
-            try (RequestBody body = new RequestBody().put("dryRun", dryRun)) {
-                if (keepCount != null) {
-                    body.put("keepCount", keepCount);
-                }
-                if (keepDays != null) {
-                    body.put("keepDays", keepDays);
-                }
-                JsonNode result = client.send(AdminOperation.BACKUP_EXPIRE, body);
-                print(result, () -> PlainText.of(result.path("words").asText()) + "\n" + table(result.path("expired")));
-                return ExitCode.OK;
-            }
+            return show(
+                    client.call(BackupApi.EXPIRE, new BackupApi.ExpireRequest(keepCount, keepDays, dryRun)),
+                    it -> PlainText.of(it.words()) + "\n" + table(it.expired()));
         }
     }
 }

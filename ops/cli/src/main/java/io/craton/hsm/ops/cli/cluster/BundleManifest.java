@@ -1,15 +1,14 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** The table of contents of a support bundle: what was collected, what is missing, and why. */
 final class BundleManifest {
@@ -20,34 +19,30 @@ final class BundleManifest {
         results.add(result);
     }
 
-    ObjectNode document() {
-        ObjectNode document = JsonNodeFactory.instance.objectNode();
-        document.put("created", created.toString()).put("version", ProgramVersion.number());
-        ArrayNode endpoints = document.putArray("endpoints");
-        for (NodeCollector.Result result : results) {
-            ObjectNode entry = endpoints.addObject().put("endpoint", result.endpoint());
-            entry.put("node", result.node().orElse(null)).put("directory", result.directory());
-            result.files().forEach(entry.putArray("files")::add);
-            ArrayNode missing = entry.putArray("missing");
-            result.missing()
-                    .forEach(it -> missing.addObject().put("what", it.what()).put("reason", it.reason()));
-        }
-        membersNotReached().forEach(document.putArray("membersNotReached")::add);
-        return document;
+    /** @param file absent in the bundle itself */
+    record Contents(
+            Instant created,
+            String version,
+            List<NodeCollector.Result> endpoints,
+            Set<String> membersNotReached,
+            @Nullable String file) {}
+
+    Contents contents(@Nullable String file) {
+        return new Contents(created, ProgramVersion.number(), results, membersNotReached(), file);
     }
 
     /** Members of the cluster that are down, or whose address is not among the endpoints. */
     private Set<String> membersNotReached() {
         Set<String> members = new TreeSet<>();
         results.forEach(result -> members.addAll(result.members()));
-        results.forEach(result -> result.node().ifPresent(members::remove));
+        results.forEach(result -> members.remove(Objects.toString(result.node(), "")));
         return members;
     }
 
     /** The API does not report the addresses of other nodes, so the user has to fill them in. */
     private List<String> adviceOnMembers(Set<String> members) {
         String names = String.join(", ", members);
-        if (results.stream().anyMatch(result -> result.node().isEmpty())) {
+        if (results.stream().anyMatch(result -> result.node() == null)) {
             return List.of("Members not reached: " + names + ". Check that --endpoint lists all nodes.");
         }
         List<String> endpoints = new ArrayList<>();
@@ -64,7 +59,7 @@ final class BundleManifest {
         List<String> lines = new ArrayList<>();
         for (NodeCollector.Result result : results) {
             lines.add(result.endpoint()
-                    + result.node().map(name -> " (" + name + ")").orElse("")
+                    + (result.node() == null ? "" : " (" + result.node() + ")")
                     + (result.missing().isEmpty() ? ": complete" : ": incomplete"));
             result.missing().forEach(it -> lines.add("  missing " + it.what() + ": " + it.reason()));
         }
@@ -72,11 +67,9 @@ final class BundleManifest {
         if (!members.isEmpty()) {
             lines.addAll(adviceOnMembers(members));
         }
-        if (results.stream().anyMatch(result -> result.node().isEmpty())) {
+        if (results.stream().anyMatch(result -> result.node() == null)) {
             lines.add("For a node that does not answer, also save its log: journalctl -u craton-hsm, or kubectl logs.");
         }
-        StringBuilder text = new StringBuilder();
-        lines.forEach(line -> text.append(PlainText.of(line)).append(System.lineSeparator()));
-        return text.toString();
+        return PlainText.lines(lines);
     }
 }

@@ -1,15 +1,14 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.shares.InvalidShareException;
 import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.CeremonyReport;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.SignedTranscript;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
@@ -19,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -105,7 +105,7 @@ public final class CeremonyCommands {
             try (Share share = options.read()) {
                 note("This is " + share + "; " + share.threshold() + " shares unseal.");
                 String code = ShareEnvelope.confirmation(share);
-                return done(JsonNodeFactory.instance.objectNode().put("confirmation", code), code);
+                return done(Map.of("confirmation", code), code);
             }
         }
     }
@@ -141,22 +141,21 @@ public final class CeremonyCommands {
         @Override
         public Integer call() throws CliException {
             Path file = signTranscript(client(), directory);
-            return done(
-                    JsonNodeFactory.instance.objectNode().put("transcript", file.toString()), "Wrote " + file + ".");
+            return done(Map.of("transcript", file.toString()), "Wrote " + file + ".");
         }
     }
 
     /** Writes the transcript and its signature into the directory of a ceremony, and returns the transcript's path. */
     static Path signTranscript(AdminClient client, Path directory) throws CliException {
         Path transcript = directory.resolve("transcript.json");
-        try (RequestBody body = new RequestBody()) {
+        try {
             byte[] report = CeremonyPlan.bytes(directory.resolve(CeremonyDirectory.REPORT));
-            JsonNode signed = client.send(
-                    AdminOperation.CEREMONY_SIGN, body.put("report", new String(report, StandardCharsets.UTF_8)));
-            PrivateFile.replace(transcript, signed.path("transcript").asText().getBytes(StandardCharsets.UTF_8));
+            SignedTranscript signed = client.call(
+                            ClusterKeyApi.CEREMONY_SIGN, new CeremonyReport(new String(report, StandardCharsets.UTF_8)))
+                    .value();
+            PrivateFile.replace(transcript, signed.transcript().getBytes(StandardCharsets.UTF_8));
             PrivateFile.replace(
-                    directory.resolve("transcript.pem"),
-                    signed.path("statement").asText().getBytes(StandardCharsets.US_ASCII));
+                    directory.resolve("transcript.pem"), signed.statement().getBytes(StandardCharsets.US_ASCII));
             return transcript;
         } catch (IOException e) {
             throw new CliException(ExitCode.FAILED, FileErrors.describe(e));

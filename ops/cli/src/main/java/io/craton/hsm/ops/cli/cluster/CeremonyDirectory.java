@@ -1,12 +1,10 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.cli.cluster.CeremonyPlan.Custodian;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
@@ -36,6 +34,22 @@ final class CeremonyDirectory {
     private final ShareSet set;
     private final Instant started = now();
     private final List<Delivery> deliveries = new ArrayList<>();
+
+    private record Report(
+            String title,
+            String planSha256,
+            Instant started,
+            String shareSet,
+            List<CustodianReport> custodians,
+            List<String> witnesses) {}
+
+    private record CustodianReport(
+            String name,
+            int share,
+            String publicKeySha256,
+            String shareFileSha256,
+            @Nullable Instant confirmed,
+            int wrongConfirmations) {}
 
     private static final class Delivery {
         final Custodian custodian;
@@ -113,23 +127,18 @@ final class CeremonyDirectory {
 
     /** Records what this program saw, so that a transcript can be signed even if the program dies after the switch. */
     void writeReport() throws IOException {
-        ObjectNode report = JsonNodeFactory.instance
-                .objectNode()
-                .put("title", plan.title())
-                .put("planSha256", plan.sha256())
-                .put("started", started.toString())
-                .put("shareSet", set.encoded().toHex());
-        ArrayNode custodians = report.putArray("custodians");
-        deliveries.forEach(delivery -> custodians
-                .addObject()
-                .put("name", delivery.custodian.name())
-                .put("share", delivery.number)
-                .put("publicKeySha256", delivery.custodian.fingerprint())
-                .put("shareFileSha256", delivery.fileSha256)
-                .put("confirmed", String.valueOf(delivery.confirmed))
-                .put("wrongConfirmations", delivery.wrongCodes));
-        plan.witnesses().forEach(report.putArray("witnesses")::add);
-        PrivateFile.replace(directory.resolve(REPORT), report.toString().getBytes(StandardCharsets.UTF_8));
+        List<CustodianReport> custodians = deliveries.stream()
+                .map(it -> new CustodianReport(
+                        it.custodian.name(),
+                        it.number,
+                        it.custodian.fingerprint(),
+                        it.fileSha256,
+                        it.confirmed,
+                        it.wrongCodes))
+                .toList();
+        Report report =
+                new Report(plan.title(), plan.sha256(), started, set.encoded().toHex(), custodians, plan.witnesses());
+        PrivateFile.replace(directory.resolve(REPORT), ApiJson.MAPPER.writeValueAsBytes(report));
     }
 
     private static Instant now() {

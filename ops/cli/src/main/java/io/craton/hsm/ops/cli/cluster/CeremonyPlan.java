@@ -3,7 +3,10 @@ package io.craton.hsm.ops.cli.cluster;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.keyring.ProtectionMethod;
@@ -27,7 +30,10 @@ import java.security.spec.InvalidKeySpecException;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The declarative file of a key ceremony ({@code docs/operate/key-ceremonies.md}).
@@ -54,6 +60,20 @@ record CeremonyPlan(
         }
     }
 
+    /** The file as it was written, before it is checked. */
+    private record PlanFile(
+            @Nullable String title,
+            @Nullable String cluster,
+            @Nullable String protection,
+            @Nullable Integer threshold,
+            @Nullable List<@Nullable CustodianEntry> custodians,
+            @Nullable List<@Nullable String> witnesses) {
+        static final PlanFile EMPTY = new PlanFile(null, null, null, null, null, null);
+    }
+
+    private record CustodianEntry(
+            @Nullable String name, @Nullable String publicKey) {}
+
     /** A mistake in the file. */
     private static final class InvalidPlanException extends Exception {
         private static final long serialVersionUID = 1;
@@ -66,12 +86,30 @@ record CeremonyPlan(
     static CeremonyPlan read(Path file) throws CliException {
         try {
             byte[] bytes = bytes(file);
-            JsonNode plan = JsonMapper.builder()
+            PlanFile plan = JsonMapper.builder()
                     .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION, JsonParser.Feature.ALLOW_COMMENTS)
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+                    .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
                     .build()
-                    .readTree(bytes);
-            return of(plan, file, Sha256.hex(bytes));
+                    .readValue(bytes, PlanFile.class);
+            return of(Objects.requireNonNullElse(plan, PlanFile.EMPTY), file, Sha256.hex(bytes));
+        } catch (UnrecognizedPropertyException e) {
+            String known = e.getKnownPropertyIds().stream()
+                    .map(String::valueOf)
+                    .sorted()
+                    .collect(Collectors.joining(", "));
+            throw new CliException(
+                    ExitCode.USAGE,
+                    PlainText.of(file + ": unknown field " + e.getPropertyName() + "; expected one of " + known));
+        } catch (MismatchedInputException e) {
+            String field = e.getPath().stream()
+                    .map(JsonMappingException.Reference::getFieldName)
+                    .filter(Objects::nonNull)
+                    .collect(Collectors.joining("."));
+            throw new CliException(
+                    ExitCode.USAGE,
+                    file + ": " + (field.isEmpty() ? "expected one JSON object" : field + " has the wrong type"));
         } catch (JsonProcessingException e) {
             throw new CliException(
                     ExitCode.USAGE,
@@ -83,39 +121,40 @@ record CeremonyPlan(
         }
     }
 
-    private static CeremonyPlan of(JsonNode plan, Path file, String sha256) throws InvalidPlanException, IOException {
-        requireKnown(plan, List.of("title", "cluster", "protection", "threshold", "custodians", "witnesses"));
-        ProtectionMethod method = ProtectionMethod.named(plan.path("protection").asText("shares"))
+    private static CeremonyPlan of(PlanFile plan, Path file, String sha256) throws InvalidPlanException, IOException {
+        ProtectionMethod method = ProtectionMethod.named(Objects.requireNonNullElse(plan.protection(), "shares"))
                 .filter(named -> named == ProtectionMethod.SHARES || named.usesDevice())
                 .orElseThrow(() -> new InvalidPlanException("protection must be shares, tpm or pkcs11"));
-        if (!plan.path("threshold").isInt() || !plan.path("custodians").isArray()) {
+        if (plan.threshold() == null || plan.custodians() == null) {
             throw new InvalidPlanException("threshold (a number) and custodians (a list) are required");
         }
-        int threshold = plan.path("threshold").asInt();
-        ShareSet.requireSizes(threshold, plan.path("custodians").size());
+        int threshold = plan.threshold();
+        ShareSet.requireSizes(threshold, plan.custodians().size());
         return new CeremonyPlan(
-                text(plan.path("title"), "title"),
-                text(plan.path("cluster"), "cluster"),
+                text(plan.title(), "title"),
+                text(plan.cluster(), "cluster"),
                 method,
                 threshold,
-                custodians(plan.path("custodians"), file),
-                witnesses(plan.path("witnesses")),
+                custodians(plan.custodians(), file),
+                plan.witnesses() == null ? List.of() : witnesses(plan.witnesses()),
                 sha256);
     }
 
-    private static List<Custodian> custodians(JsonNode entries, Path file) throws InvalidPlanException, IOException {
+    private static List<Custodian> custodians(List<@Nullable CustodianEntry> entries, Path file)
+            throws InvalidPlanException, IOException {
         List<Custodian> custodians = new ArrayList<>();
-        for (JsonNode entry : entries) {
-            requireKnown(entry, List.of("name", "publicKey"));
-            String name = text(entry.path("name"), "the name of a custodian");
+        for (CustodianEntry entry : entries) {
+            if (entry == null) {
+                throw new InvalidPlanException("a custodian needs a name and publicKey");
+            }
+            String name = text(entry.name(), "the name of a custodian");
             if (!name.matches("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}")) {
                 throw new InvalidPlanException("custodian " + name + ": use up to 64 letters, digits and . _ @ -");
             }
-            if (!entry.path("publicKey").isTextual()) {
+            if (entry.publicKey() == null) {
                 throw new InvalidPlanException("custodian " + name + " needs publicKey, the path of a PEM file");
             }
-            Custodian custodian = new Custodian(
-                    name, publicKey(file.resolveSibling(entry.path("publicKey").asText())));
+            Custodian custodian = new Custodian(name, publicKey(file.resolveSibling(entry.publicKey())));
             for (Custodian other : custodians) {
                 if (other.name().equalsIgnoreCase(name) || other.key().equals(custodian.key())) {
                     throw new InvalidPlanException(
@@ -127,12 +166,12 @@ record CeremonyPlan(
         return List.copyOf(custodians);
     }
 
-    private static List<String> witnesses(JsonNode entries) throws InvalidPlanException {
-        if (!entries.isMissingNode() && (!entries.isArray() || entries.size() > MAX_WITNESSES)) {
+    private static List<String> witnesses(List<@Nullable String> entries) throws InvalidPlanException {
+        if (entries.size() > MAX_WITNESSES) {
             throw new InvalidPlanException("witnesses must be a list of up to " + MAX_WITNESSES + " names");
         }
         List<String> names = new ArrayList<>();
-        for (JsonNode entry : entries) {
+        for (String entry : entries) {
             names.add(text(entry, "a witness"));
         }
         return List.copyOf(names);
@@ -167,18 +206,11 @@ record CeremonyPlan(
         throw new InvalidKeySpecException("its type is not supported");
     }
 
-    private static void requireKnown(JsonNode object, List<String> fields) throws InvalidPlanException {
-        for (var field : object.properties()) {
-            if (!fields.contains(field.getKey())) {
-                throw new InvalidPlanException(
-                        "unknown field " + field.getKey() + "; expected one of " + String.join(", ", fields));
-            }
-        }
-    }
-
-    private static String text(JsonNode value, String what) throws InvalidPlanException {
-        String text = value.isTextual() ? value.asText() : "";
-        if (text.isBlank() || text.length() > MAX_TEXT || !PlainText.of(text).equals(text)) {
+    private static String text(@Nullable String text, String what) throws InvalidPlanException {
+        if (text == null
+                || text.isBlank()
+                || text.length() > MAX_TEXT
+                || !PlainText.of(text).equals(text)) {
             throw new InvalidPlanException(what + " must be a line of 1 to " + MAX_TEXT + " characters");
         }
         return text;

@@ -1,15 +1,19 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.shares.ShareSet;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.CeremonyCheck;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.ProtectRequest;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.Protection;
+import io.craton.hsm.ops.api.cluster.ClusterView;
+import io.craton.hsm.ops.api.operator.ApprovalApi;
+import io.craton.hsm.ops.api.operator.ApprovalEntry;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.ApiReply;
 import io.craton.hsm.ops.cli.client.PlainText;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.TextTable;
@@ -21,7 +25,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -98,16 +101,15 @@ final class CeremonyRunCommand extends AdminCommand {
 
     /** Finds what would fail the ceremony after the custodians have done their part. */
     private static void checkCluster(AdminClient client, CeremonyPlan plan) throws CliException {
-        JsonNode status = client.call(AdminOperation.CLUSTER_SHOW);
-        String cluster = status.path("name").asText();
+        ClusterView status = client.call(ClusterApi.SHOW).value();
+        String cluster = status.name();
         if (!cluster.equals(plan.cluster())) {
             throw new CliException(
                     ExitCode.USAGE,
                     "the ceremony is for cluster " + plan.cluster() + ", but this is " + PlainText.of(cluster));
         }
-        try (RequestBody body = new RequestBody().put("method", plan.method().word())) {
-            var _ = client.send(AdminOperation.CEREMONY_CHECK, body);
-        }
+        client.call(
+                ClusterKeyApi.CEREMONY_CHECK, new CeremonyCheck(plan.method().word()));
         NewShares.adoptModeOf(status);
         for (CeremonyPlan.Custodian custodian : plan.custodians()) {
             try {
@@ -121,7 +123,7 @@ final class CeremonyRunCommand extends AdminCommand {
     private int run(AdminClient client, CeremonyPlan plan, Path directory)
             throws CliException, IOException, GeneralSecurityException, InterruptedException {
         deadlineNanos = System.nanoTime() + Duration.ofSeconds(timeoutSeconds).toNanos();
-        JsonNode switched;
+        Response<Protection> switched;
         try (ShareSet.Split split =
                 ShareSet.split(plan.threshold(), plan.custodians().size(), NewShares.random()::nextBytes)) {
             CeremonyDirectory files = new CeremonyDirectory(directory, plan, split);
@@ -140,33 +142,31 @@ final class CeremonyRunCommand extends AdminCommand {
         return finish(client, switched, directory);
     }
 
-    private JsonNode switchProtection(AdminClient client, CeremonyPlan plan, ShareSet.Split split)
+    private Response<Protection> switchProtection(AdminClient client, CeremonyPlan plan, ShareSet.Split split)
             throws CliException, InterruptedException {
-        try (RequestBody body = new RequestBody().put("method", plan.method().word())) {
-            NewShares.addTo(body, split.set(), split.shares());
-            ApiReply reply = client.fetch(AdminOperation.CLUSTER_KEY_PROTECT, body);
-            Optional<String> approval = reply.pendingApproval();
-            if (approval.isEmpty()) {
-                return reply.document();
+        try (Pin shares = NewShares.joined(split.shares())) {
+            ProtectRequest request = new ProtectRequest(
+                    plan.method().word(), null, split.set().encoded().toHex(), shares);
+            try {
+                return client.call(ClusterKeyApi.PROTECT, request);
+            } catch (CliException e) {
+                awaitApproval(client, e.approval().orElseThrow(() -> e));
+                return client.call(ClusterKeyApi.PROTECT, request);
             }
-            awaitApproval(client, approval.get());
-            return client.send(AdminOperation.CLUSTER_KEY_PROTECT, body);
         }
     }
 
     private void awaitApproval(AdminClient client, String approval) throws CliException, InterruptedException {
         note("Other operators must run 'craton-admin approval approve " + approval + "'. Waiting...");
         while (true) {
-            String state = client.getPatiently(AdminOperation.APPROVAL_SHOW.pathWith(approval))
-                    .path("state")
-                    .asText();
-            switch (state) {
-                case "approved" -> {
-                    return;
-                }
-                case "pending" -> pause("request " + approval + " was not approved");
-                default -> throw abandoned("request " + approval + " is " + state);
+            ApprovalEntry.State state = client.callPatiently(ApprovalApi.SHOW, new Nothing(), approval)
+                    .state();
+            if (state == ApprovalEntry.State.APPROVED) {
+                return;
+            } else if (state != ApprovalEntry.State.PENDING) {
+                throw abandoned("request " + approval + " is " + state.text());
             }
+            pause("request " + approval + " was not approved");
         }
     }
 
@@ -182,9 +182,9 @@ final class CeremonyRunCommand extends AdminCommand {
                 ExitCode.FAILED, PlainText.of(reason) + ". Nothing was changed, and the new shares are useless");
     }
 
-    private int finish(AdminClient client, JsonNode switched, Path directory)
+    private int finish(AdminClient client, Response<Protection> switched, Path directory)
             throws CliException, InterruptedException {
-        JsonNode protection;
+        Response<Protection> protection;
         Path transcript;
         try {
             protection = KeyProtectionCommands.awaitNodes(client, switched, NODES_TIMEOUT);
@@ -193,8 +193,8 @@ final class CeremonyRunCommand extends AdminCommand {
             note("Keep the shares. To get the transcript, run 'craton-admin ceremony transcript " + directory + "'.");
             throw e;
         }
-        print(protection, () -> KeyProtectionCommands.text(protection) + "\nWrote " + transcript + ".\n");
-        if (!protection.path("complete").asBoolean()) {
+        show(protection, it -> KeyProtectionCommands.text(it) + "\nWrote " + transcript + ".\n");
+        if (!protection.value().complete()) {
             note("Not every node has applied the change. Keep the earlier secret until all have.");
             return ExitCode.FAILED;
         }
@@ -218,19 +218,19 @@ final class CeremonyRunCommand extends AdminCommand {
                         : "") + "\n\n" + table;
     }
 
-    private static JsonNode document(CeremonyPlan plan) {
-        ObjectNode document = JsonNodeFactory.instance
-                .objectNode()
-                .put("title", plan.title())
-                .put("cluster", plan.cluster())
-                .put("protection", plan.method().word())
-                .put("threshold", plan.threshold());
-        ArrayNode custodians = document.putArray("custodians");
-        plan.custodians()
-                .forEach(custodian -> custodians
-                        .addObject()
-                        .put("name", custodian.name())
-                        .put("publicKeySha256", custodian.fingerprint()));
-        return document;
+    record CheckedPlan(
+            String title, String cluster, String protection, int threshold, List<CheckedCustodian> custodians) {}
+
+    record CheckedCustodian(String name, String publicKeySha256) {}
+
+    private static CheckedPlan document(CeremonyPlan plan) {
+        return new CheckedPlan(
+                plan.title(),
+                plan.cluster(),
+                plan.method().word(),
+                plan.threshold(),
+                plan.custodians().stream()
+                        .map(it -> new CheckedCustodian(it.name(), it.fingerprint()))
+                        .toList());
     }
 }

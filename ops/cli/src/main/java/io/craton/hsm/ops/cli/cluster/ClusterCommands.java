@@ -1,10 +1,12 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterView;
+import io.craton.hsm.ops.api.cluster.NodeApi;
 import io.craton.hsm.ops.cli.certificate.CertificateText;
 import io.craton.hsm.ops.cli.certificate.ClientCertificateCommands;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.Confirmation;
@@ -38,9 +40,9 @@ public final class ClusterCommands {
     static final class Status extends AdminCommand {
         @Override
         public Integer call() throws CliException {
-            JsonNode cluster = OverviewCommand.read(client());
-            print(cluster, () -> ClusterText.details(cluster));
-            return OverviewCommand.exitCode(cluster);
+            Response<ClusterView> cluster = OverviewCommand.read(client());
+            show(cluster, ClusterText::details);
+            return OverviewCommand.exitCode(cluster.value());
         }
     }
 
@@ -51,7 +53,7 @@ public final class ClusterCommands {
     static final class Certificates extends AdminCommand {
         @Override
         public Integer call() throws CliException {
-            JsonNode cluster = client().call(AdminOperation.CLUSTER_SHOW);
+            ClusterView cluster = client().call(ClusterApi.SHOW).value();
             print(CertificateText.document(cluster), () -> CertificateText.table(cluster));
             return CertificateText.anyRejected(cluster) ? ExitCode.FAILED : ExitCode.OK;
         }
@@ -72,9 +74,9 @@ public final class ClusterCommands {
         @Override
         public Integer call() throws CliException {
             progress("Transferring leadership of " + group + " to " + node + "...");
-            try (RequestBody body = new RequestBody().put("node", node)) {
-                return done(send(body, group), node + " is now the leader of " + group + ".");
-            }
+            return done(
+                    client().call(NodeApi.TRANSFER_LEADERSHIP, new NodeApi.LeaderRequest(node), group),
+                    node + " is now the leader of " + group + ".");
         }
     }
 
@@ -92,10 +94,8 @@ public final class ClusterCommands {
             confirmation.require(
                     () -> "This cannot be undone: afterwards, nodes cannot go back to the previous version.");
             progress("Checking the feature level of each node...");
-            JsonNode upgraded = request();
-            return done(
-                    upgraded,
-                    "The cluster is at feature level " + upgraded.path("level").asInt() + ".");
+            return report(
+                    client().call(ClusterApi.UPGRADE), it -> "The cluster is at feature level " + it.level() + ".");
         }
     }
 }

@@ -1,17 +1,19 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.KeyRing;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.RingKey;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.SealedWithOldKey;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
-import io.craton.hsm.ops.program.ExitCode;
 import java.time.Duration;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,51 +40,36 @@ final class ClusterKeyCommands {
     static final class Status extends AdminCommand {
         @Override
         public Integer call() throws CliException {
-            JsonNode keys = client().call(AdminOperation.CLUSTER_KEY_SHOW);
-            print(
-                    keys,
-                    () -> table(keys)
-                            + (keys.has("waitingFor")
-                                    ? "\n"
-                                            + PlainText.of(
-                                                    keys.path("waitingFor").asText()) + "\n"
-                                    : ""));
-            return ExitCode.OK;
+            return show(
+                    client().call(ClusterKeyApi.SHOW),
+                    keys -> table(keys)
+                            + (keys.waitingFor() == null ? "" : "\n" + PlainText.of(keys.waitingFor()) + "\n"));
         }
     }
 
-    private static String table(JsonNode keys) {
+    private static String table(KeyRing keys) {
         TextTable table = new TextTable("KEY", "STATE", "STORED BY", "USED EXCLUSIVELY BY");
-        for (JsonNode key : keys.path("keys")) {
-            String id = key.path("id").asText();
-            boolean added = key.has("storedBy");
-            table.row(
-                    id,
-                    state(keys, id),
-                    added ? ClusterText.joined(key.path("storedBy")) : "all",
-                    added ? ClusterText.joined(key.path("usedBy")) : "");
+        for (RingKey key : keys.keys()) {
+            String id = key.id();
+            boolean added = key.storedBy() != null;
+            table.row(id, state(keys, id), added ? key.storedBy() : "all", key.usedBy());
         }
-        return keys.path("left").isEmpty() ? table.toString() : table + "\n" + remaining(keys.path("left"));
+        return keys.left().isEmpty() ? table.toString() : table + "\n" + remaining(keys.left());
     }
 
-    private static String remaining(JsonNode remaining) {
+    private static String remaining(List<SealedWithOldKey> remaining) {
         TextTable table = new TextTable("OLD KEY IN USE ON", "GROUP", "RECORDS", "SNAPSHOTS", "LOG ENTRIES");
-        for (JsonNode replica : remaining) {
-            table.row(
-                    replica.path("node").asText(),
-                    replica.path("group").asText(),
-                    replica.path("records").asText(),
-                    replica.path("snapshots").asText(),
-                    replica.path("logEntries").asText());
+        for (SealedWithOldKey replica : remaining) {
+            table.row(replica.node(), replica.group(), replica.records(), replica.snapshots(), replica.logEntries());
         }
         return table.toString();
     }
 
-    private static String state(JsonNode keys, String id) {
-        if (id.equals(keys.path("active").asText())) {
+    private static String state(KeyRing keys, String id) {
+        if (id.equals(keys.active())) {
             return "active";
         }
-        return id.equals(keys.path("coming").asText()) ? "pending" : "old";
+        return id.equals(keys.coming()) ? "pending" : "old";
     }
 
     @Command(name = "begin")
@@ -94,8 +81,9 @@ final class ClusterKeyCommands {
         @Override
         public Integer call() throws CliException {
             progress("Generating key...");
-            JsonNode keys = request();
-            return done(keys, "Key " + keys.path("coming").asText() + " is being distributed to all nodes.");
+            return report(
+                    client().call(ClusterKeyApi.BEGIN),
+                    keys -> "Key " + keys.coming() + " is being distributed to all nodes.");
         }
     }
 
@@ -108,10 +96,9 @@ final class ClusterKeyCommands {
         @Override
         public Integer call() throws CliException {
             progress("Checking that all nodes have the key...");
-            JsonNode keys = request();
-            return done(
-                    keys,
-                    "All nodes now seal data with key " + keys.path("active").asText() + ".");
+            return report(
+                    client().call(ClusterKeyApi.ACTIVATE),
+                    keys -> "All nodes now seal data with key " + keys.active() + ".");
         }
     }
 
@@ -138,8 +125,9 @@ final class ClusterKeyCommands {
                     () ->
                             "This deletes the old cluster keys from all nodes. Older backups can then be restored only with a copy of the old key file.");
             awaitResealing(client);
-            JsonNode keys = client.call(AdminOperation.CLUSTER_KEY_FINISH);
-            return done(keys, "Key " + keys.path("active").asText() + " is now the only cluster key.");
+            return report(
+                    client.call(ClusterKeyApi.FINISH),
+                    keys -> "Key " + keys.active() + " is now the only cluster key.");
         }
 
         /** When the time is up, the refusal of the request says what is left. */
@@ -147,10 +135,8 @@ final class ClusterKeyCommands {
             long deadline = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
             String reported = "";
             while (System.nanoTime() - deadline < 0) {
-                String waiting = client.call(AdminOperation.CLUSTER_KEY_SHOW)
-                        .path("waitingFor")
-                        .asText();
-                if (waiting.isEmpty()) {
+                String waiting = client.call(ClusterKeyApi.SHOW).value().waitingFor();
+                if (waiting == null) {
                     return;
                 }
                 if (!waiting.equals(reported)) {

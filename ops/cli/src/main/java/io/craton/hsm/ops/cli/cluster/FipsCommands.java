@@ -1,11 +1,13 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterApi.NodeTests;
+import io.craton.hsm.ops.api.cluster.ClusterApi.SelfTests;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** The {@code fips} commands: backends and self-tests. */
@@ -22,11 +24,9 @@ public final class FipsCommands {
     static final class Status extends AdminCommand {
         @Override
         public Integer call() throws CliException {
-            JsonNode tests = client().call(AdminOperation.SELF_TEST_LIST);
-            print(tests, () -> SelfTestText.of(tests));
-            return ClusterText.stream(tests.path("nodes")).allMatch(FipsCommands::isUsable)
-                    ? ExitCode.OK
-                    : ExitCode.FAILED;
+            Response<SelfTests> tests = client().call(ClusterApi.SELF_TESTS);
+            show(tests, SelfTestText::of);
+            return tests.value().nodes().stream().allMatch(FipsCommands::isUsable) ? ExitCode.OK : ExitCode.FAILED;
         }
     }
 
@@ -37,14 +37,13 @@ public final class FipsCommands {
     static final class Test extends AdminCommand {
         @Override
         public Integer call() throws CliException {
-            JsonNode node = client().call(AdminOperation.SELF_TEST_RUN);
-            print(node, () -> SelfTestText.ofNode(node));
-            return isUsable(node) ? ExitCode.OK : ExitCode.FAILED;
+            Response<NodeTests> node = client().call(ClusterApi.RUN_SELF_TESTS);
+            show(node, it -> SelfTestText.tests(List.of(it)));
+            return isUsable(node.value()) ? ExitCode.OK : ExitCode.FAILED;
         }
     }
 
-    private static boolean isUsable(JsonNode node) {
-        return ClusterText.stream(node.path("backends"))
-                .allMatch(backend -> backend.path("usable").asBoolean());
+    private static boolean isUsable(NodeTests node) {
+        return node.backends().stream().allMatch(backend -> backend.usable());
     }
 }

@@ -1,12 +1,17 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.keyring.ProtectionMethod;
 import io.craton.hsm.core.shares.ShareSet;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.NodeProtection;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.ProtectRequest;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.Protection;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.PlainText;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.OperationCommand;
@@ -16,7 +21,6 @@ import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.SecretSource;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,52 +42,45 @@ final class KeyProtectionCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode protection = request();
-            print(protection, () -> text(protection));
-            return ExitCode.OK;
+            return show(client().call(ClusterKeyApi.PROTECTION_SHOW), KeyProtectionCommands::text);
         }
     }
 
-    static String text(JsonNode protection) {
+    static String text(Protection protection) {
         TextTable table = new TextTable("NODE", "KEY FILE", "PLAIN COPY", "STATE");
-        for (JsonNode node : protection.path("nodes")) {
+        for (NodeProtection node : protection.nodes()) {
             table.row(
-                    node.path("node").asText(),
-                    node.path("method").asText(),
-                    node.path("plainCopy").asBoolean() ? "yes" : "no",
-                    (node.path("sealed").asBoolean() ? "sealed, " : "") + state(node));
+                    node.node(),
+                    node.method(),
+                    node.plainCopy() ? "yes" : "no",
+                    (node.sealed() ? "sealed, " : "") + state(node));
         }
-        String heading = "Protection: " + protection.path("method").asText()
-                + (protection.has("recovery")
-                        ? ", recovery with " + protection.path("recovery").asText()
-                        : "")
-                + (protection.has("shareSet")
-                        ? " (" + protection.path("threshold").asText() + " of "
-                                + protection.path("shares").asText() + ", set "
-                                + protection.path("shareSet").asText() + ")"
+        String heading = "Protection: " + protection.method()
+                + (protection.recovery() != null ? ", recovery with " + protection.recovery() : "")
+                + (protection.shareSet() != null
+                        ? " (" + protection.threshold() + " of "
+                                + protection.shares() + ", set "
+                                + protection.shareSet() + ")"
                         : "");
         return PlainText.of(heading) + "\n\n" + table;
     }
 
-    private static String state(JsonNode node) {
-        if (node.has("problem")) {
-            return "switch failed: " + node.path("problem").asText();
+    private static String state(NodeProtection node) {
+        if (node.problem() != null) {
+            return "switch failed: " + node.problem();
         }
-        return node.path("current").asBoolean() ? "up to date" : "switch pending";
+        return node.current() ? "up to date" : "switch pending";
     }
 
     /** Waits until every node has applied the switch or has failed, and returns the last status. */
-    static JsonNode awaitNodes(AdminClient client, JsonNode switched, Duration timeout)
+    static Response<Protection> awaitNodes(AdminClient client, Response<Protection> switched, Duration timeout)
             throws CliException, InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        JsonNode protection = switched;
+        Response<Protection> protection = switched;
         while (System.nanoTime() - deadline < 0
-                && protection
-                        .path("nodes")
-                        .valueStream()
-                        .anyMatch(node -> !node.path("current").asBoolean() && !node.has("problem"))) {
+                && protection.value().nodes().stream().anyMatch(node -> !node.current() && node.problem() == null)) {
             Thread.sleep(POLL_INTERVAL);
-            protection = client.call(AdminOperation.CLUSTER_KEY_PROTECTION_SHOW);
+            protection = client.call(ClusterKeyApi.PROTECTION_SHOW);
         }
         return protection;
     }
@@ -140,16 +137,12 @@ final class KeyProtectionCommands {
             ProtectionMethod method = method();
             AdminClient client = client();
             confirmation.require(() -> consequence(method));
-            JsonNode switched;
-            try (RequestBody body = new RequestBody().put("method", method.word())) {
-                addSecret(method, body);
-                switched = client.send(AdminOperation.CLUSTER_KEY_PROTECT, body);
-            }
+            Response<Protection> switched = switchTo(method, client);
             progress("Waiting for the nodes to rewrite their key files...");
-            JsonNode protection = awaitNodes(client, switched, Duration.ofSeconds(waitSeconds));
-            print(protection, () -> text(protection));
-            advise(method, protection.path("complete").asBoolean());
-            return protection.path("complete").asBoolean() ? ExitCode.OK : ExitCode.FAILED;
+            Response<Protection> protection = awaitNodes(client, switched, Duration.ofSeconds(waitSeconds));
+            show(protection, KeyProtectionCommands::text);
+            advise(method, protection.value().complete());
+            return protection.value().complete() ? ExitCode.OK : ExitCode.FAILED;
         }
 
         private ProtectionMethod method() throws CliException {
@@ -181,25 +174,29 @@ final class KeyProtectionCommands {
             };
         }
 
-        private void addSecret(ProtectionMethod method, RequestBody body) throws CliException {
+        private Response<Protection> switchTo(ProtectionMethod method, AdminClient client) throws CliException {
             if (shareDirectory != null) {
                 ShareDirectory directory = new ShareDirectory(shareDirectory);
                 if (!directory.exists()) {
-                    NewShares.adoptModeOf(client().call(AdminOperation.CLUSTER_SHOW));
+                    NewShares.adoptModeOf(client.call(ClusterApi.SHOW).value());
                     directory.create(Objects.requireNonNullElse(threshold, 3), Objects.requireNonNullElse(shares, 5));
                 }
                 ShareSet set = directory.set();
                 if ((threshold != null && threshold != set.threshold()) || (shares != null && shares != set.count())) {
                     throw usage(shareDirectory + " has a set with other numbers; use an empty directory for a new set");
                 }
-                directory.addTo(body);
-            } else if (method != ProtectionMethod.FILE) {
-                char[] passphrase = SecretSource.readNew(
-                        passphraseFile,
-                        method.usesDevice() ? "Recovery passphrase" : "New passphrase",
-                        "--passphrase-file");
-                body.secret("passphrase", passphrase);
-                Arrays.fill(passphrase, '\0');
+                try (Pin all = directory.shares()) {
+                    return client.call(
+                            ClusterKeyApi.PROTECT,
+                            new ProtectRequest(
+                                    method.word(), null, set.encoded().toHex(), all));
+                }
+            }
+            String prompt = method.usesDevice() ? "Recovery passphrase" : "New passphrase";
+            try (Pin passphrase = method == ProtectionMethod.FILE
+                    ? null
+                    : new Pin(SecretSource.readNew(passphraseFile, prompt, "--passphrase-file"))) {
+                return client.call(ClusterKeyApi.PROTECT, new ProtectRequest(method.word(), passphrase, null, null));
             }
         }
 

@@ -1,12 +1,13 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.api.cluster.NodeApi;
+import io.craton.hsm.ops.api.cluster.NodeApi.ComponentLevel;
+import io.craton.hsm.ops.api.cluster.NodeApi.LogLevelRequest;
+import io.craton.hsm.ops.api.cluster.NodeApi.NodeLog;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
-import io.craton.hsm.ops.program.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,9 +28,7 @@ public final class LogCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode log = request();
-            print(log, () -> table(log));
-            return ExitCode.OK;
+            return show(client().call(NodeApi.LOG_SHOW), LogCommands::table);
         }
     }
 
@@ -62,22 +61,16 @@ public final class LogCommands {
 
         @Override
         public Integer call() throws CliException {
-            try (RequestBody body = new RequestBody().put("level", level).put("minutes", minutes)) {
-                JsonNode log = send(body, component);
-                print(log, () -> table(log));
-                return ExitCode.OK;
-            }
+            return show(
+                    client().call(NodeApi.LOG_SET_LEVEL, new LogLevelRequest(level, minutes), component),
+                    LogCommands::table);
         }
     }
 
-    private static String table(JsonNode log) {
+    private static String table(NodeLog log) {
         TextTable table = new TextTable("NODE", "COMPONENT", "LEVEL", "UNTIL");
-        for (JsonNode component : log.path("components")) {
-            table.row(
-                    log.path("node").asText(),
-                    component.path("component").asText(),
-                    component.path("level").asText(),
-                    component.path("until").asText("-"));
+        for (ComponentLevel component : log.components()) {
+            table.row(log.node(), component.component(), component.level(), component.until());
         }
         return table.toString();
     }

@@ -1,13 +1,12 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.cli.command.ClusterText;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.MechanismView;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
-import io.craton.hsm.ops.program.ExitCode;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,39 +30,40 @@ public final class MechanismCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode found = request();
-            if (inUse && found.path("mechanisms") instanceof ArrayNode all) {
-                all.removeIf(mechanism -> mechanism.path("uses").isEmpty());
-            }
-            print(found, () -> table(found));
-            return ExitCode.OK;
+            MechanismView all = client().call(ClusterApi.MECHANISMS).value();
+            MechanismView shown = new MechanismView(
+                    all.boundsMicros(),
+                    all.mechanisms().stream()
+                            .filter(it -> !inUse || !it.uses().isEmpty())
+                            .toList());
+            return show(Response.of(shown), List::table);
         }
 
-        private static String table(JsonNode found) {
+        private static String table(MechanismView found) {
             TextTable table = new TextTable(
                     "MECHANISM", "OPERATION", "KEY", "BACKENDS", "SUCCEEDED", "FAILED", "P50 US", "P99 US");
-            for (JsonNode mechanism : found.path("mechanisms")) {
-                for (JsonNode operation : mechanism.path("operations")) {
-                    JsonNode use = ClusterText.stream(mechanism.path("uses"))
-                            .filter(each -> each.path("operation").equals(operation))
+            for (MechanismView.Entry mechanism : found.mechanisms()) {
+                for (String operation : mechanism.operations()) {
+                    MechanismView.Use use = mechanism.uses().stream()
+                            .filter(each -> each.operation().equals(operation))
                             .findFirst()
-                            .orElse(mechanism.path("none"));
+                            .orElse(null);
                     table.row(
-                            mechanism.path("name").asText(),
-                            operation.asText(),
-                            mechanism.path("keyType").asText(),
-                            ClusterText.joined(mechanism.path("backends")),
-                            use.path("done").asText(),
-                            use.path("refused").asText(),
-                            micros(use.path("p50Micros")),
-                            micros(use.path("p99Micros")));
+                            mechanism.name(),
+                            operation,
+                            mechanism.keyType(),
+                            mechanism.backends(),
+                            use == null ? "" : use.done(),
+                            use == null ? "" : use.refused(),
+                            use == null ? "" : micros(use.p50Micros()),
+                            use == null ? "" : micros(use.p99Micros()));
                 }
             }
             return table.toString();
         }
 
-        static String micros(JsonNode micros) {
-            return micros.asDouble() <= 0 ? "" : String.format(Locale.ROOT, "%.0f", micros.asDouble());
+        static String micros(double micros) {
+            return micros <= 0 ? "" : String.format(Locale.ROOT, "%.0f", micros);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.TextTable;
 import java.util.Optional;
@@ -9,42 +9,36 @@ import java.util.Optional;
 final class MembersText {
     private MembersText() {}
 
-    static String of(JsonNode cluster) {
+    static String of(ClusterView cluster) {
         TextTable table = new TextTable("NODE", "STATE", "GROUP", "ROLE", "LAG", "LAST CONTACT");
-        for (JsonNode node : cluster.path("nodes")) {
-            String name = node.path("name").asText();
-            for (JsonNode group : cluster.path("groups")) {
-                Optional<JsonNode> member = member(group, name);
+        for (ClusterView.Node node : cluster.nodes()) {
+            String name = node.name();
+            for (ClusterView.Group group : cluster.groups()) {
+                Optional<ClusterView.Member> member = group.member(name);
                 table.row(
                         name,
                         ClusterText.state(node),
-                        group.path("name").asText(),
+                        group.name(),
                         role(group, name),
-                        member.map(it -> it.path("lagEntries").asText()).orElse(""),
+                        member.map(ClusterView.Member::lagEntries).orElse(null),
                         member.map(MembersText::contact).orElse(""));
             }
         }
         return table.toString();
     }
 
-    private static String contact(JsonNode member) {
-        long millis = member.path("lastContactMillis").asLong();
+    private static String contact(ClusterView.Member member) {
+        long millis = member.lastContactMillis();
         return millis < 0 ? "never" : millis + " ms ago";
     }
 
-    static Optional<JsonNode> member(JsonNode group, String name) {
-        return ClusterText.stream(group.path("members"))
-                .filter(member -> member.path("name").asText().equals(name))
-                .findFirst();
-    }
-
     /** The node's role in the group. */
-    static String role(JsonNode group, String name) {
-        if (group.path("members").isEmpty()) {
+    static String role(ClusterView.Group group, String name) {
+        if (group.members().isEmpty()) {
             return "unknown";
         }
-        return member(group, name)
-                .map(it -> it.path("role").asText() + (it.path("leaves").asBoolean() ? ", leaving" : ""))
+        return group.member(name)
+                .map(it -> it.role().text() + (it.leaves() ? ", leaving" : ""))
                 .orElse("not a member");
     }
 }

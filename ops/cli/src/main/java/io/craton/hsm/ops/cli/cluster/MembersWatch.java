@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.program.CliException;
@@ -33,11 +33,11 @@ final class MembersWatch {
     }
 
     /** @return the cluster status once the goal is reached */
-    JsonNode await() throws CliException {
+    ClusterView await() throws CliException {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         AdminClient client = command.client();
         while (true) {
-            Optional<JsonNode> cluster = poll(client);
+            Optional<ClusterView> cluster = poll(client);
             if (cluster.isPresent() && isReached(cluster.get())) {
                 return cluster.get();
             }
@@ -55,9 +55,9 @@ final class MembersWatch {
     }
 
     /** The polled node may be the one that is being removed; the next poll then goes to another node. */
-    private static Optional<JsonNode> poll(AdminClient client) throws CliException {
+    private static Optional<ClusterView> poll(AdminClient client) throws CliException {
         try {
-            return Optional.of(client.call(AdminOperation.CLUSTER_SHOW));
+            return Optional.of(client.call(ClusterApi.SHOW).value());
         } catch (CliException e) {
             if (e.exitCode() != ExitCode.UNAVAILABLE) {
                 throw e;
@@ -66,23 +66,22 @@ final class MembersWatch {
         }
     }
 
-    private boolean isReached(JsonNode cluster) {
-        for (JsonNode group : cluster.path("groups")) {
-            Optional<JsonNode> member = MembersText.member(group, name);
-            boolean votes =
-                    member.isPresent() && !member.get().path("role").asText().equals("learner");
-            if (group.path("members").isEmpty() || (goal == Goal.VOTER ? !votes : member.isPresent())) {
+    private boolean isReached(ClusterView cluster) {
+        for (ClusterView.Group group : cluster.groups()) {
+            Optional<ClusterView.Member> member = group.member(name);
+            boolean votes = member.filter(ClusterView.Member::voter).isPresent();
+            if (group.members().isEmpty() || (goal == Goal.VOTER ? !votes : member.isPresent())) {
                 return false;
             }
         }
-        return !cluster.path("groups").isEmpty();
+        return !cluster.groups().isEmpty();
     }
 
-    private void report(JsonNode cluster) {
+    private void report(ClusterView cluster) {
         StringBuilder line = new StringBuilder(name).append(':');
-        for (JsonNode group : cluster.path("groups")) {
+        for (ClusterView.Group group : cluster.groups()) {
             line.append(' ')
-                    .append(group.path("name").asText())
+                    .append(group.name())
                     .append(' ')
                     .append(MembersText.role(group, name))
                     .append(';');

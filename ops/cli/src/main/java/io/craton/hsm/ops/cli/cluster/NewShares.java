@@ -1,13 +1,12 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.shares.Share;
-import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.crypto.ApprovedProcess;
 import io.craton.hsm.crypto.backend.CryptoStartException;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.seal.StorageCrypto;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.nio.CharBuffer;
@@ -20,8 +19,8 @@ final class NewShares {
     private NewShares() {}
 
     /** Call it before shares are generated for the cluster with this status. */
-    static void adoptModeOf(JsonNode cluster) throws CliException {
-        if (cluster.path("approvedOnly").asBoolean()) {
+    static void adoptModeOf(ClusterView cluster) throws CliException {
+        if (cluster.approvedOnly()) {
             enterApprovedMode();
         }
     }
@@ -38,8 +37,8 @@ final class NewShares {
         return StorageCrypto.isValidated() ? ModuleRandom.secure() : new SecureRandom();
     }
 
-    /** Adds a set and its shares to a request. */
-    static void addTo(RequestBody body, ShareSet set, List<Share> shares) {
+    /** The shares, separated by commas. The caller closes the result. */
+    static Pin joined(List<Share> shares) {
         CharBuffer list = CharBuffer.allocate(shares.size() * (Share.MAX_TEXT_BYTES + 1));
         for (Share share : shares) {
             byte[] text = share.text();
@@ -49,12 +48,8 @@ final class NewShares {
             list.put(',');
             Arrays.fill(text, (byte) 0);
         }
-        char[] joined = Arrays.copyOf(list.array(), list.position() - 1);
-        try {
-            body.put("shareSet", set.encoded().toHex()).secret("shares", joined);
-        } finally {
-            Arrays.fill(list.array(), '\0');
-            Arrays.fill(joined, '\0');
-        }
+        Pin joined = new Pin(Arrays.copyOf(list.array(), list.position() - 1));
+        Arrays.fill(list.array(), '\0');
+        return joined;
     }
 }

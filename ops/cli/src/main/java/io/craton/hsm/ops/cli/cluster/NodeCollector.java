@@ -1,8 +1,9 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.craton.hsm.core.admin.AdminOperation;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.api.download.BundleArchive;
 import io.craton.hsm.ops.api.download.NodeBundle;
 import io.craton.hsm.ops.cli.certificate.CertificateText;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Adds the diagnostics of one endpoint to a support bundle. */
 final class NodeCollector {
@@ -27,8 +29,8 @@ final class NodeCollector {
     record Result(
             String endpoint,
             String directory,
-            Optional<String> node,
-            List<String> members,
+            @Nullable String node,
+            @JsonIgnore List<String> members,
             List<String> files,
             List<NodeBundle.Missing> missing) {}
 
@@ -52,22 +54,20 @@ final class NodeCollector {
     Result collect() {
         NodeBundle bundle = new NodeBundle(archive, directory);
         bundle.attempt("everything", () -> collect(bundle));
-        JsonNode cluster = bundle.cluster();
-        if (!cluster.isMissingNode()) {
-            bundle.add(
-                    "status.txt",
-                    String.join(
-                            "\n",
-                            ClusterText.overview(cluster),
-                            AlertText.details(cluster),
-                            MembersText.of(cluster),
-                            CertificateText.table(cluster)));
-        }
-        List<String> members = cluster.path("nodes")
-                .valueStream()
-                .map(it -> it.path("name").asText())
+        bundle.cluster()
+                .ifPresent(cluster -> bundle.add(
+                        "status.txt",
+                        String.join(
+                                "\n",
+                                ClusterText.overview(cluster),
+                                AlertText.details(cluster.alerts()),
+                                MembersText.of(cluster),
+                                CertificateText.table(cluster))));
+        List<String> members = bundle.cluster().stream()
+                .flatMap(cluster -> cluster.nodes().stream())
+                .map(ClusterView.Node::name)
                 .toList();
-        return new Result(endpoint, directory, bundle.node(), members, bundle.files(), bundle.missing());
+        return new Result(endpoint, directory, bundle.node().orElse(null), members, bundle.files(), bundle.missing());
     }
 
     private void collect(NodeBundle bundle) throws IOException {
@@ -77,21 +77,29 @@ final class NodeCollector {
             if (connection.failure().isPresent()) {
                 throw new IOException(connection.failure().get());
             }
-            AdminClient client = new AdminClient(settings, token);
-            bundle.collect(operation -> call(client, operation));
+            bundle.collect(new Source(new AdminClient(settings, token)));
         } catch (CliException e) {
             throw new IOException(e.getMessage(), e);
         }
     }
 
-    private static JsonNode call(AdminClient client, AdminOperation operation) throws IOException {
-        try {
-            if (operation == AdminOperation.METRICS_READ) {
-                return JsonNodeFactory.instance.textNode(client.fetch(operation).text());
+    private record Source(AdminClient client) implements NodeBundle.Source {
+        @Override
+        public <R extends Record> R call(Endpoint<Nothing, R> endpoint) throws IOException {
+            return ask(() -> client.call(endpoint)).value();
+        }
+
+        @Override
+        public String metrics() throws IOException {
+            return ask(client::metrics);
+        }
+
+        private static <T> T ask(AdminClient.Attempt<T> request) throws IOException {
+            try {
+                return request.make();
+            } catch (CliException e) {
+                throw new IOException(e.getMessage(), e);
             }
-            return NodeBundle.isHealthCheck(operation) ? client.fetch(operation).json() : client.call(operation);
-        } catch (CliException e) {
-            throw new IOException(e.getMessage(), e);
         }
     }
 }

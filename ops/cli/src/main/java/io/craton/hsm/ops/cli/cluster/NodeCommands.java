@@ -1,12 +1,10 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.NodeApi;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.program.CliException;
-import io.craton.hsm.ops.program.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,24 +62,15 @@ public final class NodeCommands {
 
         final void add(String name, Address address) throws CliException {
             progress("Adding " + name + "...");
-            try (RequestBody body = new RequestBody()
-                    .put("name", name)
-                    .put("host", address.host)
-                    .put("raftPort", address.raftPort)
-                    .put("actorPort", address.actorPort)) {
-                progress(client().send(AdminOperation.NODE_ADD, body)
-                        .path("words")
-                        .asText());
-            }
+            var request = new NodeApi.AddRequest(name, address.host, address.raftPort, address.actorPort);
+            progress(client().call(NodeApi.ADD, request).value().words());
         }
 
         final void remove(String name, boolean force) throws CliException {
             progress("Removing " + name + "...");
-            try (RequestBody body = new RequestBody().put("force", force)) {
-                progress(client().send(AdminOperation.NODE_REMOVE, body, name)
-                        .path("words")
-                        .asText());
-            }
+            progress(client().call(NodeApi.REMOVE, new NodeApi.RemoveRequest(force), name)
+                    .value()
+                    .words());
         }
 
         /**
@@ -90,7 +79,7 @@ public final class NodeCommands {
          */
         final int finish(String name, MembersWatch.Goal goal, String done, String started) throws CliException {
             return noWait
-                    ? done(client().call(AdminOperation.CLUSTER_SHOW), started)
+                    ? done(client().call(ClusterApi.SHOW), started)
                     : done(new MembersWatch(this, name, goal).await(), done);
         }
     }
@@ -99,9 +88,7 @@ public final class NodeCommands {
     static final class ListAll extends AdminCommand {
         @Override
         public Integer call() throws CliException {
-            JsonNode cluster = client().call(AdminOperation.CLUSTER_SHOW);
-            print(cluster, () -> MembersText.of(cluster));
-            return ExitCode.OK;
+            return show(client().call(ClusterApi.SHOW), MembersText::of);
         }
     }
 
@@ -201,13 +188,11 @@ public final class NodeCommands {
         @Override
         public Integer call() throws CliException {
             progress("Contacting " + node + "...");
-            try (RequestBody body = new RequestBody().put("draining", !off)) {
-                return done(
-                        client().send(AdminOperation.NODE_DRAIN, body, node),
-                        off
-                                ? node + " accepts leadership again."
-                                : node + " is draining: leadership is moving to other nodes.");
-            }
+            return done(
+                    client().call(NodeApi.DRAIN, new NodeApi.DrainRequest(!off), node),
+                    off
+                            ? node + " accepts leadership again."
+                            : node + " is draining: leadership is moving to other nodes.");
         }
     }
 }

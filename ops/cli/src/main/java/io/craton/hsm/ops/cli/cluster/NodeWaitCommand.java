@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.NodeCondition;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.program.CliException;
@@ -57,7 +57,7 @@ final class NodeWaitCommand extends AdminCommand {
         }
         AdminClient client = client();
         NodeWait wait = new NodeWait(name, condition, Duration.ofSeconds(timeoutSeconds), POLL_INTERVAL);
-        JsonNode cluster = wait.await(() -> client.call(AdminOperation.CLUSTER_SHOW), this::progress);
+        ClusterView cluster = wait.await(() -> client.call(ClusterApi.SHOW).value(), this::progress);
         return done(cluster, name + " is " + wait.goal() + ".");
     }
 

@@ -1,8 +1,9 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.AlertText;
 import io.craton.hsm.ops.cli.command.ClusterText;
@@ -17,18 +18,19 @@ import picocli.CommandLine.Command;
 public final class OverviewCommand extends AdminCommand {
     @Override
     public Integer call() throws CliException {
-        JsonNode cluster = read(client());
-        print(cluster, () -> ClusterText.overview(cluster));
-        return exitCode(cluster) == ExitCode.OK ? AlertText.exitCode(cluster) : exitCode(cluster);
+        Response<ClusterView> response = read(client());
+        show(response, ClusterText::overview);
+        ClusterView cluster = response.value();
+        return exitCode(cluster) == ExitCode.OK ? AlertText.exitCode(cluster.alerts()) : exitCode(cluster);
     }
 
     /** The status as a node with a quorum sees it, if there is one. */
-    static JsonNode read(AdminClient client) throws CliException {
-        return client.readPreferring(AdminOperation.CLUSTER_SHOW, cluster -> exitCode(cluster) == ExitCode.OK);
+    static Response<ClusterView> read(AdminClient client) throws CliException {
+        return client.readPreferring(ClusterApi.SHOW, cluster -> exitCode(cluster) == ExitCode.OK);
     }
 
     /** Reflects only the quorum, without the delay of an alert. */
-    static int exitCode(JsonNode cluster) {
-        return cluster.path("failureTolerance").path("quorum").asBoolean() ? ExitCode.OK : ExitCode.UNAVAILABLE;
+    static int exitCode(ClusterView cluster) {
+        return cluster.failureTolerance().quorum() ? ExitCode.OK : ExitCode.UNAVAILABLE;
     }
 }

@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterApi.NodeTests;
+import io.craton.hsm.ops.api.cluster.ClusterApi.SelfTests;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.TextTable;
@@ -10,37 +12,29 @@ import java.util.List;
 final class SelfTestText {
     private SelfTestText() {}
 
-    static String of(JsonNode document) {
-        StringBuilder text = new StringBuilder(ClusterText.approvedOnly(document))
-                .append(ClusterText.backends(document))
-                .append(System.lineSeparator())
-                .append(tests(document.path("nodes")))
-                .append(System.lineSeparator())
-                .append("Not tested:")
-                .append(System.lineSeparator());
-        for (JsonNode each : document.path("notTested")) {
-            text.append("  ").append(PlainText.of(each.asText())).append(System.lineSeparator());
-        }
-        return text.toString();
+    static String of(SelfTests all) {
+        TextTable backends = ClusterText.backendTable();
+        all.nodes()
+                .forEach(node -> node.backends()
+                        .forEach(it -> backends.row(
+                                node.node(), it.name(), it.version(), it.usable() ? "yes" : "NO", it.detail())));
+        return ClusterText.approvedOnly(all.approvedOnly()) + backends + "\n" + tests(all.nodes()) + "\nNot tested:\n"
+                + PlainText.lines(all.notTested().stream().map("  "::concat).toList());
     }
 
-    static String ofNode(JsonNode node) {
-        return tests(List.of(node));
-    }
-
-    private static String tests(Iterable<JsonNode> nodes) {
+    static String tests(List<NodeTests> nodes) {
         TextTable table = new TextTable("NODE", "BACKEND", "TESTED AT", "TEST", "SOURCE", "RESULT", "DURATION");
-        for (JsonNode node : nodes) {
-            for (JsonNode backend : node.path("backends")) {
-                for (JsonNode test : backend.path("tests")) {
+        for (NodeTests node : nodes) {
+            for (ClusterApi.BackendTests backend : node.backends()) {
+                for (ClusterApi.KnownAnswer test : backend.tests()) {
                     table.row(
-                            node.path("node").asText(),
-                            backend.path("name").asText(),
-                            backend.path("tested").asText(),
-                            test.path("name").asText(),
-                            test.path("source").asText(),
-                            test.path("passed").asBoolean() ? "passed" : "FAILED",
-                            test.path("micros").asText() + " µs");
+                            node.node(),
+                            backend.name(),
+                            backend.tested(),
+                            test.name(),
+                            test.source(),
+                            test.passed() ? "passed" : "FAILED",
+                            test.micros() + " µs");
                 }
             }
         }

@@ -5,7 +5,7 @@ import io.craton.hsm.core.shares.InvalidShareException;
 import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.formats.file.PrivateFile;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.FileErrors;
@@ -76,14 +76,14 @@ record ShareDirectory(Path path) {
     }
 
     /** Reads every share back from its file, so that the node checks them all before it uses them. */
-    void addTo(RequestBody body) throws CliException {
+    Pin shares() throws CliException {
         ShareSet set = set();
         List<Share> shares = new ArrayList<>();
         try {
             for (int number = 1; number <= set.count(); number++) {
                 shares.add(read(share(number)));
             }
-            NewShares.addTo(body, set, shares);
+            return NewShares.joined(shares);
         } finally {
             shares.forEach(Share::close);
         }

@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.api.download.BundleArchive;
 import io.craton.hsm.ops.cli.client.ConnectionReport;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.OutputFormat;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.FileErrors;
@@ -65,8 +65,9 @@ public final class SupportBundleCommand extends AdminCommand {
         } catch (IOException e) {
             throw new CliException(ExitCode.FAILED, "cannot write " + target + ": " + FileErrors.reason(e));
         }
-        ObjectNode document = manifest.document().put("file", target.toString());
-        print(document, () -> manifest.summary() + PlainText.of("Created " + target + ".") + System.lineSeparator());
+        print(
+                manifest.contents(target.toString()),
+                () -> manifest.summary() + PlainText.of("Created " + target + ".") + System.lineSeparator());
         return ExitCode.OK;
     }
 
@@ -94,7 +95,7 @@ public final class SupportBundleCommand extends AdminCommand {
             }
             throw e;
         }
-        archive.add("manifest.json", manifest.document().toPrettyString() + "\n");
+        archive.add("manifest.json", OutputFormat.json.text(manifest.contents(null)));
         archive.finish();
     }
 }

@@ -1,11 +1,13 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterApi.TrafficPeriod;
+import io.craton.hsm.ops.api.cluster.ClusterApi.TrafficQuery;
+import io.craton.hsm.ops.api.cluster.ClusterApi.TrafficView;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
-import io.craton.hsm.ops.program.ExitCode;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,34 +27,29 @@ final class TrafficCommand extends OperationCommand {
 
     @Override
     public Integer call() throws CliException {
-        JsonNode traffic = client().get(AdminOperation.TRAFFIC_SHOW.path() + "?hours=" + hours);
-        print(traffic, () -> table(traffic));
-        return ExitCode.OK;
+        return show(client().call(ClusterApi.TRAFFIC, new TrafficQuery(hours)), TrafficCommand::table);
     }
 
     /** Leaves out the steps during which the node was not running. */
-    private static String table(JsonNode traffic) {
+    private static String table(TrafficView traffic) {
         TextTable table = new TextTable("FROM", "PER SECOND", "SUCCEEDED", "FAILED", "P50 US", "P99 US");
-        for (JsonNode step : traffic.path("steps")) {
-            if (step.path("observedSeconds").asDouble() > 0) {
-                row(table, step.path("start").asText(), step);
+        for (TrafficPeriod step : traffic.steps()) {
+            if (step.observedSeconds() > 0) {
+                row(table, step.start(), step);
             }
         }
-        row(table, "total", traffic.path("total"));
+        row(table, "total", traffic.total());
         return table.toString();
     }
 
-    private static void row(TextTable table, String name, JsonNode period) {
-        double seconds = period.path("observedSeconds").asDouble();
+    private static void row(TextTable table, Object name, TrafficPeriod period) {
+        double seconds = period.observedSeconds();
         table.row(
                 name,
-                String.format(
-                        Locale.ROOT,
-                        "%.1f",
-                        seconds == 0 ? 0 : period.path("succeeded").asLong() / seconds),
-                period.path("succeeded").asText(),
-                period.path("failed").asText(),
-                MechanismCommands.List.micros(period.path("p50Micros")),
-                MechanismCommands.List.micros(period.path("p99Micros")));
+                String.format(Locale.ROOT, "%.1f", seconds == 0 ? 0 : period.succeeded() / seconds),
+                period.succeeded(),
+                period.failed(),
+                MechanismCommands.List.micros(period.p50Micros()),
+                MechanismCommands.List.micros(period.p99Micros()));
     }
 }

@@ -1,17 +1,18 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.Recipients;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.UnsealProgress;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.UnsealRequest;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.cli.client.PlainText;
-import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.SecretSource;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Optional;
@@ -54,13 +55,13 @@ public final class UnsealCommand extends AdminCommand {
     public Integer call() throws CliException {
         ConnectionSettings all = options().connection();
         Set<String> revoked = new HashSet<>();
-        SequencedMap<String, JsonNode> answers = askForRecipients(all);
-        answers.values().forEach(answer -> answer.path("revokedKeys").forEach(key -> revoked.add(key.asText())));
+        SequencedMap<String, Recipients> answers = askForRecipients(all);
+        answers.values().forEach(answer -> revoked.addAll(answer.revokedKeys()));
         ConnectionSettings chosen =
                 answers.isEmpty() ? all : all.only(answers.firstEntry().getKey());
         AdminClient client = new AdminClient(chosen, Optional.empty()).distrusting(revoked);
         if (onlyRecipients) {
-            JsonNode recipients = client.call(AdminOperation.UNSEAL_RECIPIENTS);
+            Recipients recipients = client.call(ClusterKeyApi.UNSEAL_RECIPIENTS).value();
             String table = table(chosen.endpoints().getFirst(), recipients, revoked);
             print(recipients, () -> table);
             return ExitCode.OK;
@@ -75,12 +76,13 @@ public final class UnsealCommand extends AdminCommand {
     }
 
     /** Asks every endpoint, because one that has missed a removal, or a thief, does not report the revoked key. */
-    private static SequencedMap<String, JsonNode> askForRecipients(ConnectionSettings all) throws CliException {
-        SequencedMap<String, JsonNode> answers = new LinkedHashMap<>();
+    private static SequencedMap<String, Recipients> askForRecipients(ConnectionSettings all) throws CliException {
+        SequencedMap<String, Recipients> answers = new LinkedHashMap<>();
         for (String endpoint : all.endpoints()) {
             AdminClient client = new AdminClient(all.only(endpoint), Optional.empty());
             try {
-                answers.put(endpoint, client.call(AdminOperation.UNSEAL_RECIPIENTS));
+                answers.put(
+                        endpoint, client.call(ClusterKeyApi.UNSEAL_RECIPIENTS).value());
             } catch (CliException e) {
                 continue; // if no endpoint answers, the submission reports why
             }
@@ -88,36 +90,30 @@ public final class UnsealCommand extends AdminCommand {
         return answers;
     }
 
-    private static String table(String endpoint, JsonNode recipients, Set<String> revoked) throws CliException {
+    private static String table(String endpoint, Recipients recipients, Set<String> revoked) throws CliException {
         TextTable table = new TextTable("NODE", "ADDRESS", "KEY");
-        table.row(
-                recipients.path("node").asText(),
-                endpoint,
-                recipients.path("key").asText());
-        for (JsonNode other : recipients.path("others")) {
-            String node = other.path("node").asText();
-            if (revoked.contains(other.path("key").asText())) {
+        table.row(recipients.node(), endpoint, recipients.key());
+        for (ClusterKeyApi.Recipient other : recipients.others()) {
+            String node = other.node();
+            if (revoked.contains(other.key())) {
                 throw new CliException(
                         ExitCode.DENIED,
                         endpoint + " would pass the secret to a key of " + PlainText.of(node)
                                 + " that another node reports as revoked; use --endpoint to choose another node");
             }
-            table.row(node, other.path("host").asText(), other.path("key").asText());
+            table.row(node, other.host(), other.key());
         }
         return table.toString();
     }
 
     private int submit(AdminClient client) throws CliException {
         char[] secret = SecretSource.read(file, "Passphrase or share", "--unseal-file");
-        try (RequestBody body = new RequestBody().secret("secret", secret)) {
+        try (Pin entered = new Pin(secret)) {
             if (ShareEnvelope.beginsWith(secret)) {
                 throw new CliException(
                         ExitCode.USAGE, "this share is encrypted to its custodian; use: " + FROM_CEREMONY);
             }
-            JsonNode progress = client.send(AdminOperation.UNSEAL, body);
-            return done(progress, progress.path("words").asText());
-        } finally {
-            Arrays.fill(secret, '\0');
+            return report(client.call(ClusterKeyApi.UNSEAL, new UnsealRequest(entered)), UnsealProgress::words);
         }
     }
 }

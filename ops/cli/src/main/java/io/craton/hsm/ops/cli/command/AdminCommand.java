@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.cli.client.PlainText;
@@ -77,8 +76,8 @@ public abstract class AdminCommand implements Callable<Integer> {
         return new AdminClient(settings, token);
     }
 
-    /** Prints the API response as JSON or YAML, or {@code table} in the table format. */
-    public final void print(JsonNode document, Supplier<String> table) {
+    /** Prints a {@link Response}, record or map as JSON or YAML, or {@code table} in the table format. */
+    public final void print(Object document, Supplier<String> table) {
         PrintWriter out = spec.commandLine().getOut();
         out.print(
                 switch (options().output()) {
@@ -94,13 +93,13 @@ public abstract class AdminCommand implements Callable<Integer> {
 
     /** Prints the response, or {@code text} of it in the table format, and returns the exit code. */
     public final <R> int show(Response<R> response, Function<R, String> text) {
-        print(response.document(), () -> text.apply(response.value()));
+        print(response, () -> text.apply(response.value()));
         return ExitCode.OK;
     }
 
     /** As {@link #show}, for one sentence. */
     public final <R> int report(Response<R> response, Function<R, String> sentence) {
-        return done(response.document(), sentence.apply(response.value()));
+        return done(response, sentence.apply(response.value()));
     }
 
     /** Prints a line of ASCII without copying it into a string, and wipes it. Returns the exit code. */
@@ -115,7 +114,7 @@ public abstract class AdminCommand implements Callable<Integer> {
     }
 
     /** Reports a successful change and returns the exit code. */
-    public final int done(JsonNode document, String sentence) {
+    public final int done(Object document, String sentence) {
         print(document, () -> PlainText.of(sentence) + System.lineSeparator());
         return ExitCode.OK;
     }

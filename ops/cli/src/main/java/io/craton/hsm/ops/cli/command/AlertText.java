@@ -1,12 +1,14 @@
 package io.craton.hsm.ops.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.api.cluster.AlertView;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.File;
-import java.util.Locale;
+import java.util.List;
+import java.util.stream.Collectors;
 
-/** Formats the field {@code alerts} of a response, and derives the exit code from it. */
+/** Formats alerts, and derives the exit code from them. */
 public final class AlertText {
     public static final String EXIT_CODES =
             "Exit codes: 0 no alert; 8 only warnings; 9 a critical alert; 4 no quorum or no node reachable.";
@@ -18,46 +20,39 @@ public final class AlertText {
     private AlertText() {}
 
     /** One row for each alert, then each recommended action once. */
-    static String summary(JsonNode response) {
-        JsonNode alerts = response.path("alerts");
-        if (alerts.isEmpty()) {
-            return isDegraded(response) ? PENDING : NONE;
+    static String summary(ClusterView cluster) {
+        if (cluster.alerts().isEmpty()) {
+            return isDegraded(cluster) ? PENDING : NONE;
         }
         TextTable table = new TextTable("SEVERITY", "ALERT", "SUBJECT", "SINCE");
-        alerts.forEach(alert ->
-                table.row(text(alert, "severity"), text(alert, "id"), text(alert, "subject"), text(alert, "since")));
-        StringBuilder text = new StringBuilder(table + "\n");
-        alerts.valueStream()
-                .map(alert -> text(alert, "id") + ": " + text(alert, "action") + "\n")
+        cluster.alerts().forEach(alert -> table.row(alert.severity(), alert.id(), alert.subject(), alert.since()));
+        List<String> actions = cluster.alerts().stream()
+                .map(alert -> alert.id() + ": " + alert.action())
                 .distinct()
-                .forEach(text::append);
-        return text + "Run 'craton-admin alerts' for details.\n";
+                .toList();
+        return table + "\n" + PlainText.lines(actions) + "Run 'craton-admin alerts' for details.\n";
     }
 
     /** The cluster status shows a problem at once, but its alert has a delay. */
-    private static boolean isDegraded(JsonNode cluster) {
-        return !cluster.at("/failureTolerance/quorum").asBoolean(true)
-                || cluster.path("nodes")
-                        .valueStream()
-                        .anyMatch(node -> !node.path("answers").asBoolean());
+    private static boolean isDegraded(ClusterView cluster) {
+        return !cluster.failureTolerance().quorum() || !cluster.nodes().stream().allMatch(ClusterView.Node::answers);
     }
 
     /** One paragraph for each alert. */
-    public static String details(JsonNode response) {
-        JsonNode alerts = response.path("alerts");
+    public static String details(List<AlertView> alerts) {
         return alerts.isEmpty()
                 ? NONE
-                : String.join(
-                        "\n", alerts.valueStream().map(AlertText::paragraph).toList());
+                : alerts.stream().map(AlertText::paragraph).collect(Collectors.joining("\n"));
     }
 
-    private static String paragraph(JsonNode alert) {
-        return text(alert, "severity").toUpperCase(Locale.ROOT) + ": " + text(alert, "title") + "\n"
-                + "  Subject:  " + text(alert, "subjectType") + " " + text(alert, "subject") + "\n"
-                + "  Since:    " + text(alert, "since") + "\n"
-                + "  Detail:   " + text(alert, "detail") + "\n"
-                + "  Action:   " + text(alert, "action") + "\n"
-                + "  Runbook:  " + runbook(text(alert, "runbook")) + "\n";
+    private static String paragraph(AlertView alert) {
+        return PlainText.lines(List.of(
+                alert.severity().name() + ": " + alert.title(),
+                "  Subject:  " + alert.subjectType() + " " + alert.subject(),
+                "  Since:    " + alert.since(),
+                "  Detail:   " + alert.detail(),
+                "  Action:   " + alert.action(),
+                "  Runbook:  " + runbook(alert.runbook())));
     }
 
     /** The installed file. The image has no shell to read it, and a newer node may know further alerts. */
@@ -67,16 +62,11 @@ public final class AlertText {
         return directory != null && file.isFile() ? file.getPath() : "linked on the console's Alerts page";
     }
 
-    private static String text(JsonNode alert, String field) {
-        return PlainText.of(alert.path(field).asText());
-    }
-
-    public static int exitCode(JsonNode response) {
-        JsonNode alerts = response.path("alerts");
-        if (alerts.findValuesAsText("id").contains("no-quorum")) {
+    public static int exitCode(List<AlertView> alerts) {
+        if (alerts.stream().anyMatch(alert -> alert.id().equals("no-quorum"))) {
             return ExitCode.UNAVAILABLE;
         }
-        if (alerts.findValuesAsText("severity").contains("critical")) {
+        if (alerts.stream().anyMatch(alert -> alert.severity() == AlertView.Severity.CRITICAL)) {
             return ExitCode.CRITICAL_ALERT;
         }
         return alerts.isEmpty() ? ExitCode.OK : ExitCode.WARNING_ALERT;

@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.cli.command;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.backup.FilePart;
 import io.craton.hsm.ops.api.download.BackupParts;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.FileErrors;
@@ -37,7 +37,7 @@ public final class BackupDownload {
     public static long save(
             AdminCommand command,
             AdminClient client,
-            AdminOperation operation,
+            Endpoint<FilePart.From, FilePart> endpoint,
             String name,
             Path file,
             Optional<String> sha256)
@@ -46,8 +46,8 @@ public final class BackupDownload {
             PrivateFile.replace(file, out -> {
                 BackupParts.Source parts = offset -> {
                     command.step("Downloaded " + (offset >> 20) + " MiB...");
-                    try (RequestBody body = new RequestBody().put("offset", offset)) {
-                        return AdminClient.whileLimited(() -> client.send(operation, body, name));
+                    try {
+                        return client.callPatiently(endpoint, new FilePart.From(offset), name);
                     } catch (CliException e) {
                         throw new IOException(e);
                     }

@@ -1,18 +1,18 @@
 package io.craton.hsm.ops.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.cli.client.PlainText;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** Formats the cluster status as text. */
 public final class ClusterText {
     private ClusterText() {}
 
-    public static String overview(JsonNode cluster) {
+    public static String overview(ClusterView cluster) {
         return heading(cluster)
                 + System.lineSeparator()
                 + AlertText.summary(cluster)
@@ -21,54 +21,49 @@ public final class ClusterText {
                 + unreachableHint(cluster)
                 + sealedHint(cluster)
                 + System.lineSeparator()
-                + approvedOnly(cluster)
+                + approvedOnly(cluster.approvedOnly())
                 + integrity(cluster)
                 + backends(cluster);
     }
 
-    public static String details(JsonNode cluster) {
+    public static String details(ClusterView cluster) {
         return heading(cluster) + System.lineSeparator() + groups(cluster) + System.lineSeparator() + replicas(cluster);
     }
 
-    private static String heading(JsonNode cluster) {
-        JsonNode tolerance = cluster.path("failureTolerance");
-        boolean quorum = tolerance.path("quorum").asBoolean();
-        String words = quorum && tolerance.path("nodes").asInt() == 0
-                ? "but cannot tolerate a node failure"
-                : tolerance.path("words").asText();
-        return PlainText.of("Cluster " + cluster.path("name").asText() + ": "
+    private static String heading(ClusterView cluster) {
+        ClusterView.FailureTolerance tolerance = cluster.failureTolerance();
+        boolean quorum = tolerance.quorum();
+        String words = quorum && tolerance.nodes() == 0 ? "but cannot tolerate a node failure" : tolerance.words();
+        return PlainText.of("Cluster " + cluster.name() + ": "
                         + (quorum ? "quorum, " : "NO QUORUM, ")
                         + words + ". Answered by "
-                        + cluster.path("answeredBy").asText() + ". Feature level "
-                        + cluster.path("level").asText() + ".")
+                        + cluster.answeredBy() + ". Feature level "
+                        + cluster.level() + ".")
                 + System.lineSeparator();
     }
 
-    private static String nodes(JsonNode cluster) {
+    private static String nodes(ClusterView cluster) {
         TextTable table =
                 new TextTable("NODE", "STATE", "VERSION", "LEVEL", "UPTIME", "LEADER OF", "LAG", "CERTIFICATE EXPIRES");
-        for (JsonNode node : cluster.path("nodes")) {
+        for (ClusterView.Node node : cluster.nodes()) {
             table.row(
-                    node.path("name").asText(),
+                    node.name(),
                     state(node),
-                    node.path("version").asText(),
-                    node.path("level").asText(),
-                    node.has("uptimeSeconds")
-                            ? duration(node.path("uptimeSeconds").asLong())
-                            : "",
-                    joined(node.path("leads")),
-                    node.path("answers").asBoolean() ? String.valueOf(lag(node)) : "",
+                    node.version(),
+                    node.level(),
+                    node.uptimeSeconds() != null ? duration(node.uptimeSeconds()) : "",
+                    node.leads(),
+                    node.answers() ? node.lagEntries() : "",
                     earliestExpiry(node));
         }
         return table.toString();
     }
 
     /** Other nodes cannot know why a node is unreachable, so this refers the user to the node's machine. */
-    private static String unreachableHint(JsonNode cluster) {
-        String names = stream(cluster.path("nodes"))
-                .filter(node -> !node.path("answers").asBoolean()
-                        && !node.path("sealed").asBoolean())
-                .map(node -> node.path("name").asText())
+    private static String unreachableHint(ClusterView cluster) {
+        String names = cluster.nodes().stream()
+                .filter(node -> !node.answers() && !node.sealed())
+                .map(node -> node.name())
                 .collect(Collectors.joining(", "));
         return names.isEmpty()
                 ? ""
@@ -77,111 +72,86 @@ public final class ClusterText {
                         + System.lineSeparator();
     }
 
-    private static String sealedHint(JsonNode cluster) {
-        return stream(cluster.path("nodes"))
-                        .anyMatch(node -> node.path("sealed").asBoolean())
+    private static String sealedHint(ClusterView cluster) {
+        return cluster.nodes().stream().anyMatch(node -> node.sealed())
                 ? "Sealed nodes start when you run \"craton-admin unseal\"." + System.lineSeparator()
                 : "";
     }
 
-    public static String state(JsonNode node) {
-        if (node.path("sealed").asBoolean()) {
+    public static String state(ClusterView.Node node) {
+        if (node.sealed()) {
             return "sealed";
         }
-        if (!node.path("answers").asBoolean()) {
-            return "unreachable since " + node.path("lastContact").asText("startup");
+        if (!node.answers()) {
+            return "unreachable since " + Objects.toString(node.lastContact(), "startup");
         }
-        if (node.path("draining").asBoolean()) {
+        if (node.draining()) {
             return "draining";
         }
-        String recovering = node.path("recovering").asBoolean() ? ", recovering" : "";
-        return (node.path("serving").asBoolean() ? "serving" : "waiting") + recovering;
+        String recovering = node.recovering() ? ", recovering" : "";
+        return (node.serving() ? "serving" : "waiting") + recovering;
     }
 
-    private static long lag(JsonNode node) {
-        return stream(node.path("groups"))
-                .mapToLong(group -> group.path("lagEntries").asLong())
-                .max()
-                .orElse(0);
-    }
-
-    private static String earliestExpiry(JsonNode node) {
-        return stream(node.path("certificates"))
-                .map(certificate -> certificate.path("notAfter").asText())
+    private static String earliestExpiry(ClusterView.Node node) {
+        return node.certificates().stream()
+                .map(certificate -> certificate.notAfter())
                 .min(Comparator.naturalOrder())
+                .map(Instant::toString)
                 .orElse("");
     }
 
-    private static String groups(JsonNode cluster) {
+    private static String groups(ClusterView cluster) {
         TextTable table = new TextTable("GROUP", "LEADER", "TERM", "COMMITTED");
-        for (JsonNode group : cluster.path("groups")) {
-            table.row(
-                    group.path("name").asText(),
-                    group.path("leader").asText("none"),
-                    group.path("term").asText(),
-                    group.path("committedIndex").asText());
+        for (ClusterView.Group group : cluster.groups()) {
+            table.row(group.name(), Objects.toString(group.leader(), "none"), group.term(), group.committedIndex());
         }
         return table.toString();
     }
 
-    private static String replicas(JsonNode cluster) {
+    private static String replicas(ClusterView cluster) {
         TextTable table = new TextTable("NODE", "GROUP", "ROLE", "TERM", "APPLIED", "LAG", "ALIVE");
-        for (JsonNode node : cluster.path("nodes")) {
-            for (JsonNode group : node.path("groups")) {
+        for (ClusterView.Node node : cluster.nodes()) {
+            for (ClusterView.Replica group : node.groups()) {
                 table.row(
-                        node.path("name").asText(),
-                        group.path("group").asText(),
-                        group.path("role").asText(),
-                        group.path("term").asText(),
-                        group.path("appliedIndex").asText(),
-                        group.path("lagEntries").asText(),
-                        group.path("alive").asText());
+                        node.name(),
+                        group.group(),
+                        group.role(),
+                        group.term(),
+                        group.appliedIndex(),
+                        group.lagEntries(),
+                        group.alive());
             }
-            if (!node.path("answers").asBoolean()) {
-                table.row(node.path("name").asText(), "", state(node), "", "", "", "");
+            if (!node.answers()) {
+                table.row(node.name(), "", state(node), "", "", "", "");
             }
         }
         return table.toString();
     }
 
     /** Whether non-approved mechanisms are rejected. */
-    public static String approvedOnly(JsonNode document) {
-        return "Approved mode: " + (document.path("approvedOnly").asBoolean() ? "yes" : "no") + System.lineSeparator();
+    public static String approvedOnly(boolean isApproved) {
+        return "Approved mode: " + (isApproved ? "yes" : "no") + System.lineSeparator();
     }
 
-    private static String integrity(JsonNode cluster) {
-        return stream(cluster.path("nodes"))
-                .filter(node -> node.has("integrity"))
-                .map(node ->
-                        PlainText.of("Integrity check of " + node.path("name").asText() + ": "
-                                        + node.path("integrity").asText())
-                                + System.lineSeparator())
+    private static String integrity(ClusterView cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> node.integrity() != null)
+                .map(node -> PlainText.of("Integrity check of " + node.name() + ": " + node.integrity())
+                        + System.lineSeparator())
                 .collect(Collectors.joining());
     }
 
-    /** Backends and self-test results of all reachable nodes. */
-    public static String backends(JsonNode nodes) {
-        TextTable table = new TextTable("NODE", "BACKEND", "VERSION", "USABLE", "SELF-TEST");
-        for (JsonNode node : nodes.path("nodes")) {
-            String name = node.path(node.has("name") ? "name" : "node").asText();
-            for (JsonNode backend : node.path("backends")) {
-                table.row(
-                        name,
-                        backend.path("name").asText(),
-                        backend.path("version").asText(),
-                        backend.path("usable").asBoolean() ? "yes" : "NO",
-                        backend.path("detail").asText());
-            }
-        }
+    private static String backends(ClusterView cluster) {
+        TextTable table = backendTable();
+        cluster.nodes()
+                .forEach(node -> node.backends()
+                        .forEach(it -> table.row(
+                                node.name(), it.name(), it.version(), it.usable() ? "yes" : "NO", it.detail())));
         return table.toString();
     }
 
-    public static String joined(JsonNode values) {
-        return stream(values).map(JsonNode::asText).collect(Collectors.joining(" "));
-    }
-
-    public static Stream<JsonNode> stream(JsonNode array) {
-        return StreamSupport.stream(array.spliterator(), false);
+    public static TextTable backendTable() {
+        return new TextTable("NODE", "BACKEND", "VERSION", "USABLE", "SELF-TEST");
     }
 
     private static String duration(long seconds) {

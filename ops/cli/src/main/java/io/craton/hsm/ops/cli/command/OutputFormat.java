@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator.Feature;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.craton.hsm.ops.api.ApiJson;
 import java.io.UncheckedIOException;
 
 /** The output format of a command. */
@@ -17,7 +18,8 @@ public enum OutputFormat {
     yaml;
 
     /** The document as YAML or JSON, with a final line break. */
-    public String text(JsonNode document) {
+    public String text(Object value) {
+        JsonNode document = ApiJson.MAPPER.valueToTree(value);
         try {
             return this == yaml
                     ? mapper().writeValueAsString(document)
@@ -33,6 +35,6 @@ public enum OutputFormat {
                         .disable(Feature.WRITE_DOC_START_MARKER, Feature.SPLIT_LINES)
                         .enable(Feature.INDENT_ARRAYS_WITH_INDICATOR)
                         .build()
-                : new ObjectMapper();
+                : ApiJson.builder().build();
     }
 }

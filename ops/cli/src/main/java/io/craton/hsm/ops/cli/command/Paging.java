@@ -63,27 +63,6 @@ public final class Paging {
         end(command, out, next);
     }
 
-    /** The same for a list without a record. */
-    public void print(
-            AdminCommand command,
-            AdminClient client,
-            String path,
-            String query,
-            String list,
-            Function<JsonNode, String> table)
-            throws CliException {
-        print(
-                command,
-                list,
-                (from, size) -> {
-                    JsonNode page = client.get(path + "?limit=" + size
-                            + (query.isEmpty() ? "" : "&" + query)
-                            + (from == null ? "" : "&cursor=" + AdminCommand.encoded(from)));
-                    return new Response<>(page, page);
-                },
-                table);
-    }
-
     private static void end(AdminCommand command, PagedOutput out, @Nullable String next) throws CliException {
         out.endList();
         if (next == null) {

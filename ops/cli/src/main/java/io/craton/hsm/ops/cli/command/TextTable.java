@@ -1,8 +1,12 @@
 package io.craton.hsm.ops.cli.command;
 
+import io.craton.hsm.ops.api.ApiEnum;
 import io.craton.hsm.ops.cli.client.PlainText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A text table whose columns are as wide as their content. */
 public final class TextTable {
@@ -12,13 +16,22 @@ public final class TextTable {
         rows.add(List.of(headings));
     }
 
-    public TextTable row(String... cells) {
-        List<String> plain = new ArrayList<>();
-        for (String cell : cells) {
-            plain.add(cell.isEmpty() ? "-" : PlainText.of(cell));
-        }
-        rows.add(plain);
+    /** A missing value is shown as a dash, a list with spaces, and an enum as the API writes it. */
+    public TextTable row(@Nullable Object... cells) {
+        rows.add(Stream.of(cells)
+                .map(TextTable::text)
+                .map(text -> text.isEmpty() ? "-" : PlainText.of(text))
+                .toList());
         return this;
+    }
+
+    private static String text(@Nullable Object cell) {
+        return switch (cell) {
+            case null -> "";
+            case ApiEnum constant -> constant.text();
+            case List<?> values -> values.stream().map(TextTable::text).collect(Collectors.joining(" "));
+            default -> cell.toString();
+        };
     }
 
     @Override

@@ -87,7 +87,7 @@ final class AttestVerifyCommand extends AdminCommand {
         }
         if (document != null) {
             statement.requireDocument(InputFiles.digest(document));
-        } else if (statement.claims().has("document")) {
+        } else if (statement.claims().document() != null) {
             throw new CliException(ExitCode.USAGE, "this statement is about a document; name the file with --document");
         }
         if (auditKeys != null) {
@@ -95,7 +95,7 @@ final class AttestVerifyCommand extends AdminCommand {
         }
         statement.require(requirements);
         print(
-                statement.claims(),
+                statement.content(),
                 () -> "The statement is valid." + System.lineSeparator() + StatementText.of(statement));
         if (nonce == null && document == null) {
             note("No nonce was checked, so the statement may be old.");

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.api.inventory.Cbom;
@@ -114,8 +113,7 @@ final class InventoryCommand extends AdminCommand {
 
     private void add(Response<InventoryPage> page, PagedOutput out) throws CliException {
         summary.add(page.value());
-        Iterable<JsonNode> entries =
-                asCbom ? cbom.components(page.value()) : page.document().path("keys");
+        var entries = asCbom ? cbom.components(page.value()) : page.document().path("keys");
         entries.forEach(out::entry);
         if (!page.value().keys().isEmpty() || summary.keys() == 0) {
             out.rows(() -> keys(page.value()));

@@ -1,30 +1,31 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 
 /** What a verifier can require of a key. A missing claim fails. */
 enum KeyRequirement {
-    GENERATED(claims -> claims.at("/key/origin").asText().equals("generated")),
+    GENERATED(claims -> claims.hasKey(it -> "generated".equals(it.origin()))),
     /** Also in the past: a key that was extractable may have left. */
-    NON_EXTRACTABLE(claims -> claims.at("/key/neverExtractable").booleanValue()),
-    SENSITIVE(claims -> claims.at("/key/alwaysSensitive").booleanValue()),
-    ACTIVE(claims -> claims.at("/key/state").asText().equals("active")),
-    SIGN_ONLY(claims -> claims.at("/key/usages").toString().equals("[\"sign\"]")),
-    STRICT_POLICY(claims -> claims.at("/token/keyPolicy").asText().equals("strict")),
-    APPROVED_MODE(claims -> claims.at("/cluster/approvedMode").booleanValue()
-            && claims.at("/key/createdInApprovedMode").booleanValue()),
-    TRANSPORT_KEY(claims -> claims.at("/key/transportKey").booleanValue());
+    NON_EXTRACTABLE(claims -> claims.hasKey(StatementClaims.Key::neverExtractable)),
+    SENSITIVE(claims -> claims.hasKey(StatementClaims.Key::alwaysSensitive)),
+    ACTIVE(claims -> claims.hasKey(it -> "active".equals(it.state()))),
+    SIGN_ONLY(claims -> claims.hasKey(it -> List.of("sign").equals(it.usages()))),
+    STRICT_POLICY(
+            claims -> claims.token() != null && "strict".equals(claims.token().keyPolicy())),
+    APPROVED_MODE(
+            claims -> claims.cluster().approvedMode() && claims.hasKey(StatementClaims.Key::createdInApprovedMode)),
+    TRANSPORT_KEY(claims -> claims.hasKey(StatementClaims.Key::transportKey));
 
     @SuppressWarnings("ImmutableEnumChecker") // The predicates have no state.
-    private final Predicate<JsonNode> test;
+    private final Predicate<StatementClaims> test;
 
-    KeyRequirement(Predicate<JsonNode> test) {
+    KeyRequirement(Predicate<StatementClaims> test) {
         this.test = test;
     }
 
-    boolean isMetBy(JsonNode claims) {
+    boolean isMetBy(StatementClaims claims) {
         return test.test(claims);
     }
 

@@ -1,13 +1,11 @@
 package io.craton.hsm.ops.cli.key;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.formats.query.KeyQuery;
 import io.craton.hsm.formats.query.KeyUsageDocument;
+import io.craton.hsm.ops.api.audit.AuditApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.PeriodOptions;
-import io.craton.hsm.ops.cli.command.QueryText;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.nio.file.Path;
@@ -86,9 +84,9 @@ final class KeyUsageCommand extends AdminCommand {
         VerifiedKeyUsage.Result result = verify
                 ? new VerifiedKeyUsage(client(), query, this::progress).run(keyFile, copy)
                 : new VerifiedKeyUsage.Result(ask(query), null);
-        KeyUsageDocument report = result.report().value();
+        KeyUsageDocument report = result.report();
         VerifiedKeyUsage.Verification verification = result.verification();
-        show(result.report(), it -> KeyUsageText.of(it, verification));
+        print(result, () -> KeyUsageText.of(report, verification));
         KeyUsageText.warnings(report, verification).forEach(this::note);
         if (verify && keyFile == null) {
             note(
@@ -120,25 +118,22 @@ final class KeyUsageCommand extends AdminCommand {
         }
     }
 
-    private Response<KeyUsageDocument> ask(KeyQuery query) throws CliException {
+    private KeyUsageDocument ask(KeyQuery query) throws CliException {
         AdminClient client = client();
-        String path = AdminOperation.AUDIT_KEY_USAGE.path() + "?";
-        Response<KeyUsageDocument> report = Response.read(
-                client.get(path
-                        + new QueryText()
-                                .put("label", label)
-                                .put("token", token)
-                                .put("slot", slot)
-                                .put("handle", handle)
-                                .put("since", query.since())
-                                .put("until", query.until())),
-                KeyUsageDocument.class);
-        while (report.value().next() != null) {
-            progress("Reading the audit logs: " + report.value().percent() + "%");
-            report = Response.read(
-                    client.getPatiently(
-                            path + new QueryText().put("cursor", report.value().next())),
-                    KeyUsageDocument.class);
+        var request = new AuditApi.KeyUsageRequest(
+                label,
+                token,
+                slot,
+                handle,
+                query.since().toString(),
+                query.until().toString(),
+                null);
+        KeyUsageDocument report = client.call(AuditApi.KEY_USAGE, request).value();
+        while (report.next() != null) {
+            progress("Reading the audit logs: " + report.percent() + "%");
+            report = client.callPatiently(
+                    AuditApi.KEY_USAGE,
+                    new AuditApi.KeyUsageRequest(null, null, null, null, null, null, report.next()));
         }
         return report;
     }

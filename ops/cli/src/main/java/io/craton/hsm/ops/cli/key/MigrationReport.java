@@ -1,17 +1,14 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.craton.hsm.ops.api.key.Migrations;
 import io.craton.hsm.ops.cli.client.PlainText;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.cli.migration.Candidate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,23 +58,37 @@ final class MigrationReport {
         return answers.getOrDefault(object, Answer.NOT_SENT);
     }
 
-    JsonNode document() {
-        ObjectNode document =
-                JsonNodeFactory.instance.objectNode().put("source", source).put("dryRun", isDryRun);
-        ObjectNode counts = document.putObject("counts")
-                .put(isDryRun ? "importable" : "imported", 0)
-                .put("present", 0)
-                .put(FAILED, 0);
-        ArrayNode rows = document.putArray("objects");
-        for (Candidate object : objects) {
-            String result = row(object, rows.addObject());
-            counts.put(result, counts.path(result).asInt() + 1);
+    /** @param counts by result */
+    record Document(String source, boolean dryRun, Map<String, Integer> counts, List<Row> objects) {
+        boolean isComplete() {
+            return count(FAILED) == 0;
         }
-        return document;
+
+        int count(String result) {
+            return counts.getOrDefault(result, 0);
+        }
     }
 
-    /** Returns the result. */
-    private String row(Candidate object, ObjectNode row) {
+    record Row(
+            String result,
+            @JsonProperty("class") String objectClass,
+            String keyType,
+            String label,
+            String id,
+            String sourceObject,
+            String object,
+            String matches,
+            String note) {}
+
+    Document document() {
+        List<Row> rows = objects.stream().map(this::row).toList();
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        List.of(isDryRun ? "importable" : "imported", "present", FAILED).forEach(it -> counts.put(it, 0));
+        rows.forEach(it -> counts.merge(it.result(), 1, Integer::sum));
+        return new Document(source, isDryRun, counts, rows);
+    }
+
+    private Row row(Candidate object) {
         Answer answer = answer(object);
         List<String> notes = new ArrayList<>(object.notes());
         if (!answer.note().isEmpty()) {
@@ -88,17 +99,16 @@ final class MigrationReport {
         if (differs) {
             notes.addFirst("the token has computed another check value; destroy the object");
         }
-        String result = differs ? FAILED : answer.result();
-        row.put("result", result)
-                .put("class", object.objectClass())
-                .put("keyType", object.keyType())
-                .put("label", object.label())
-                .put("id", object.id())
-                .put("sourceObject", object.reference())
-                .put("object", answer.handle())
-                .put("matches", matches)
-                .put("note", String.join("; ", notes));
-        return result;
+        return new Row(
+                differs ? FAILED : answer.result(),
+                object.objectClass(),
+                object.keyType(),
+                object.label(),
+                object.id(),
+                object.reference(),
+                answer.handle(),
+                matches,
+                String.join("; ", notes));
     }
 
     /** What confirms that the token has the same key as the source; empty if nothing does. */
@@ -116,39 +126,26 @@ final class MigrationReport {
         return same.isEmpty() ? "" : same.getFirst().objectClass();
     }
 
-    static boolean isComplete(JsonNode document) {
-        return document.path("counts").path(FAILED).asInt() == 0;
-    }
-
     /** @param all whether to list the objects without a note too */
-    static String text(JsonNode document, boolean all) {
+    static String text(Document document, boolean all) {
         TextTable table = new TextTable("RESULT", "CLASS", "TYPE", "LABEL", "ID", "NOTE");
-        List<JsonNode> listed = ClusterText.stream(document.path("objects"))
-                .filter(row -> all || !row.path("note").asText().isEmpty())
+        List<Row> listed = document.objects().stream()
+                .filter(row -> all || !row.note().isEmpty())
                 .toList();
-        for (JsonNode row : listed) {
-            table.row(
-                    row.path("result").asText(),
-                    row.path("class").asText(),
-                    row.path("keyType").asText(),
-                    row.path(row.path("class").asText().isEmpty() ? "sourceObject" : "label")
-                            .asText(),
-                    row.path("id").asText(),
-                    row.path("note").asText());
+        for (Row row : listed) {
+            String label = row.objectClass().isEmpty() ? row.sourceObject() : row.label();
+            table.row(row.result(), row.objectClass(), row.keyType(), label, row.id(), row.note());
         }
-        JsonNode counts = document.path("counts");
-        boolean isDryRun = document.path("dryRun").asBoolean();
-        long verified = ClusterText.stream(document.path("objects"))
-                .filter(row -> !row.path("matches").asText().isEmpty())
+        long verified = document.objects().stream()
+                .filter(row -> !row.matches().isEmpty())
                 .count();
-        return (listed.isEmpty() ? "" : table + "\n")
-                + "Source:              " + PlainText.of(document.path("source").asText()) + "\n"
-                + (isDryRun
-                        ? "Can be imported:     " + counts.path("importable")
-                        : "Imported:            " + counts.path("imported"))
-                + "\nAlready present:     " + counts.path("present")
-                + "\nCannot be migrated:  " + counts.path(FAILED)
+        return (listed.isEmpty() ? "" : table + "\n") + "Source:              " + PlainText.of(document.source()) + "\n"
+                + (document.dryRun()
+                        ? "Can be imported:     " + document.count("importable")
+                        : "Imported:            " + document.count("imported"))
+                + "\nAlready present:     " + document.count("present") + "\nCannot be migrated:  "
+                + document.count(FAILED)
                 + "\nKeys verified:       " + verified + " (by public key, certificate or check value)\n"
-                + (isDryRun ? "Nothing was changed.\n" : "");
+                + (document.dryRun() ? "Nothing was changed.\n" : "");
     }
 }

@@ -1,8 +1,7 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.ops.cli.client.PlainText;
-import io.craton.hsm.ops.cli.command.ClusterText;
+import org.jspecify.annotations.Nullable;
 
 /** A verified statement for people. */
 final class StatementText {
@@ -13,39 +12,23 @@ final class StatementText {
     private StatementText() {}
 
     static String of(VerifiedStatement statement) {
-        JsonNode claims = statement.claims();
-        JsonNode cluster = claims.path("cluster");
+        StatementClaims claims = statement.claims();
+        StatementClaims.Cluster cluster = claims.cluster();
+        StatementClaims.Token token = claims.token();
         StatementText lines = new StatementText();
-        lines.add(
-                "Statement",
-                claims.path("type").asText() + " of " + claims.path("time").asText());
+        lines.add("Statement", claims.type() + " of " + claims.time());
         lines.add("Signed by", statement.signer().getSubjectX500Principal().getName());
-        lines.add(
-                "Cluster",
-                cluster.path("name").asText() + ", node " + cluster.path("node").asText() + ", version "
-                        + cluster.path("softwareVersion").asText());
+        lines.add("Cluster", cluster.name() + ", node " + cluster.node() + ", version " + cluster.softwareVersion());
         lines.add(
                 "Policy",
-                (claims.has("token")
-                                ? "key policy " + claims.at("/token/keyPolicy").asText() + ", "
-                                : "") + "approved mode "
-                        + (cluster.path("approvedMode").asBoolean() ? "on" : "off"));
-        lines.add("Nonce", claims.path("nonce").asText());
-        lines.add("Document", claims.at("/document/sha256").asText());
-        if (claims.has("key")) {
-            lines.add(
-                    "Token",
-                    claims.at("/token/label").asText() + ", serial "
-                            + claims.at("/token/serial").asText());
-            JsonNode device = claims.at("/token/device");
-            lines.add(
-                    "Device",
-                    device.isObject()
-                            ? device.path("name").asText() + " ("
-                                    + device.path("arrangement").asText()
-                                    + "), according to the cluster's configuration"
-                            : "");
-            lines.key(claims.path("key"));
+                (token == null ? "" : "key policy " + token.keyPolicy() + ", ") + "approved mode "
+                        + (cluster.approvedMode() ? "on" : "off"));
+        lines.add("Nonce", claims.nonce());
+        lines.add(
+                "Document", claims.document() == null ? null : claims.document().sha256());
+        if (token != null && claims.key() != null) {
+            lines.token(token);
+            lines.key(claims.key());
         }
         statement
                 .checkpoint()
@@ -56,84 +39,78 @@ final class StatementText {
         return lines.text.toString();
     }
 
-    private void key(JsonNode key) {
-        add(
-                "Key",
-                key.path("label").asText() + " (" + key.path("algorithm").asText() + ", handle "
-                        + key.path("handle").asText() + ")");
-        add("Fingerprint", key.path("fingerprint").asText());
-        add("Origin", key.path("origin").asText());
-        protection(key);
-        add("State", key.path("state").asText());
-        limits(key);
-        creation(key.path("created"));
+    private void token(StatementClaims.Token token) {
+        add("Token", token.label() + ", serial " + token.serial());
+        StatementClaims.Device device = token.device();
+        if (device != null) {
+            add("Device", device.name() + " (" + device.arrangement() + "), according to the cluster's configuration");
+        }
     }
 
-    private void protection(JsonNode key) {
-        add(
-                "Copies",
-                key.path("isCopy").asBoolean()
-                        ? "this is a copy"
-                        : key.path("hasCopies").asBoolean() ? "it was copied" : "");
-        add("Backup", key.path("inTokenBackup").asBoolean() ? "exported in a token backup" : "");
-        if (key.path("neverExtractable").asBoolean()) {
-            add("Extractable", "never");
-        } else {
-            add("Extractable", now(key.path("extractable"), "yes", "not now, but it may exist elsewhere"));
+    private void key(StatementClaims.Key key) {
+        add("Key", key.label() + " (" + key.algorithm() + ", handle " + key.handle() + ")");
+        add("Fingerprint", key.fingerprint());
+        add("Origin", key.origin());
+        protection(key);
+        add("State", key.state());
+        limits(key);
+        if (key.created() != null) {
+            creation(key.created());
         }
-        add("Sensitive", key.path("alwaysSensitive").asBoolean() ? "always" : now(key.path("sensitive"), "now", "no"));
+    }
+
+    private void protection(StatementClaims.Key key) {
+        add("Copies", key.isCopy() ? "this is a copy" : key.hasCopies() ? "it was copied" : "");
+        add("Backup", key.inTokenBackup() ? "exported in a token backup" : "");
+        add(
+                "Extractable",
+                key.neverExtractable()
+                        ? "never"
+                        : now(key.extractable(), "yes", "not now, but it may exist elsewhere"));
+        add("Sensitive", key.alwaysSensitive() ? "always" : now(key.sensitive(), "now", "no"));
         add(
                 "Usages",
-                key.has("usages")
-                        ? ClusterText.joined(key.path("usages"))
-                                + (key.path("modifiable").asBoolean() ? " (can be changed)" : "")
-                        : "unknown, because it may have copies with other usages");
+                key.usages() == null
+                        ? "unknown, because it may have copies with other usages"
+                        : String.join(", ", key.usages()) + (key.modifiable() ? " (can be changed)" : ""));
     }
 
-    private static String now(JsonNode flag, String ifTrue, String ifFalse) {
-        if (flag.isMissingNode()) {
+    private static String now(@Nullable Boolean flag, String ifTrue, String ifFalse) {
+        if (flag == null) {
             return UNKNOWN;
         }
-        return flag.asBoolean() ? ifTrue : ifFalse;
+        return flag ? ifTrue : ifFalse;
     }
 
-    private void limits(JsonNode key) {
-        key.path("limits")
-                .forEach(limit -> add(
-                        "Limit",
-                        limit.path("operation").asText() + " "
-                                + limit.path("max").asText()
-                                + (limit.path("period").asText().equals("day") ? " a day" : " in total")
-                                + counts(limit)));
-        if (key.has("oneTimeKeys")) {
-            add("Limit", key.at("/oneTimeKeys/max").asText() + " one-time keys" + counts(key.path("oneTimeKeys")));
+    private void limits(StatementClaims.Key key) {
+        if (key.limits() != null) {
+            key.limits()
+                    .forEach(limit -> add(
+                            "Limit",
+                            limit.operation() + " " + limit.max()
+                                    + ("day".equals(limit.period()) ? " a day" : " in total") + counts(limit)));
+        }
+        if (key.oneTimeKeys() != null) {
+            add("Limit", key.oneTimeKeys().max() + " one-time keys" + counts(key.oneTimeKeys()));
         }
     }
 
-    private void creation(JsonNode created) {
-        if (created.has("time")) {
-            JsonNode record = created.path("auditRecord");
-            add(
-                    "Created",
-                    created.path("time").asText() + " by " + created.path("by").asText()
-                            + (record.isObject()
-                                    ? ", audit record "
-                                            + record.path("sequence").asText() + " of "
-                                            + record.path("node").asText()
-                                    : ""));
-        }
+    private void creation(StatementClaims.Creation created) {
+        StatementClaims.AuditRecord record = created.auditRecord();
+        add(
+                "Created",
+                created.time() + " by " + created.by()
+                        + (record == null ? "" : ", audit record " + record.sequence() + " of " + record.node()));
     }
 
-    private static String counts(JsonNode limit) {
-        return (limit.has("used") ? "; " + limit.path("used").asText() + " used" : "")
-                + (limit.path("reserved").asLong() > 0
-                        ? ", and up to " + limit.path("reserved").asText() + " more"
-                        : "")
-                + (limit.path("blocked").asBoolean() ? "; blocked after a restore, so the count may be too low" : "");
+    private static String counts(StatementClaims.Limit limit) {
+        return (limit.used() == null ? "" : "; " + limit.used() + " used")
+                + (limit.reserved() > 0 ? ", and up to " + limit.reserved() + " more" : "")
+                + (limit.blocked() ? "; blocked after a restore, so the count may be too low" : "");
     }
 
-    private void add(String name, String value) {
-        if (!value.isEmpty()) {
+    private void add(String name, @Nullable String value) {
+        if (value != null && !value.isEmpty()) {
             text.append("%-13s%s%n".formatted(name + ":", PlainText.of(value)));
         }
     }

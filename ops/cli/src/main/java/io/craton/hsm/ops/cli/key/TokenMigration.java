@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.KeyApi;
@@ -152,9 +151,9 @@ final class TokenMigration {
             done += batch.size();
             command.progress((dryRun ? "Checked " : "Processed ") + done + " of " + total + " objects.");
         }
-        JsonNode document = report.document();
+        MigrationReport.Document document = report.document();
         command.print(document, () -> MigrationReport.text(document, all));
-        return MigrationReport.isComplete(document) ? ExitCode.OK : ExitCode.PARTIAL;
+        return document.isComplete() ? ExitCode.OK : ExitCode.PARTIAL;
     }
 
     /** If imports need approval, this is the request that is approved. */

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.formats.statement.StatementFormat;
@@ -22,6 +23,7 @@ import io.craton.hsm.ops.program.SecretSource;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -154,7 +156,9 @@ public final class TransferCommands {
             statement.requireNonce(expected);
             statement.require(
                     List.of(KeyRequirement.TRANSPORT_KEY, KeyRequirement.ACTIVE, KeyRequirement.STRICT_POLICY));
-            note("The key is in token " + statement.claims().at("/token/label") + " of "
+            note("The key is in token "
+                    + Wording.quote(
+                            Objects.requireNonNull(statement.claims().token()).label()) + " of "
                     + statement.signer().getSubjectX500Principal().getName() + ".");
             return statement.publicKey();
         }

@@ -1,17 +1,14 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.craton.hsm.core.audit.NoteKey;
 import io.craton.hsm.formats.log.OldestFirst;
 import io.craton.hsm.formats.query.CopiedLogs;
 import io.craton.hsm.formats.query.KeyQuery;
 import io.craton.hsm.formats.query.KeyUsageDocument;
+import io.craton.hsm.ops.api.audit.AuditApi;
 import io.craton.hsm.ops.cli.audit.AuditCopy;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.Response;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.NodeKeys;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
@@ -59,7 +56,8 @@ final class VerifiedKeyUsage {
 
     /** A report, and its verification if it was made on this machine. */
     record Result(
-            Response<KeyUsageDocument> report, @Nullable Verification verification) {}
+            @JsonUnwrapped KeyUsageDocument report,
+            @Nullable Verification verification) {}
 
     /** @param kept where the copies stay; null to delete them */
     Result run(@Nullable Path keyFile, @Nullable Path kept) throws CliException {
@@ -82,9 +80,8 @@ final class VerifiedKeyUsage {
     }
 
     private List<NoteKey> keysOfCluster() throws CliException {
-        List<NoteKey> keys = ClusterText.stream(
-                        client.call(AdminOperation.AUDIT_STATUS).path("logs"))
-                .flatMap(log -> NoteKey.parse(log.path("key").asText()).stream())
+        List<NoteKey> keys = client.call(AuditApi.STATUS).value().logs().stream()
+                .flatMap(log -> NoteKey.parse(log.key()).stream())
                 .toList();
         if (keys.isEmpty()) {
             throw new CliException(ExitCode.UNAVAILABLE, "the cluster has no audit tree yet");
@@ -112,16 +109,15 @@ final class VerifiedKeyUsage {
         // The keys name the nodes too, so the answering node cannot hide one.
         SortedSet<String> nodes = new TreeSet<>();
         keys.forEach(key -> nodes.add(key.name().substring(key.name().lastIndexOf('/') + 1)));
-        List<String> members = ClusterText.stream(
-                        client.call(AdminOperation.AUDIT_LIST_FILES).path("nodes"))
-                .map(JsonNode::asText)
-                .toList();
+        List<String> members = client.call(AuditApi.LIST_FILES, new AuditApi.FilesRequest(null))
+                .value()
+                .nodes();
         nodes.addAll(members);
         CopiedLogs logs = new CopiedLogs();
         for (String node : nodes) {
             logs.addMissing(node);
             if (members.contains(node)) {
-                copy(AuditCopy.through(client, node, directory), logs);
+                copy(AuditCopy.of(client, node, directory), logs);
             }
         }
         return logs;
@@ -140,7 +136,6 @@ final class VerifiedKeyUsage {
         }
     }
 
-    /** The document gets the additional member {@code verification}. */
     private static Result document(CopiedLogs.Checked checked, List<NoteKey> keys) {
         List<String> findings = Stream.concat(checked.findings().stream(), checked.unsigned().stream())
                 .toList();
@@ -150,10 +145,7 @@ final class VerifiedKeyUsage {
                 checked.signers(),
                 keys.size(),
                 findings);
-        Response<KeyUsageDocument> report = Response.of(KeyUsageDocument.of(checked.report(), Optional.empty()));
-        ((ObjectNode) report.document())
-                .set("verification", Response.of(verification).document());
-        return new Result(report, verification);
+        return new Result(KeyUsageDocument.of(checked.report(), Optional.empty()), verification);
     }
 
     private static void delete(Path directory) throws IOException {

@@ -1,8 +1,6 @@
 package io.craton.hsm.ops.cli.key;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.audit.Checkpoint;
@@ -11,6 +9,7 @@ import io.craton.hsm.formats.statement.AttestationException;
 import io.craton.hsm.formats.statement.StatementFormat;
 import io.craton.hsm.formats.statement.StatementVerifier;
 import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.InputFiles;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
@@ -21,46 +20,48 @@ import java.util.List;
 import java.util.Optional;
 
 /** A statement whose signature and chain are valid. Each check throws if it fails. */
-record VerifiedStatement(JsonNode claims, Octets publicKey, X509Certificate signer) {
+record VerifiedStatement(Response<StatementClaims> content, Octets publicKey, X509Certificate signer) {
 
     static VerifiedStatement read(Path statement, Path authority, Instant at) throws CliException {
         try {
             StatementVerifier.Verified verified = StatementVerifier.verify(
                     InputFiles.certificates(statement), InputFiles.certificates(authority), at);
-            JsonNode claims = new ObjectMapper().readTree(verified.claims());
+            Response<StatementClaims> claims = Response.parse(verified.claims(), StatementClaims.class);
             check(
-                    claims.path("format").intValue() == StatementFormat.VERSION,
+                    claims.value().format() == StatementFormat.VERSION,
                     "it has a newer format; use a newer craton-admin");
             return new VerifiedStatement(claims, verified.publicKey(), verified.signer());
         } catch (AttestationException e) {
             throw rejected(String.valueOf(e.getMessage()));
         } catch (JsonProcessingException e) {
-            throw rejected("its claims are not JSON");
+            throw rejected("its claims have an unknown format");
         }
     }
 
+    StatementClaims claims() {
+        return content.value();
+    }
+
     void requireType(String type) throws CliException {
-        check(claims.path("type").asText().equals(type), "its type is " + claims.path("type") + ", not " + type);
+        check(type.equals(claims().type()), "its type is \"" + claims().type() + "\"" + ", not " + type);
     }
 
     void requireNonce(String nonce) throws CliException {
-        check(nonce.equals(claims.path("nonce").textValue()), "it does not have your nonce");
+        check(nonce.equals(claims().nonce()), "it does not have your nonce");
     }
 
     void requireKey(Octets expected) throws CliException {
-        check(
-                Sha256.hex(expected.toByteArray())
-                        .equals(claims.at("/key/fingerprint").textValue()),
-                "it is not about this public key");
+        String fingerprint = Sha256.hex(expected.toByteArray());
+        check(claims().hasKey(it -> fingerprint.equals(it.fingerprint())), "it is not about this public key");
     }
 
     void requireDocument(String sha256) throws CliException {
-        check(sha256.equals(claims.at("/document/sha256").textValue()), "it is not about this document");
+        check(new StatementClaims.Document(sha256).equals(claims().document()), "it is not about this document");
     }
 
     void require(List<KeyRequirement> requirements) throws CliException {
         List<String> failed = requirements.stream()
-                .filter(it -> !it.isMetBy(claims))
+                .filter(it -> !it.isMetBy(claims()))
                 .map(KeyRequirement::toString)
                 .toList();
         check(failed.isEmpty(), "the key does not meet these requirements: " + String.join(", ", failed));
@@ -74,7 +75,7 @@ record VerifiedStatement(JsonNode claims, Octets publicKey, X509Certificate sign
     }
 
     Optional<Checkpoint.Signed> checkpoint() {
-        return Checkpoint.parse(claims.path("auditCheckpoint").asText());
+        return Optional.ofNullable(claims().auditCheckpoint()).flatMap(Checkpoint::parse);
     }
 
     private static void check(boolean holds, String reason) throws CliException {

@@ -1,7 +1,10 @@
 package io.craton.hsm.ops.cli.operator;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.operator.ApprovalApi;
+import io.craton.hsm.ops.api.operator.ApprovalEntry;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
@@ -27,10 +30,6 @@ public final class ApprovalCommands {
 
     private ApprovalCommands() {}
 
-    private static String change(JsonNode approval) {
-        return approval.path("description").asText();
-    }
-
     @Command(
             name = "list",
             description = "List pending and recently closed requests: your own, and those for changes that you are"
@@ -38,31 +37,28 @@ public final class ApprovalCommands {
     static final class List extends AdminCommand {
         @Override
         public Integer call() throws CliException {
-            JsonNode found = client().call(AdminOperation.APPROVAL_LIST);
-            print(found, () -> table(found));
-            return ExitCode.OK;
+            return show(client().call(ApprovalApi.LIST), List::table);
         }
 
-        private static String table(JsonNode found) {
+        private static String table(ApprovalApi.Approvals found) {
             TextTable table = new TextTable("APPROVAL", "REQUESTED BY", "STATE", "APPROVED BY", "EXPIRES", "CHANGE");
-            for (JsonNode approval : found.path("approvals")) {
+            for (ApprovalEntry approval : found.approvals()) {
                 table.row(
-                        approval.path("approval").asText(),
-                        approval.path("operator").asText(),
-                        approval.path("state").asText(),
+                        approval.approval(),
+                        approval.operator(),
+                        approval.state(),
                         approvers(approval),
-                        approval.path("open").asBoolean()
-                                ? approval.path("until").asText()
-                                : "-",
-                        change(approval));
+                        approval.open() ? approval.until() : "-",
+                        approval.description());
             }
             return table.toString();
         }
 
-        private static String approvers(JsonNode approval) {
-            var names = approval.path("approvedBy").findValuesAsText("operator");
-            return names.size() + " of " + approval.path("needed").asInt()
-                    + (names.isEmpty() ? "" : ": " + String.join(", ", names));
+        private static String approvers(ApprovalEntry approval) {
+            var names = approval.approvedBy().stream()
+                    .map(ApprovalEntry.Vote::operator)
+                    .toList();
+            return names.size() + " of " + approval.needed() + (names.isEmpty() ? "" : ": " + String.join(", ", names));
         }
     }
 
@@ -71,33 +67,27 @@ public final class ApprovalCommands {
         @Parameters(paramLabel = "APPROVAL", description = "Request ID, as shown by 'approval list'.")
         private String approval = "";
 
-        final JsonNode request(AdminOperation operation) throws CliException {
-            return client().call(operation, approval);
+        final Response<ApprovalEntry> request(Endpoint<Nothing, ApprovalEntry> endpoint) throws CliException {
+            return client().call(endpoint, new Nothing(), approval);
         }
 
         /** Prints the details and the state of a request. */
-        final int show(JsonNode found) {
-            print(found, () -> {
-                TextTable facts = new TextTable(
-                                "APPROVAL", found.path("approval").asText())
-                        .row("change", change(found))
-                        .row("operation", found.path("operation").asText())
-                        .row("API request", found.path("request").asText())
-                        .row("requested by", found.path("operator").asText())
-                        .row("requested at", found.path("askedAt").asText())
-                        .row("expires", found.path("until").asText())
-                        .row("approvals required", found.path("needed").asText());
-                found.path("approvedBy")
-                        .forEach(vote -> facts.row(
-                                "approved by",
-                                vote.path("operator").asText() + " at "
-                                        + vote.path("at").asText()));
-                if (found.has("response")) {
-                    facts.row("response", found.path("response").asText());
+        final int show(Response<ApprovalEntry> response) {
+            return show(response, found -> {
+                TextTable facts = new TextTable("APPROVAL", found.approval())
+                        .row("change", found.description())
+                        .row("operation", found.operation())
+                        .row("API request", found.request())
+                        .row("requested by", found.operator())
+                        .row("requested at", found.askedAt())
+                        .row("expires", found.until())
+                        .row("approvals required", found.needed());
+                found.approvedBy().forEach(vote -> facts.row("approved by", vote.operator() + " at " + vote.at()));
+                if (found.response() != null) {
+                    facts.row("response", found.response());
                 }
-                return facts.row("state", found.path("words").asText()).toString();
+                return facts.row("state", found.words()).toString();
             });
-            return ExitCode.OK;
         }
     }
 
@@ -105,7 +95,7 @@ public final class ApprovalCommands {
     static final class Show extends SingleRequest {
         @Override
         public Integer call() throws CliException {
-            return show(request(AdminOperation.APPROVAL_SHOW));
+            return show(request(ApprovalApi.SHOW));
         }
     }
 
@@ -116,9 +106,9 @@ public final class ApprovalCommands {
     static final class Approve extends SingleRequest {
         @Override
         public Integer call() throws CliException {
-            JsonNode approved = request(AdminOperation.APPROVAL_APPROVE);
+            Response<ApprovalEntry> approved = request(ApprovalApi.APPROVE);
             show(approved);
-            return approved.has("failure") ? ExitCode.FAILED : ExitCode.OK;
+            return approved.value().failure() == null ? ExitCode.OK : ExitCode.FAILED;
         }
     }
 
@@ -126,7 +116,7 @@ public final class ApprovalCommands {
     static final class Deny extends SingleRequest {
         @Override
         public Integer call() throws CliException {
-            return show(request(AdminOperation.APPROVAL_DENY));
+            return show(request(ApprovalApi.DENY));
         }
     }
 }

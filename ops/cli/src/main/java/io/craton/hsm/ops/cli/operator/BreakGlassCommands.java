@@ -1,7 +1,8 @@
 package io.craton.hsm.ops.cli.operator;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.operator.ActionResult;
+import io.craton.hsm.ops.api.operator.OperatorApi;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.program.CliException;
@@ -36,8 +37,7 @@ final class BreakGlassCommands {
         @Override
         public Integer call() throws CliException {
             confirmation.require(() -> "The current break-glass password stops working, and its sessions end.");
-            JsonNode rotated = request();
-            print(rotated, () -> rotated.path("password").asText() + System.lineSeparator());
+            show(client().call(OperatorApi.BREAK_GLASS_ROTATE), it -> it.password() + System.lineSeparator());
             note("Keep this password in a safe place. It cannot be shown again.");
             return ExitCode.OK;
         }
@@ -59,8 +59,7 @@ final class BreakGlassCommands {
             confirmation.require(
                     () ->
                             "The break-glass password stops working. Only two security officers together can create a new one.");
-            JsonNode disabled = request();
-            return done(disabled, disabled.path("words").asText());
+            return report(client().call(OperatorApi.BREAK_GLASS_DISABLE), ActionResult::words);
         }
     }
 }

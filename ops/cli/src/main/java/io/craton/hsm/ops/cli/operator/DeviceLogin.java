@@ -1,10 +1,12 @@
 package io.craton.hsm.ops.cli.operator;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.operator.SignInApi;
+import io.craton.hsm.ops.api.operator.SignInApi.DevicePoll;
+import io.craton.hsm.ops.api.operator.SignInApi.DeviceStart;
+import io.craton.hsm.ops.api.operator.SignInApi.DeviceStarted;
+import io.craton.hsm.ops.api.operator.SignInView;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
@@ -16,8 +18,7 @@ import java.util.concurrent.TimeUnit;
  * the user has confirmed. Ctrl-C cancels the sign-in and saves nothing.
  */
 final class DeviceLogin {
-    private static final JsonNode WAITING =
-            JsonNodeFactory.instance.objectNode().put("state", "waiting");
+    private static final SignInView WAITING = new SignInView(SignInView.State.WAITING, null, null, null);
     private static final int MAX_INTERVAL_SECONDS = 60;
 
     /** RFC 8628, section 3.5. */
@@ -34,13 +35,11 @@ final class DeviceLogin {
     }
 
     /** Returns the sign-in state: signed in, or a one-time code is required. */
-    JsonNode signIn(String provider) throws CliException {
-        JsonNode started;
-        try (RequestBody body = new RequestBody().put("provider", provider)) {
-            started = client.send(AdminOperation.SIGN_IN_START_DEVICE, body);
-        }
-        command.note("Open " + started.path("address").asText() + " in a browser on any device and enter the code "
-                + started.path("userCode").asText() + ".");
+    SignInView signIn(String provider) throws CliException {
+        DeviceStarted started =
+                client.call(SignInApi.START_DEVICE, new DeviceStart(provider)).value();
+        command.note("Open " + started.address() + " in a browser on any device and enter the code "
+                + started.userCode() + ".");
         Thread cancelHook = new Thread(() -> command.note("Sign-in cancelled."));
         Runtime.getRuntime().addShutdownHook(cancelHook);
         try {
@@ -61,20 +60,21 @@ final class DeviceLogin {
         }
     }
 
-    private JsonNode awaitConfirmation(String provider, JsonNode started) throws CliException, InterruptedException {
-        long lifetime = Math.clamp(started.path("lifetimeSeconds").asLong(), 1, MAX_LIFETIME_SECONDS);
+    private SignInView awaitConfirmation(String provider, DeviceStarted started)
+            throws CliException, InterruptedException {
+        long lifetime = Math.clamp(started.lifetimeSeconds(), 1, MAX_LIFETIME_SECONDS);
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(lifetime);
-        long interval = Math.clamp(started.path("intervalSeconds").asLong(), 1, MAX_INTERVAL_SECONDS);
+        long interval = Math.clamp(started.intervalSeconds(), 1, MAX_INTERVAL_SECONDS);
         long minutesReported = -1;
         while (System.nanoTime() - end < 0) {
             TimeUnit.SECONDS.sleep(interval);
-            JsonNode answer = poll(provider, started.path("device").asText());
-            switch (answer.path("state").asText()) {
-                case "waiting" -> {
+            SignInView answer = poll(provider, started.device());
+            switch (answer.state()) {
+                case WAITING -> {
                     // Poll again at the same interval.
                 }
-                case "slow-down" -> interval = Math.min(interval + SLOW_DOWN_SECONDS, MAX_INTERVAL_SECONDS);
-                default -> {
+                case SLOW_DOWN -> interval = Math.min(interval + SLOW_DOWN_SECONDS, MAX_INTERVAL_SECONDS);
+                case SIGNED_IN, CODE_NEEDED, ENROLMENT_NEEDED -> {
                     return answer;
                 }
             }
@@ -88,9 +88,10 @@ final class DeviceLogin {
     }
 
     /** Treats an unreachable node as "still waiting"; the next poll goes to another node. */
-    private JsonNode poll(String provider, String device) throws CliException {
-        try (RequestBody body = new RequestBody().put("provider", provider).put("device", device)) {
-            return client.send(AdminOperation.SIGN_IN_POLL_DEVICE, body);
+    private SignInView poll(String provider, String device) throws CliException {
+        try (Pin code = new Pin(device.toCharArray())) {
+            return client.call(SignInApi.POLL_DEVICE, new DevicePoll(provider, code))
+                    .value();
         } catch (CliException e) {
             if (e.exitCode() == ExitCode.UNAVAILABLE) {
                 command.progress(String.valueOf(e.getMessage()));

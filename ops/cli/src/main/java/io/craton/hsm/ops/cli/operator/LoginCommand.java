@@ -1,22 +1,29 @@
 package io.craton.hsm.ops.cli.operator;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import static java.util.Objects.requireNonNull;
+
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.operator.SignInApi;
+import io.craton.hsm.ops.api.operator.SignInApi.CodeRequest;
+import io.craton.hsm.ops.api.operator.SignInApi.EnrolmentRequest;
+import io.craton.hsm.ops.api.operator.SignInApi.PasswordRequest;
+import io.craton.hsm.ops.api.operator.SignInApi.ProvidersView;
+import io.craton.hsm.ops.api.operator.SignInView;
+import io.craton.hsm.ops.api.operator.SignInView.OperatorView;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.cli.client.Profile;
-import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.client.SavedSignIn;
 import io.craton.hsm.ops.cli.client.SavedSignIn.Token;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.SecretSource;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -78,31 +85,32 @@ public final class LoginCommand extends AdminCommand {
     private int withCertificate(Profile profile, ConnectionSettings settings) throws CliException, IOException {
         AdminClient client = new AdminClient(settings, Optional.empty());
         try {
-            JsonNode operator = client.call(AdminOperation.SIGN_IN_SHOW);
+            OperatorView operator = client.call(SignInApi.SHOW).value();
             SavedSignIn earlier = profile.signIn();
             if (earlier.read(settings).filter(Token::withCertificate).isPresent()) {
                 earlier.delete();
             }
             return done(
                     operator,
-                    "Signed in to " + operator.path("cluster").asText() + " as " + describe(operator) + ". "
+                    "Signed in to " + operator.cluster() + " as " + describe(operator) + ". "
                             + saveSettings(profile, settings));
         } catch (CliException e) {
             if (!e.hasKind(CODE_NEEDED)) {
                 throw e;
             }
         }
-        try (RequestBody empty = new RequestBody()) {
-            return save(profile, settings, complete(client, client.send(AdminOperation.SIGN_IN_CERTIFICATE, empty)));
-        }
+        return save(
+                profile,
+                settings,
+                complete(client, client.call(SignInApi.CERTIFICATE).value()));
     }
 
     private int withoutCertificate(Profile profile, ConnectionSettings settings) throws CliException, IOException {
         ConnectionSettings anonymous =
                 new ConnectionSettings(settings.endpoints(), settings.authorities(), Optional.empty());
         AdminClient client = new AdminClient(anonymous, Optional.empty());
-        JsonNode started = name == null
-                ? new DeviceLogin(client, this).signIn(providerName(client, "openId"))
+        SignInView started = name == null
+                ? new DeviceLogin(client, this).signIn(providerName(client, ProvidersView::openId))
                 : firstFactor(client, name);
         int exitCode = save(profile, anonymous, complete(client, started));
         if (settings.key().isPresent()) {
@@ -112,9 +120,9 @@ public final class LoginCommand extends AdminCommand {
     }
 
     /** Saves the sign-in token and the connection settings. */
-    private int save(Profile profile, ConnectionSettings settings, JsonNode signIn) throws CliException, IOException {
-        profile.signIn().write(signIn.path("token").asText(), settings);
-        JsonNode operator = signIn.path("operator");
+    private int save(Profile profile, ConnectionSettings settings, SignInView signIn) throws CliException, IOException {
+        profile.signIn().write(requireNonNull(signIn.token()), settings);
+        OperatorView operator = requireNonNull(signIn.operator());
         return done(operator, "Signed in as " + describe(operator) + ". " + saveSettings(profile, settings));
     }
 
@@ -129,9 +137,8 @@ public final class LoginCommand extends AdminCommand {
         return "Profile " + profile.name() + " saved in " + profile.file() + "." + replaced + advice;
     }
 
-    private static String describe(JsonNode operator) {
-        return operator.path("provider").asText() + ":" + operator.path("name").asText() + " (roles: "
-                + ClusterText.joined(operator.path("roles")) + ")";
+    private static String describe(OperatorView operator) {
+        return operator.provider() + ":" + operator.name() + " (roles: " + String.join(" ", operator.roles()) + ")";
     }
 
     /** A notice if saving {@code settings} replaces another certificate; otherwise empty. */
@@ -144,53 +151,42 @@ public final class LoginCommand extends AdminCommand {
                 .orElse("");
     }
 
-    /** @param kind the field of the API's provider list to take the default from */
-    private String providerName(AdminClient client, String kind) throws CliException {
+    /** @param suitable the providers for the sign-in method, of which the first is the default */
+    private String providerName(AdminClient client, Function<ProvidersView, List<String>> suitable)
+            throws CliException {
         if (provider != null) {
             return provider;
         }
-        String first = client.call(AdminOperation.SIGN_IN_LIST_PROVIDERS)
-                .path(kind)
-                .path(0)
-                .asText();
-        if (first.isEmpty()) {
-            throw new CliException(ExitCode.FAILED, "the cluster has no provider for this sign-in method");
-        }
-        return first;
+        return suitable.apply(client.call(SignInApi.LIST_PROVIDERS).value()).stream()
+                .findFirst()
+                .orElseThrow(
+                        () -> new CliException(ExitCode.FAILED, "the cluster has no provider for this sign-in method"));
     }
 
-    private JsonNode firstFactor(AdminClient client, String operator) throws CliException {
-        String providerName = providerName(client, "providers");
-        char[] password = SecretSource.read(passwordFile, "Password", "--password-file");
-        try (RequestBody body = new RequestBody()) {
-            body.put("provider", providerName).put("name", operator).secret("password", password);
-            return client.send(AdminOperation.SIGN_IN_PASSWORD, body);
-        } finally {
-            Arrays.fill(password, '\0');
+    private SignInView firstFactor(AdminClient client, String operator) throws CliException {
+        String providerName = providerName(client, ProvidersView::providers);
+        try (Pin password = new Pin(SecretSource.read(passwordFile, "Password", "--password-file"))) {
+            return client.call(SignInApi.PASSWORD, new PasswordRequest(providerName, operator, password))
+                    .value();
         }
     }
 
     /** Completes the sign-in with a one-time code, if one is required. */
-    private JsonNode complete(AdminClient client, JsonNode started) throws CliException {
-        String state = started.path("state").asText();
-        if (state.equals("signed-in")) {
+    private SignInView complete(AdminClient client, SignInView started) throws CliException {
+        if (started.state() == SignInView.State.SIGNED_IN) {
             return started;
         }
-        String pending = started.path("pending").asText();
-        if (state.equals("enrolment-needed")) {
-            try (RequestBody body = new RequestBody().put("pending", pending)) {
+        try (Pin pending = new Pin(requireNonNull(started.pending()).toCharArray())) {
+            if (started.state() == SignInView.State.ENROLMENT_NEEDED) {
                 note("Add this to your authenticator app, then enter its first code: "
-                        + client.send(AdminOperation.SIGN_IN_ENROL, body)
-                                .path("uri")
-                                .asText());
+                        + client.call(SignInApi.ENROL, new EnrolmentRequest(pending))
+                                .value()
+                                .uri());
             }
-        }
-        char[] code = SecretSource.read(codeFile, "One-time code", "--code-file");
-        try (RequestBody body = new RequestBody()) {
-            return client.send(
-                    AdminOperation.SIGN_IN_CODE, body.put("pending", pending).secret("code", code));
-        } finally {
-            Arrays.fill(code, '\0');
+            try (Pin code = new Pin(SecretSource.read(codeFile, "One-time code", "--code-file"))) {
+                return client.call(SignInApi.CODE, new CodeRequest(pending, code))
+                        .value();
+            }
         }
     }
 }

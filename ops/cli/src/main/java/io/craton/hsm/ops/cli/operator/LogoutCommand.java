@@ -1,9 +1,10 @@
 package io.craton.hsm.ops.cli.operator;
 
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.operator.SignInApi;
+import io.craton.hsm.ops.api.operator.SignInApi.SignOutRequest;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
-import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.client.SavedSignIn;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.program.CliException;
@@ -24,8 +25,8 @@ public final class LogoutCommand extends AdminCommand {
             throw new CliException(
                     ExitCode.FAILED, "not signed in: no session for these endpoints and this CA in " + saved.file());
         }
-        try (RequestBody body = new RequestBody().put("token", token.get())) {
-            new AdminClient(settings, Optional.empty()).send(AdminOperation.SIGN_IN_END, body);
+        try (Pin secret = new Pin(token.get().toCharArray())) {
+            new AdminClient(settings, Optional.empty()).call(SignInApi.END, new SignOutRequest(secret));
         }
         saved.delete();
         note("Signed out.");

@@ -1,17 +1,20 @@
 package io.craton.hsm.ops.cli.operator;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.ops.api.operator.CertificateApi;
+import io.craton.hsm.ops.api.operator.CertificateApi.CertificateEnrolment;
+import io.craton.hsm.ops.api.operator.CertificateApi.CertificatesChanged;
+import io.craton.hsm.ops.api.operator.CertificateApi.EnrolledEntry;
+import io.craton.hsm.ops.api.operator.CertificateApi.OperatorCertificates;
+import io.craton.hsm.ops.api.operator.CertificateApi.RevocationEntry;
+import io.craton.hsm.ops.api.operator.CertificateApi.RevocationRequest;
 import io.craton.hsm.ops.cli.certificate.ClientCertificateCommands;
 import io.craton.hsm.ops.cli.certificate.NewCertificate;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.TextTable;
@@ -48,36 +51,24 @@ final class OperatorCertificateCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode found = request();
-            print(
-                    found,
-                    () -> certificates(found) + (found.path("revocations").isEmpty() ? "" : "\n" + revocations(found)));
-            return ExitCode.OK;
+            return show(
+                    client().call(CertificateApi.LIST),
+                    found -> certificates(found) + (found.revocations().isEmpty() ? "" : "\n" + revocations(found)));
         }
 
-        private static String certificates(JsonNode found) {
+        private static String certificates(OperatorCertificates found) {
             TextTable table = new TextTable("NAME", "SERIAL", "STATE", "ROLES", "EXPIRES", "CREATED BY");
-            for (JsonNode it : found.path("certificates")) {
-                table.row(
-                        it.path("name").asText(),
-                        it.path("serial").asText(),
-                        it.path("state").asText(),
-                        ClusterText.joined(it.path("roles")),
-                        it.path("expires").asText(),
-                        it.path("createdBy").asText());
+            for (EnrolledEntry it : found.certificates()) {
+                table.row(it.name(), it.serial(), it.state(), it.roles(), it.expires(), it.createdBy());
             }
             return table.toString();
         }
 
-        private static String revocations(JsonNode found) {
+        private static String revocations(OperatorCertificates found) {
             TextTable table = new TextTable("REVOKED", "SERIAL", "AT", "BY");
-            for (JsonNode it : found.path("revocations")) {
-                String serial = it.path("serial").asText();
-                table.row(
-                        it.path("name").asText(),
-                        serial.isEmpty() ? "all" : serial,
-                        it.path("revokedAt").asText(),
-                        it.path("revokedBy").asText());
+            for (RevocationEntry it : found.revocations()) {
+                String serial = it.serial();
+                table.row(it.name(), serial.isEmpty() ? "all" : serial, it.revokedAt(), it.revokedBy());
             }
             return table.toString();
         }
@@ -130,14 +121,12 @@ final class OperatorCertificateCommands {
 
         private int enrol(AdminClient client, Path file, String suffix) throws CliException, GeneralSecurityException {
             // The file may also contain a key, so only the parsed certificate is sent.
-            try (RequestBody body = new RequestBody().put("name", name)) {
-                body.put(
-                        "certificate",
-                        PemText.of(
-                                "CERTIFICATE",
-                                PemFiles.certificates(file).getFirst().getEncoded()));
-                JsonNode enrolled = client.send(AdminOperation.OPERATOR_CERTIFICATE_CREATE, body);
-                return done(enrolled, enrolled.path("words").asText() + suffix);
+            try {
+                String pem = PemText.of(
+                        "CERTIFICATE", PemFiles.certificates(file).getFirst().getEncoded());
+                return report(
+                        client.call(CertificateApi.CREATE, new CertificateEnrolment(name, pem)),
+                        it -> it.words() + suffix);
             } catch (TlsFilesException e) {
                 throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
             }
@@ -152,6 +141,8 @@ final class OperatorCertificateCommands {
                 "Example: craton-admin operator certificate request alice --group auditors --pkcs12"
             })
     static final class Request extends AdminCommand {
+        record Requested(String certificate, String fingerprint) {}
+
         @Parameters(paramLabel = "NAME", description = "Your name as an operator.")
         private String name = "";
 
@@ -163,10 +154,7 @@ final class OperatorCertificateCommands {
             NewCertificate.Written written = fresh.write(name);
             String certificate = written.files().getFirst().toString();
             return done(
-                    JsonNodeFactory.instance
-                            .objectNode()
-                            .put("certificate", certificate)
-                            .put("fingerprint", written.fingerprint()),
+                    new Requested(certificate, written.fingerprint()),
                     written.words() + " Send only " + certificate + " to a security officer.");
         }
     }
@@ -195,13 +183,9 @@ final class OperatorCertificateCommands {
         public Integer call() throws CliException {
             confirmation.require(() -> "This permanently revokes "
                     + (serial == null ? "all certificates" : "a certificate") + " of " + name + ".");
-            try (RequestBody body = new RequestBody().put("name", name)) {
-                if (serial != null) {
-                    body.put("serial", serial);
-                }
-                JsonNode revoked = client().send(AdminOperation.OPERATOR_CERTIFICATE_REVOKE, body);
-                return done(revoked, revoked.path("words").asText());
-            }
+            return report(
+                    client().call(CertificateApi.REVOKE, new RevocationRequest(name, serial)),
+                    CertificatesChanged::words);
         }
     }
 }

@@ -1,15 +1,19 @@
 package io.craton.hsm.ops.cli.operator;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.PageRequest;
+import io.craton.hsm.ops.api.operator.ActionResult;
+import io.craton.hsm.ops.api.operator.OperatorApi;
+import io.craton.hsm.ops.api.operator.OperatorApi.OperatorName;
+import io.craton.hsm.ops.api.operator.OperatorEntry;
+import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.Paging;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -41,12 +45,17 @@ public final class OperatorCommands {
 
         @Override
         public Integer call() throws CliException {
-            paging.print(this, client(), AdminOperation.OPERATOR_LIST.pathWith(), "", "operators", page -> table(page));
+            AdminClient client = client();
+            paging.print(
+                    this,
+                    "operators",
+                    (cursor, limit) -> client.call(OperatorApi.LIST, new PageRequest(cursor, limit)),
+                    List::table);
             return ExitCode.OK;
         }
 
         /** One row per session, or a single row for an operator without sessions. */
-        private static String table(JsonNode found) {
+        private static String table(OperatorApi.Operators found) {
             TextTable table = new TextTable(
                     "PROVIDER",
                     "NAME",
@@ -57,26 +66,26 @@ public final class OperatorCommands {
                     "LOCKED UNTIL",
                     "SECOND FACTOR",
                     "ROLES");
-            for (JsonNode operator : found.path("operators")) {
-                if (operator.path("sessions").isEmpty()) {
-                    row(table, operator, operator.path("none"));
+            for (OperatorEntry operator : found.operators()) {
+                if (operator.sessions().isEmpty()) {
+                    row(table, operator, null);
                 }
-                operator.path("sessions").forEach(session -> row(table, operator, session));
+                operator.sessions().forEach(session -> row(table, operator, session));
             }
             return table.toString();
         }
 
-        private static void row(TextTable table, JsonNode operator, JsonNode session) {
+        private static void row(TextTable table, OperatorEntry operator, OperatorEntry.@Nullable Session session) {
             table.row(
-                    operator.path("provider").asText(),
-                    operator.path("name").asText(),
-                    session.path("id").asText(),
-                    session.path("source").asText(),
-                    session.path("openedAt").asText(),
-                    session.path("lastUsed").asText(),
-                    operator.path("lockedUntil").asText(),
-                    operator.path("secondFactor").asBoolean() ? "enrolled" : "",
-                    ClusterText.joined(operator.path("roles")));
+                    operator.provider(),
+                    operator.name(),
+                    session == null ? "" : session.id(),
+                    session == null ? "" : session.source(),
+                    session == null ? "" : session.openedAt(),
+                    session == null ? "" : session.lastUsed(),
+                    operator.lockedUntil(),
+                    operator.secondFactor() ? "enrolled" : "",
+                    operator.roles());
         }
     }
 
@@ -91,12 +100,10 @@ public final class OperatorCommands {
         @Parameters(index = "1", paramLabel = "NAME", description = "The operator's name, as shown by 'operator list'.")
         private String name = "";
 
-        final int act(AdminOperation operation) throws CliException {
-            try (RequestBody body = new RequestBody().put("provider", provider).put("name", name)) {
-                JsonNode done = client().send(operation, body);
-                return done(
-                        done, provider + ":" + name + ": " + done.path("words").asText());
-            }
+        final int act(Endpoint<OperatorName, ActionResult> endpoint) throws CliException {
+            return report(
+                    client().call(endpoint, new OperatorName(provider, name)),
+                    it -> provider + ":" + name + ": " + it.words());
         }
     }
 
@@ -107,7 +114,7 @@ public final class OperatorCommands {
     static final class Unlock extends Act {
         @Override
         public Integer call() throws CliException {
-            return act(AdminOperation.OPERATOR_UNLOCK);
+            return act(OperatorApi.UNLOCK);
         }
     }
 
@@ -122,7 +129,7 @@ public final class OperatorCommands {
         @Override
         public Integer call() throws CliException {
             confirmation.require(() -> "This deletes the operator's second factor and ends their sessions.");
-            return act(AdminOperation.OPERATOR_RESET_SECOND_FACTOR);
+            return act(OperatorApi.RESET_SECOND_FACTOR);
         }
     }
 
@@ -130,7 +137,7 @@ public final class OperatorCommands {
     static final class EndSessions extends Act {
         @Override
         public Integer call() throws CliException {
-            return act(AdminOperation.OPERATOR_END_SESSIONS);
+            return act(OperatorApi.END_SESSIONS);
         }
     }
 }

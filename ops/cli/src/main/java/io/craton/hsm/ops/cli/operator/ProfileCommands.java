@@ -1,8 +1,5 @@
 package io.craton.hsm.ops.cli.operator;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.cli.client.Profile;
 import io.craton.hsm.ops.cli.client.Profiles;
@@ -11,8 +8,11 @@ import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -31,9 +31,10 @@ import picocli.CommandLine.Parameters;
 public final class ProfileCommands {
     private ProfileCommands() {}
 
-    private static ObjectNode document(String name) {
-        return JsonNodeFactory.instance.objectNode().put("name", name);
-    }
+    record SavedProfiles(String current, List<SavedProfile> profiles) {}
+
+    record SavedProfile(
+            String name, String file, @Nullable String certificate, boolean session, List<String> endpoints) {}
 
     private static void noteVariables(AdminCommand command) {
         List<String> variables = command.options().overridingVariables();
@@ -47,8 +48,7 @@ public final class ProfileCommands {
         @Override
         public Integer call() throws CliException {
             Profile current = options().profile();
-            ObjectNode document = JsonNodeFactory.instance.objectNode().put("current", current.name());
-            ArrayNode entries = document.putArray("profiles");
+            List<SavedProfile> entries = new ArrayList<>();
             TextTable table = new TextTable("NAME", "CURRENT", "SIGN-IN", "ENDPOINTS");
             for (Profile profile : options().profiles().list()) {
                 Optional<ConnectionSettings> settings = profile.settings();
@@ -56,12 +56,12 @@ public final class ProfileCommands {
                         settings.map(ConnectionSettings::endpoints).orElse(List.of());
                 Optional<String> certificate = settings.flatMap(ConnectionSettings::key)
                         .map(key -> key.certificate().toString());
-                ObjectNode entry = document(profile.name())
-                        .put("file", profile.file().toString())
-                        .put("certificate", certificate.orElse(null))
-                        .put("session", profile.signIn().exists());
-                endpoints.forEach(entry.putArray("endpoints")::add);
-                entries.add(entry);
+                entries.add(new SavedProfile(
+                        profile.name(),
+                        profile.file().toString(),
+                        certificate.orElse(null),
+                        profile.signIn().exists(),
+                        endpoints));
                 table.row(
                         profile.name(),
                         profile.equals(current) ? "yes" : "",
@@ -69,7 +69,7 @@ public final class ProfileCommands {
                         settings.isEmpty() ? "incomplete or invalid: " + profile.file() : String.join(",", endpoints));
             }
             print(
-                    document,
+                    new SavedProfiles(current.name(), entries),
                     () -> entries.isEmpty()
                             ? "No profiles. To create one, see 'craton-admin login --help'.\n"
                             : table.toString());
@@ -87,7 +87,7 @@ public final class ProfileCommands {
         public Integer call() throws CliException, IOException {
             options().profiles().use(name);
             noteVariables(this);
-            return done(document(name), "The current profile is now " + name + ".");
+            return done(Map.of("name", name), "The current profile is now " + name + ".");
         }
     }
 
@@ -109,7 +109,7 @@ public final class ProfileCommands {
                     ? " It was the current profile: choose another with 'craton-admin profile use NAME'."
                     : "";
             profile.delete();
-            return done(document(name), "Profile " + name + " deleted." + advice);
+            return done(Map.of("name", name), "Profile " + name + " deleted." + advice);
         }
     }
 }

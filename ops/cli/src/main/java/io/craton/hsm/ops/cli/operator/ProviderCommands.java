@@ -1,14 +1,14 @@
 package io.craton.hsm.ops.cli.operator;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.ops.api.operator.ActionResult;
+import io.craton.hsm.ops.api.operator.ProviderApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.PlainText;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.TextTable;
@@ -91,15 +91,14 @@ final class ProviderCommands {
                             : new char[0];
             try {
                 if (!noTest) {
-                    JsonNode check = request.send(client, AdminOperation.PROVIDER_TEST_SETTINGS, name, secret);
-                    boolean works = check.path("ok").asBoolean();
-                    if (dryRun || !works) {
-                        done(check, name + ": " + check.path("words").asText() + " Nothing was saved.");
-                        return works ? ExitCode.OK : ExitCode.FAILED;
+                    Response<ProviderApi.TestResult> check =
+                            request.send(client, ProviderApi.TEST_SETTINGS, name, secret);
+                    if (dryRun || !check.value().ok()) {
+                        report(check, it -> name + ": " + it.words() + " Nothing was saved.");
+                        return check.value().ok() ? ExitCode.OK : ExitCode.FAILED;
                     }
                 }
-                JsonNode saved = request.send(client, AdminOperation.PROVIDER_SET, name, secret);
-                return done(saved, saved.path("words").asText());
+                return report(request.send(client, ProviderApi.SET, name, secret), ActionResult::words);
             } finally {
                 Arrays.fill(secret, '\0');
             }
@@ -147,7 +146,10 @@ final class ProviderCommands {
             request.fields.put("accountDn", value);
         }
 
-        @Option(names = "--people-base", paramLabel = "DN", description = "The DN below which the people are.")
+        @Option(
+                names = "--people-base",
+                paramLabel = "DN",
+                description = "Base DN for user searches, such as ou=people,dc=example,dc=com.")
         void peopleBase(String value) {
             request.fields.put("peopleBase", value);
         }
@@ -168,7 +170,7 @@ final class ProviderCommands {
             request.fields.put("objectClass", value);
         }
 
-        @Option(names = "--groups-base", paramLabel = "DN", description = "The DN below which the groups are.")
+        @Option(names = "--groups-base", paramLabel = "DN", description = "Base DN for group searches.")
         void groupsBase(String value) {
             request.fields.put("groupsBase", value);
         }
@@ -275,18 +277,14 @@ final class ProviderCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode provider = ProviderRequest.find(client(), name)
+            ProviderApi.Provider provider = ProviderRequest.find(client(), name)
                     .orElseThrow(() -> new CliException(ExitCode.FAILED, "there is no provider named " + name));
             TextTable table = new TextTable("SETTING", "VALUE");
-            table.row("kind", provider.path("kind").asText());
+            table.row("kind", provider.kind());
             ProviderRequest.settings(provider).forEach((setting, value) -> table.row(setting, value));
-            provider.path("facts")
-                    .valueStream()
-                    .filter(fact -> provider.path("settings").isEmpty()
-                            || fact.path("name").asText().equals("Authorities"))
-                    .forEach(fact -> table.row(
-                            fact.path("name").asText().toLowerCase(Locale.ROOT),
-                            fact.path("value").asText()));
+            provider.facts().stream()
+                    .filter(fact -> provider.settings().isEmpty() || fact.name().equals("Authorities"))
+                    .forEach(fact -> table.row(fact.name().toLowerCase(Locale.ROOT), fact.value()));
             print(provider, table::toString);
             return ExitCode.OK;
         }
@@ -308,8 +306,7 @@ final class ProviderCommands {
         public Integer call() throws CliException {
             confirmation.require(() -> "This deletes the settings, the secret and the role assignments of " + name
                     + ", and signs out its operators.");
-            JsonNode done = ProviderRequest.remove(client(), name);
-            return done(done, done.path("words").asText());
+            return report(client().call(ProviderApi.REMOVE, new ProviderApi.Removal(name)), ActionResult::words);
         }
     }
 
@@ -321,27 +318,17 @@ final class ProviderCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode found = request();
-            print(found, () -> table(found));
-            return ExitCode.OK;
+            return show(client().call(ProviderApi.LIST), ListAll::table);
         }
 
-        private static String table(JsonNode found) {
+        private static String table(ProviderApi.Providers found) {
             TextTable table = new TextTable("PROVIDER", "KIND", "GROUP", "ROLES");
-            for (JsonNode provider : found.path("providers")) {
-                if (provider.path("groups").isEmpty()) {
-                    table.row(
-                            provider.path("name").asText(),
-                            provider.path("kind").asText(),
-                            "",
-                            "");
+            for (ProviderApi.Provider provider : found.providers()) {
+                if (provider.groups().isEmpty()) {
+                    table.row(provider.name(), provider.kind(), "", "");
                 }
-                for (JsonNode group : provider.path("groups")) {
-                    table.row(
-                            provider.path("name").asText(),
-                            provider.path("kind").asText(),
-                            group.path("group").asText(),
-                            ClusterText.joined(group.path("roles")));
+                for (ProviderApi.GroupRoles group : provider.groups()) {
+                    table.row(provider.name(), provider.kind(), group.group(), group.roles());
                 }
             }
             return table.toString();
@@ -365,19 +352,17 @@ final class ProviderCommands {
         @Override
         public Integer call() throws CliException {
             progress("Testing " + provider + "...");
-            try (RequestBody body = new RequestBody()) {
-                JsonNode found = client().send(
-                                AdminOperation.PROVIDER_TEST, user == null ? body : body.put("user", user), provider);
-                String words =
-                        PlainText.of(provider + ": " + found.path("words").asText());
-                print(found, () -> words + System.lineSeparator() + groups(found.path("groups")));
-                return found.path("ok").asBoolean() ? ExitCode.OK : ExitCode.FAILED;
-            }
+            Response<ProviderApi.TestResult> found =
+                    client().call(ProviderApi.TEST, new ProviderApi.TestRequest(user), provider);
+            show(
+                    found,
+                    it -> PlainText.of(provider + ": " + it.words()) + System.lineSeparator() + groups(it.groups()));
+            return found.value().ok() ? ExitCode.OK : ExitCode.FAILED;
         }
 
-        private static String groups(JsonNode groups) {
+        private static String groups(List<ProviderApi.GroupRoles> groups) {
             TextTable table = new TextTable("GROUP", "ROLES");
-            groups.forEach(it -> table.row(it.path("group").asText(), ClusterText.joined(it.path("roles"))));
+            groups.forEach(it -> table.row(it.group(), it.roles()));
             return groups.isEmpty() ? "" : table.toString();
         }
     }

@@ -1,10 +1,14 @@
 package io.craton.hsm.ops.cli.operator;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.CertificatesPem;
+import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.operator.ProviderApi;
+import io.craton.hsm.ops.api.operator.ProviderApi.Provider;
+import io.craton.hsm.ops.api.operator.ProviderSettings;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.lang.reflect.Method;
@@ -60,26 +64,22 @@ public final class ProviderRequest {
     }
 
     /** All providers, including the client certificates and the break-glass account. */
-    public static List<JsonNode> list(AdminClient client) throws CliException {
-        return client.call(AdminOperation.PROVIDER_LIST)
-                .path("providers")
-                .valueStream()
-                .toList();
+    public static List<Provider> list(AdminClient client) throws CliException {
+        return client.call(ProviderApi.LIST).value().providers();
     }
 
-    static Optional<JsonNode> find(AdminClient client, String name) throws CliException {
+    static Optional<Provider> find(AdminClient client, String name) throws CliException {
         return list(client).stream()
-                .filter(provider -> provider.path("name").asText().equals(name))
+                .filter(provider -> provider.name().equals(name))
                 .findFirst();
     }
 
     /** Of an entry of {@link #list}. Empty unless it is an LDAP directory or an OpenID provider. */
-    public static Map<String, String> settings(JsonNode provider) {
+    public static Map<String, String> settings(Provider provider) {
         Map<String, String> settings = new LinkedHashMap<>();
-        provider.path("settings")
-                .forEach(it -> settings.put(
-                        it.path("name").asText().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT),
-                        it.path("value").asText()));
+        provider.settings()
+                .forEach(it ->
+                        settings.put(it.name().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT), it.value()));
         return settings;
     }
 
@@ -94,22 +94,13 @@ public final class ProviderRequest {
     }
 
     /** @param secret empty to keep the stored one; the caller must wipe it */
-    public JsonNode send(AdminClient client, AdminOperation operation, String name, char[] secret) throws CliException {
-        try (RequestBody body = new RequestBody().put("provider", name)) {
-            fields.forEach((field, value) -> {
-                if (value instanceof Integer number) {
-                    body.put(field, number);
-                } else {
-                    body.put(field, value.toString());
-                }
-            });
-            return client.send(operation, secret.length == 0 ? body : body.secret("secret", secret));
-        }
-    }
-
-    public static JsonNode remove(AdminClient client, String name) throws CliException {
-        try (RequestBody body = new RequestBody().put("provider", name)) {
-            return client.send(AdminOperation.PROVIDER_REMOVE, body);
+    public <R extends Record> Response<R> send(
+            AdminClient client, Endpoint<ProviderSettings, R> endpoint, String name, char[] secret)
+            throws CliException {
+        try (Pin copy = secret.length == 0 ? null : new Pin(secret.clone())) {
+            return client.call(
+                    endpoint,
+                    ApiJson.MAPPER.convertValue(fields, ProviderSettings.class).of(name, copy));
         }
     }
 }

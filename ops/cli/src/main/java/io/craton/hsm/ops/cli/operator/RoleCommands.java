@@ -1,18 +1,21 @@
 package io.craton.hsm.ops.cli.operator;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.operator.ActionResult;
+import io.craton.hsm.ops.api.operator.OperatorApi;
+import io.craton.hsm.ops.api.operator.OperatorApi.PolicyChange;
+import io.craton.hsm.ops.api.operator.OperatorApi.PolicyView;
+import io.craton.hsm.ops.api.operator.RoleApi;
+import io.craton.hsm.ops.api.operator.RoleApi.Assignment;
+import io.craton.hsm.ops.api.operator.RoleApi.PermissionEntry;
+import io.craton.hsm.ops.api.operator.RoleApi.RoleList;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,32 +32,28 @@ final class RoleCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode found = client().call(AdminOperation.ROLE_LIST);
-            print(found, () -> permissions ? permissions(found) : assignments(found));
-            return ExitCode.OK;
+            return show(client().call(RoleApi.LIST), found -> permissions ? permissions(found) : assignments(found));
         }
 
-        private static String assignments(JsonNode found) {
+        private static String assignments(RoleList found) {
             TextTable table = new TextTable("PROVIDER", "TYPE", "NAME", "ROLES", "TOKENS");
-            for (JsonNode entry : found.path("assignments")) {
-                boolean isGroup = entry.has("group");
+            for (Assignment entry : found.assignments()) {
+                boolean isGroup = entry.group() != null;
                 table.row(
-                        entry.path("provider").asText(),
+                        entry.provider(),
                         isGroup ? "group" : "operator",
-                        entry.path(isGroup ? "group" : "name").asText(),
-                        ClusterText.joined(entry.path("roles")),
-                        entry.has("tokens") ? ClusterText.joined(entry.path("tokens")) : "(all)");
+                        isGroup ? entry.group() : entry.name(),
+                        entry.roles(),
+                        entry.tokens() != null ? entry.tokens() : "(all)");
             }
             return table.toString();
         }
 
-        private static String permissions(JsonNode found) {
+        private static String permissions(RoleList found) {
             TextTable table = new TextTable("ROLES", "MAY");
-            for (JsonNode entry : found.path("permissions")) {
-                JsonNode roles = entry.path("roles");
-                table.row(
-                        roles.size() == found.path("roles").size() ? "all" : ClusterText.joined(roles),
-                        entry.path("meaning").asText());
+            for (PermissionEntry entry : found.permissions()) {
+                List<String> roles = entry.roles();
+                table.row(roles.size() == found.roles().size() ? "all" : roles, entry.meaning());
             }
             return table.toString();
         }
@@ -94,8 +93,11 @@ final class RoleCommands {
                 description = "Limit the roles to this token. Repeat it for several (default: the whole cluster).")
         private @Nullable List<String> tokens;
 
-        Assign(AdminOperation operation) {
-            super(operation);
+        private final Endpoint<Assignment, ActionResult> endpoint;
+
+        Assign(Endpoint<Assignment, ActionResult> endpoint) {
+            super(endpoint.operation());
+            this.endpoint = endpoint;
         }
 
         @Override
@@ -103,12 +105,8 @@ final class RoleCommands {
             if ((group == null) == (name == null)) {
                 throw new CliException(ExitCode.USAGE, "specify either --group or --name");
             }
-            try (RequestBody body = new RequestBody().put("provider", provider).put("roles", roles)) {
-                body.put(group == null ? "name" : "group", Objects.requireNonNullElse(group, name));
-                Optional.ofNullable(tokens).ifPresent(labels -> body.put("tokens", labels));
-                JsonNode done = send(body);
-                return done(done, done.path("words").asText());
-            }
+            return report(
+                    client().call(endpoint, new Assignment(provider, group, name, roles, tokens)), ActionResult::words);
         }
     }
 
@@ -122,7 +120,7 @@ final class RoleCommands {
             })
     static final class Grant extends Assign {
         Grant() {
-            super(AdminOperation.ROLE_GRANT);
+            super(RoleApi.GRANT);
         }
     }
 
@@ -132,7 +130,7 @@ final class RoleCommands {
             footer = "  craton-admin operator ungrant approver --name alice")
     static final class Ungrant extends Assign {
         Ungrant() {
-            super(AdminOperation.ROLE_REVOKE);
+            super(RoleApi.REVOKE);
         }
     }
 
@@ -170,28 +168,21 @@ final class RoleCommands {
         @Override
         public Integer call() throws CliException {
             if (idle == null && absolute == null && roles == null && certificates == null) {
-                JsonNode found = client().call(AdminOperation.SIGN_IN_POLICY_SHOW);
-                print(found, () -> table(found));
-                return ExitCode.OK;
+                return show(client().call(OperatorApi.SIGN_IN_POLICY), Policy::table);
             }
-            try (RequestBody body = new RequestBody()) {
-                Optional.ofNullable(idle).ifPresent(value -> body.put("idleMinutes", value));
-                Optional.ofNullable(absolute).ifPresent(value -> body.put("absoluteMinutes", value));
-                Optional.ofNullable(roles).ifPresent(value -> body.put("secondFactorRoles", value));
-                Optional.ofNullable(certificates).ifPresent(value -> body.put("certificateSecondFactor", value));
-                JsonNode done = client().send(AdminOperation.SIGN_IN_POLICY_SET, body);
-                return done(done, done.path("words").asText());
-            }
+            return report(
+                    client().call(
+                                    OperatorApi.SET_SIGN_IN_POLICY,
+                                    new PolicyChange(idle, absolute, roles, certificates)),
+                    ActionResult::words);
         }
 
-        private static String table(JsonNode found) {
+        private static String table(PolicyView found) {
             TextTable table = new TextTable("SETTING", "VALUE");
-            table.row("idle-minutes", found.path("idleMinutes").asText());
-            table.row("absolute-minutes", found.path("absoluteMinutes").asText());
-            table.row("second-factor", ClusterText.joined(found.path("secondFactorRoles")));
-            table.row(
-                    "certificate-second-factor",
-                    found.path("certificateSecondFactor").asText());
+            table.row("idle-minutes", found.idleMinutes());
+            table.row("absolute-minutes", found.absoluteMinutes());
+            table.row("second-factor", found.secondFactorRoles());
+            table.row("certificate-second-factor", found.certificateSecondFactor());
             return table.toString();
         }
     }

@@ -135,11 +135,11 @@ public final class PinCommands {
             super(operation);
         }
 
-        abstract Response<UnattendedApi.Changed> change(String name, int slot) throws CliException;
+        abstract Response<TokenApi.TokenChanged> change(String name, int slot) throws CliException;
 
         @Override
         public final Integer call() throws CliException {
-            return report(change(application, token.slot(client())), UnattendedApi.Changed::words);
+            return report(change(application, token.slot(client())), TokenApi.TokenChanged::words);
         }
     }
 
@@ -161,7 +161,7 @@ public final class PinCommands {
         }
 
         @Override
-        Response<UnattendedApi.Changed> change(String name, int slot) throws CliException {
+        Response<TokenApi.TokenChanged> change(String name, int slot) throws CliException {
             try (Pin userPin = new Pin(SecretSource.read(userPinFile, "User PIN", "--pin-file"));
                     Pin newPin =
                             new Pin(SecretSource.readNew(newPinFile, "New PIN of the application", "--new-pin-file"))) {
@@ -180,7 +180,7 @@ public final class PinCommands {
         }
 
         @Override
-        Response<UnattendedApi.Changed> change(String name, int slot) throws CliException {
+        Response<TokenApi.TokenChanged> change(String name, int slot) throws CliException {
             return client().call(UnattendedApi.REVOKE_PIN, new UnattendedApi.ApplicationRequest(name), slot);
         }
     }
@@ -194,7 +194,7 @@ public final class PinCommands {
         }
 
         @Override
-        Response<UnattendedApi.Changed> change(String name, int slot) throws CliException {
+        Response<TokenApi.TokenChanged> change(String name, int slot) throws CliException {
             return client().call(UnattendedApi.REMOVE_PIN, new UnattendedApi.ApplicationRequest(name), slot);
         }
     }

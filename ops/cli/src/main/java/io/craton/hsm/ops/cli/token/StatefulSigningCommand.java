@@ -1,10 +1,9 @@
 package io.craton.hsm.ops.cli.token;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.limit.StatefulSigning;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.TokenOption;
@@ -47,11 +46,11 @@ final class StatefulSigningCommand extends AdminCommand {
             confirmation.require(() -> "This allows signing with the HSS and XMSS keys of " + token.describe(client)
                     + ". " + StatefulSigning.RISK);
         }
-        try (RequestBody body = new RequestBody().put("enabled", isOn).put("acceptRisk", isOn)) {
-            JsonNode result = setting == null
-                    ? client.call(AdminOperation.TOKEN_STATEFUL_SIGNING_SHOW, slot)
-                    : client.send(AdminOperation.TOKEN_STATEFUL_SIGNING_SET, body, slot);
-            return done(result, result.path("words").asText() + (isOn ? " " + StatefulSigning.RISK : ""));
-        }
+        return report(
+                setting == null
+                        ? client.call(TokenApi.STATEFUL_SIGNING, new Nothing(), slot)
+                        : client.call(
+                                TokenApi.SET_STATEFUL_SIGNING, new TokenApi.StatefulSigningRequest(isOn, isOn), slot),
+                it -> it.words() + (isOn ? " " + StatefulSigning.RISK : ""));
     }
 }

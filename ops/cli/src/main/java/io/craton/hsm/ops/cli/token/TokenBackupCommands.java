@@ -1,19 +1,19 @@
 package io.craton.hsm.ops.cli.token;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.formats.file.FileDigest;
 import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.api.token.TokenBackupApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.BackupDownload;
 import io.craton.hsm.ops.cli.command.TokenOption;
@@ -43,11 +43,11 @@ final class TokenBackupCommands {
     private TokenBackupCommands() {}
 
     /** Sends a request that can take minutes, and meanwhile asks the node how far it is. */
-    private static JsonNode sendWithProgress(
-            AdminCommand command, AdminClient client, AdminOperation operation, RequestBody body, int slot)
+    private static <Q extends Record, R extends Record> Response<R> callWithProgress(
+            AdminCommand command, AdminClient client, Endpoint<Q, R> endpoint, Q request, int slot)
             throws CliException {
         AdminClient node = client.ofSameNode();
-        return command.withProgress(() -> client.send(operation, body, slot), () -> {
+        return command.withProgress(() -> client.call(endpoint, request, slot), () -> {
             TokenBackupApi.BackupProgress now =
                     node.call(TokenBackupApi.PROGRESS, new Nothing(), slot).value();
             return "The node is " + now.step() + " objects: " + now.done() + " of " + now.objects();
@@ -97,29 +97,35 @@ final class TokenBackupCommands {
             checkOptions();
             AdminClient client = client().patient();
             int slot = token.slot(client);
-            ObjectNode made;
-            try (RequestBody body = new RequestBody()) {
-                body.take("soPin", SecretSource.read(soPinFile, "SO PIN", "--so-pin-file"));
-                body.take("userPin", SecretSource.read(userPinFile, "User PIN", "--pin-file"));
-                if (shares == 0) {
-                    body.take("passphrase", SecretSource.readNew(passphraseFile, "Passphrase", "--passphrase-file"));
-                } else {
-                    body.put("threshold", threshold).put("shares", shares);
-                }
+            TokenBackupApi.TokenBackup made;
+            try (Pin soPin = new Pin(SecretSource.read(soPinFile, "SO PIN", "--so-pin-file"));
+                    Pin userPin = new Pin(SecretSource.read(userPinFile, "User PIN", "--pin-file"));
+                    Pin passphrase = shares == 0
+                            ? new Pin(SecretSource.readNew(passphraseFile, "Passphrase", "--passphrase-file"))
+                            : null) {
+                var request = new TokenBackupApi.TokenBackupRequest(
+                        soPin, userPin, passphrase, shares == 0 ? null : threshold, shares == 0 ? null : shares);
                 progress("Creating the backup...");
-                made = (ObjectNode) sendWithProgress(this, client, AdminOperation.TOKEN_BACKUP, body, slot);
+                made = callWithProgress(this, client, TokenBackupApi.BACKUP, request, slot)
+                        .value();
             }
-            String digest = made.path("digest").asText();
-            BackupDownload.save(this, client, AdminOperation.TOKEN_BACKUP_DOWNLOAD, digest, out, Optional.of(digest));
-            saveShares(made.remove("shares"));
+            BackupDownload.save(this, client, TokenBackupApi.DOWNLOAD, made.digest(), out, Optional.of(made.digest()));
+            saveShares(made.shares());
             return done(
-                    made.put("file", out.toString()),
-                    made.path("words").asText() + " Saved " + out + "."
+                    new Saved(made, out.toString()),
+                    made.words() + " Saved " + out + "."
                             + (shares == 0
                                     ? ""
                                     : " Give each of the files " + share(1) + " to " + share(shares)
                                             + " to a different person, and delete them here."));
         }
+
+        /** The JSON output, which leaves out the shares. */
+        record Saved(
+                @JsonUnwrapped @JsonIgnoreProperties("shares")
+                TokenBackupApi.TokenBackup backup,
+
+                String file) {}
 
         private void checkOptions() throws CliException {
             if (shares != 0 || threshold != 0) {
@@ -142,12 +148,11 @@ final class TokenBackupCommands {
             return out.resolveSibling(out.getFileName() + ".share-" + number);
         }
 
-        private void saveShares(JsonNode texts) throws CliException {
+        private void saveShares(List<String> texts) throws CliException {
             for (int number = 1; number <= shares; number++) {
                 try {
                     PrivateFile.replace(
-                            share(number),
-                            (texts.path(number - 1).asText() + "\n").getBytes(StandardCharsets.US_ASCII));
+                            share(number), (texts.get(number - 1) + "\n").getBytes(StandardCharsets.US_ASCII));
                 } catch (IOException e) {
                     throw new CliException(
                             ExitCode.FAILED, "cannot write " + share(number) + ": " + FileErrors.reason(e));
@@ -206,21 +211,20 @@ final class TokenBackupCommands {
             }
             AdminClient client = client().patient();
             int target = slot == null ? firstEmptySlot(client) : slot;
-            try (RequestBody body = new RequestBody()) {
+            try {
                 String digest = FileDigest.sha256(file);
-                addSecret(body.put("digest", digest));
-                try (Pin soPin = pins.soPin();
+                try (Pin passphrase = shareFiles.isEmpty() ? readPassphrase() : null;
+                        Pin shares = shareFiles.isEmpty() ? null : readShares();
+                        Pin soPin = pins.soPin();
                         Pin userPin = pins.userPin()) {
-                    body.take("soPin", soPin.copy()).take("userPin", userPin.copy());
+                    var request = new TokenBackupApi.TokenRestoreRequest(
+                            digest, passphrase, shares, label, soPin, userPin, dryRun);
+                    progress("Restoring the token...");
+                    upload(client, digest);
+                    return report(
+                            callWithProgress(this, client, TokenBackupApi.RESTORE, request, target),
+                            TokenBackupApi.TokenRestored::words);
                 }
-                if (label != null) {
-                    body.put("label", label);
-                }
-                progress("Restoring the token...");
-                upload(client, digest);
-                JsonNode restored = sendWithProgress(
-                        this, client, AdminOperation.TOKEN_RESTORE, body.put("dryRun", dryRun), target);
-                return done(restored, restored.path("words").asText());
             } catch (IOException e) {
                 throw new CliException(ExitCode.USAGE, "cannot read " + file + ": " + FileErrors.reason(e));
             }
@@ -235,11 +239,12 @@ final class TokenBackupCommands {
                             ExitCode.FAILED, "no slot is empty; restore the token in another cluster"));
         }
 
-        private void addSecret(RequestBody body) throws CliException {
-            if (shareFiles.isEmpty()) {
-                body.take("passphrase", SecretSource.read(passphraseFile, "Passphrase", "--passphrase-file"));
-                return;
-            }
+        private Pin readPassphrase() throws CliException {
+            return new Pin(SecretSource.read(passphraseFile, "Passphrase", "--passphrase-file"));
+        }
+
+        /** The shares, separated by commas. */
+        private Pin readShares() throws CliException {
             CharBuffer all = CharBuffer.allocate(shareFiles.size() * (Share.MAX_TEXT_BYTES + 1));
             try {
                 for (String from : shareFiles) {
@@ -247,7 +252,7 @@ final class TokenBackupCommands {
                     all.put(share).put(',');
                     Arrays.fill(share, '\0');
                 }
-                body.take("shares", Arrays.copyOf(all.array(), all.position() - 1));
+                return new Pin(Arrays.copyOf(all.array(), all.position() - 1));
             } finally {
                 Arrays.fill(all.array(), '\0');
             }
@@ -264,11 +269,7 @@ final class TokenBackupCommands {
                     while (data.size() < pieces) {
                         data.add(Base64.getEncoder().encodeToString(in.readNBytes(PIECE_BYTES)));
                     }
-                    try (RequestBody body = new RequestBody(TokenBackupApi.MAX_UPLOAD_BYTES)
-                            .put("offset", offset)
-                            .put("data", data)) {
-                        AdminClient.whileLimited(() -> client.send(AdminOperation.TOKEN_BACKUP_UPLOAD, body, digest));
-                    }
+                    client.callPatiently(TokenBackupApi.UPLOAD, new TokenBackupApi.UploadRequest(offset, data), digest);
                     offset += (long) pieces * PIECE_BYTES;
                 }
             }

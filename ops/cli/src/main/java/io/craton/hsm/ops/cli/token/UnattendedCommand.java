@@ -55,7 +55,7 @@ final class UnattendedCommand extends AdminCommand {
                                 : " This removes the PINs of all applications, also revoked ones, and ends their logins."));
         try (Pin userPin = new Pin(SecretSource.read(userPinFile, "User PIN", "--pin-file"))) {
             var request = new UnattendedApi.ModeRequest(isOn, userPin);
-            return report(client.call(UnattendedApi.SET_MODE, request, slot), UnattendedApi.Changed::words);
+            return report(client.call(UnattendedApi.SET_MODE, request, slot), TokenApi.TokenChanged::words);
         }
     }
 }

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.outbound.SlowPeer;
 import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.NodeApi;
 import io.craton.hsm.ops.cli.TrainingCertificates;
 import io.craton.hsm.ops.cli.TrainingServer;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
@@ -60,7 +61,7 @@ class AdminClientTest {
     }
 
     private static JsonNode change(AdminClient client) throws CliException {
-        return client.call(AdminOperation.NODE_DRAIN, "n1");
+        return client.call(NodeApi.DRAIN, new NodeApi.DrainRequest(true), "n1").document();
     }
 
     private List<String> sent(String header) {
@@ -76,10 +77,8 @@ class AdminClientTest {
         try (TrainingServer node = node(TRUNCATED, TRUNCATED, ANSWER, TRUNCATED)) {
             AdminClient client = client(node.endpoint());
 
-            assertThat(client.call(AdminOperation.CLUSTER_SHOW).path("name").asText())
-                    .isEqualTo("training");
-            assertThatThrownBy(() -> client.call(AdminOperation.CLUSTER_SHOW))
-                    .hasMessageContaining("the response is incomplete");
+            assertThat(client.call(ClusterApi.SHOW).value().name()).isEqualTo("training");
+            assertThatThrownBy(() -> client.call(ClusterApi.SHOW)).hasMessageContaining("the response is incomplete");
             assertThat(requests).hasSize(2 * AdminClient.MAX_CONNECTIONS);
         }
     }
@@ -91,15 +90,13 @@ class AdminClientTest {
                 TrainingServer third = node(ANSWER)) {
             AdminClient client = client(first.endpoint(), DOWN, third.endpoint());
 
-            assertThat(client.readPreferring(AdminOperation.CLUSTER_SHOW, _ -> false)
-                            .path("name")
-                            .asText())
+            assertThat(client.readPreferring(ClusterApi.SHOW, _ -> false)
+                            .value()
+                            .name())
                     .isEqualTo("isolated");
-            assertThat(client.readPreferring(
-                                    AdminOperation.CLUSTER_SHOW,
-                                    it -> it.path("name").asText().equals("training"))
-                            .path("name")
-                            .asText())
+            assertThat(client.readPreferring(ClusterApi.SHOW, it -> it.name().equals("training"))
+                            .value()
+                            .name())
                     .isEqualTo("training");
         }
     }

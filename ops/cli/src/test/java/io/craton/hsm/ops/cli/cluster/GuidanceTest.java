@@ -13,7 +13,6 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -111,8 +110,7 @@ class GuidanceTest {
     @Test
     void aSupportBundleShowsHowToAddTheOtherMembers() {
         BundleManifest manifest = new BundleManifest();
-        manifest.add(new NodeCollector.Result(
-                "https://a:7103", "a", Optional.of("n1"), List.of("n1", "n2"), List.of(), List.of()));
+        manifest.add(new NodeCollector.Result("https://a:7103", "a", "n1", List.of("n1", "n2"), List.of(), List.of()));
 
         assertThat(manifest.summary()).contains("craton-admin login --endpoint https://a:7103,https://HOST-OF-n2:7103");
     }

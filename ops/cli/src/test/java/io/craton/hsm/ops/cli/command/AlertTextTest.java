@@ -2,56 +2,51 @@ package io.craton.hsm.ops.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.ops.api.cluster.AlertView;
+import io.craton.hsm.ops.api.cluster.ClusterView;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AlertTextTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
-    private static ObjectNode alert(String id, String severity, String subject) {
-        return JSON.createObjectNode()
-                .put("id", id)
-                .put("severity", severity)
-                .put("subject", subject)
-                .put("action", "Act.");
+    private static AlertView alert(String id, AlertView.Severity severity, String subject) {
+        return new AlertView(id, severity, "", "node", subject, "", Instant.EPOCH, "Act.", "");
     }
 
-    private static JsonNode response(ObjectNode... alerts) {
-        return JSON.valueToTree(Map.of("alerts", List.of(alerts)));
+    private static AlertView drained(String node) {
+        return alert("node-drained", AlertView.Severity.WARNING, node);
+    }
+
+    private static String summary(boolean hasQuorum, AlertView... alerts) {
+        var tolerance = new ClusterView.FailureTolerance(hasQuorum, 0, "");
+        return AlertText.summary(
+                new ClusterView("prod", "n1", tolerance, List.of(alerts), List.of(), 1, false, List.of(), List.of()));
     }
 
     @Test
     void theExitCodeMatchesTheMostSevereAlert() {
-        ObjectNode warning = alert("node-drained", "warning", "n1");
-
-        assertThat(AlertText.exitCode(response())).isZero();
-        assertThat(AlertText.exitCode(response(warning))).isEqualTo(8);
-        assertThat(AlertText.exitCode(response(alert("pin-locked", "critical", "t"), warning)))
+        assertThat(AlertText.exitCode(List.of())).isZero();
+        assertThat(AlertText.exitCode(List.of(drained("n1")))).isEqualTo(8);
+        assertThat(AlertText.exitCode(List.of(alert("pin-locked", AlertView.Severity.CRITICAL, "t"), drained("n1"))))
                 .isEqualTo(9);
-        assertThat(AlertText.exitCode(response(alert("no-quorum", "critical", "prod"), warning)))
+        assertThat(AlertText.exitCode(List.of(alert("no-quorum", AlertView.Severity.CRITICAL, "prod"), drained("n1"))))
                 .isEqualTo(4);
     }
 
     @Test
     void theSummaryHasEachActionOnce() {
-        JsonNode two = response(alert("node-drained", "warning", "n1"), alert("node-drained", "warning", "n2"));
-
-        assertThat(AlertText.summary(two)).contains("n1", "n2").containsOnlyOnce("node-drained: Act.");
+        assertThat(summary(true, drained("n1"), drained("n2")))
+                .contains("n1", "n2")
+                .containsOnlyOnce("node-drained: Act.");
     }
 
     @Test
     void doesNotReassureWhileAnAlertIsPending() {
-        JsonNode lost = JSON.valueToTree(Map.of("alerts", List.of(), "failureTolerance", Map.of("quorum", false)));
-
-        assertThat(AlertText.summary(lost)).startsWith("No alert has started yet.");
+        assertThat(summary(false)).startsWith("No alert has started yet.");
     }
 
     @Test
     void saysThatNoAlertIsActive() {
-        assertThat(AlertText.summary(response())).isEqualTo("No active alerts.\n");
+        assertThat(summary(true)).isEqualTo("No active alerts.\n");
     }
 }

@@ -2,6 +2,8 @@ package io.craton.hsm.ops.console.maintenance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.backup.FilePart;
 import io.craton.hsm.ops.api.download.BackupParts;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
@@ -18,7 +20,6 @@ import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
-import io.craton.hsm.ops.route.FilePart;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -110,8 +111,14 @@ public final class BackupPages implements Area {
     }
 
     private BackupParts.Source parts(SignedInRequest request, AdminOperation operation, PageRequest parameters) {
-        return offset -> Downloads.part(() -> api.ask(
-                request.caller(), operation, parameters.path(), Map.of(), Change.json(new FilePart.From(offset))));
+        return offset -> ApiJson.MAPPER.treeToValue(
+                Downloads.part(() -> api.ask(
+                        request.caller(),
+                        operation,
+                        parameters.path(),
+                        Map.of(),
+                        Change.json(new FilePart.From(offset)))),
+                FilePart.class);
     }
 
     /** The choices for the time between backups, in seconds, each followed by its text. */

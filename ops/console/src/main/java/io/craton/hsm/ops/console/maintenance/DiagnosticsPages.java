@@ -3,6 +3,9 @@ package io.craton.hsm.ops.console.maintenance;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.download.BundleArchive;
 import io.craton.hsm.ops.api.download.NodeBundle;
 import io.craton.hsm.ops.api.token.DeviceApi;
@@ -20,6 +23,7 @@ import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.console.page.TextResult;
 import io.craton.hsm.ops.http.RouteCaller;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -90,7 +94,20 @@ public final class DiagnosticsPages implements Area {
                 out -> {
                     BundleArchive archive = new BundleArchive(out);
                     NodeBundle bundle = new NodeBundle(archive, node);
-                    bundle.collect(operation -> Downloads.part(() -> api.get(request.caller(), operation)));
+                    bundle.collect(new NodeBundle.Source() {
+                        @Override
+                        public <R extends Record> R call(Endpoint<Nothing, R> endpoint) throws IOException {
+                            return ApiJson.MAPPER.treeToValue(
+                                    Downloads.part(() -> api.get(request.caller(), endpoint.operation())),
+                                    endpoint.response());
+                        }
+
+                        @Override
+                        public String metrics() throws IOException {
+                            return Downloads.part(() -> api.get(request.caller(), AdminOperation.METRICS_READ))
+                                    .asText();
+                        }
+                    });
                     if (!bundle.missing().isEmpty()) {
                         archive.add(
                                 "missing.txt",

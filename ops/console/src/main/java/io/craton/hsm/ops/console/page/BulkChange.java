@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.console.page;
 
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.ops.api.operator.PendingApproval;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
-import io.craton.hsm.ops.route.PendingApproval;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

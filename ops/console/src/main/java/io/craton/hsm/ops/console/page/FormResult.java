@@ -2,9 +2,9 @@ package io.craton.hsm.ops.console.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.api.operator.PendingApproval;
 import io.craton.hsm.ops.console.page.Frame.Notice;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
-import io.craton.hsm.ops.route.PendingApproval;
 
 /** What the browser does after it has submitted a form. */
 public sealed interface FormResult {

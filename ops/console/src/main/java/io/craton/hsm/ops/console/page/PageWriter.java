@@ -32,7 +32,7 @@ public final class PageWriter {
                 title,
                 commandLine,
                 cluster,
-                node.self().node(),
+                node.local().name(),
                 request.operator(),
                 request.session().formToken(),
                 request.session().takeNotice(),
@@ -47,7 +47,7 @@ public final class PageWriter {
                 "",
                 "",
                 cluster,
-                node.self().node(),
+                node.local().name(),
                 request.operator(),
                 request.session().formToken(),
                 Optional.empty(),
@@ -64,7 +64,7 @@ public final class PageWriter {
     public String alone(String template, Map<String, Object> values) {
         return part(
                 template,
-                with(values, Map.of("cluster", cluster, "node", node.self().node(), "assets", assets)));
+                with(values, Map.of("cluster", cluster, "node", node.local().name(), "assets", assets)));
     }
 
     public static Map<String, Object> with(Map<String, Object> values, Map<String, Object> others) {

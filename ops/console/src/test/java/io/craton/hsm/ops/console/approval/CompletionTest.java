@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.NotCached;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.console.Areas;
 import io.craton.hsm.ops.console.DashboardPages;
@@ -82,9 +82,9 @@ class CompletionTest {
     @Test
     void everyResultThatIsReturnedOnceHasAFormThatShowsIt(@TempDir Path directory) throws Exception {
         List<Route<?, ?>> all =
-                Api.routes(new NodeFiles(directory).load(), FakeNode.AWAY, () -> new Route.Text("", ""), "test");
+                Api.routes(new NodeFiles(directory).load(), new FakeNode(), () -> new Route.Text("", ""), "test");
         RouteCaller api = new RouteCaller(all, new MemoryTrail().operators());
-        PageWriter writer = new PageWriter(FakeNode.AWAY, "test", Assets.load());
+        PageWriter writer = new PageWriter(new FakeNode(), "test", Assets.load());
 
         assertThat(Areas.routes(api, writer, new DashboardPages(api, writer))
                         .forms()

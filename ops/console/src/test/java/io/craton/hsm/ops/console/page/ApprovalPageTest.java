@@ -24,7 +24,7 @@ class ApprovalPageTest {
         JsonNode approvals = new ObjectMapper()
                 .readTree("[" + entry("a1", "certificate:anne", true) + "," + entry("b2", "ldap:bob", true) + ","
                         + entry("c3", "ldap:bob", false) + "]");
-        PageWriter writer = new PageWriter(FakeNode.AWAY, "test", Assets.load());
+        PageWriter writer = new PageWriter(new FakeNode(), "test", Assets.load());
         Frame frame = writer.frame(
                 new SignedInRequest(new ConsoleSession(caller, "form"), caller),
                 Section.APPROVALS,

@@ -3,11 +3,11 @@ package io.craton.hsm.ops.console.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.cli.AdminCli;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.console.Areas;
@@ -50,7 +50,7 @@ class CommandLinesTest {
 
     @BeforeEach
     void makePages() throws Exception {
-        NodeAccess away = FakeNode.AWAY;
+        NodeAccess away = new FakeNode();
         RouteCaller api = new RouteCaller(
                 Api.routes(new NodeFiles(directory).load(), away, () -> new Route.Text("text/plain", ""), "test"),
                 new MemoryTrail().operators());

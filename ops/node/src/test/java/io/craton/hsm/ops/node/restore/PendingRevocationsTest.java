@@ -6,6 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.edge.AgreedCluster;
+import io.craton.hsm.audit.AuditedHsm;
+import io.craton.hsm.audit.KeyUses;
+import io.craton.hsm.audit.MemoryTrail;
+import io.craton.hsm.audit.RecordNames;
+import io.craton.hsm.audit.Recorder;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -38,11 +43,6 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.token.Unattended;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.applications.ApplicationService;
-import io.craton.hsm.audit.AuditedHsm;
-import io.craton.hsm.audit.KeyUses;
-import io.craton.hsm.audit.MemoryTrail;
-import io.craton.hsm.audit.RecordNames;
-import io.craton.hsm.audit.Recorder;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.KeyFixture;
@@ -192,7 +192,7 @@ class PendingRevocationsTest {
                     new ApplicationCommand.Create(
                             "web", ApplicationCommand.Settings.of(Set.of(ApplicationInterface.PKCS11), List.of())),
                     "anne");
-            node.applications = Optional.of(applications);
+            node.applications = applications;
             String on = "{\"unattended\":true,\"userPin\":\"1234\"}";
             String pin = "{\"application\":\"web\",\"userPin\":\"1234\",\"newPin\":\"web-pin-1\"}";
             MemoryTrail undo = new MemoryTrail();
@@ -291,12 +291,7 @@ class PendingRevocationsTest {
         LaterChanges.read(List.of(Files.writeString(directory.resolve("log"), lines)), backup)
                 .saveTo(directory);
         new PendingRevocations(
-                        keys.token().admin(),
-                        node.hsm,
-                        node.applications.orElse(null),
-                        null,
-                        null,
-                        new MemoryTrail().operators())
+                        keys.token().admin(), node.hsm, node.applications, null, null, new MemoryTrail().operators())
                 .repeatAll(directory);
     }
 }

@@ -1,8 +1,9 @@
 package io.craton.hsm.ops.setup.commands;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.operator.CertificateApi;
+import io.craton.hsm.ops.api.operator.CertificateApi.RevocationEntry;
 import io.craton.hsm.ops.cli.client.OperatorClient;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
@@ -14,15 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * What operators have revoked with {@code craton-admin}. The records of the CAs do not show it.
- *
- * @param operators the response to {@link AdminOperation#OPERATOR_CERTIFICATE_LIST}
  */
-record ClusterRevocations(Operators files, JsonNode operators) {
+record ClusterRevocations(Operators files, List<RevocationEntry> revocations) {
     /** Asks with the certificate of any operator whose key is here. Empty if no node answers. */
     static Optional<ClusterRevocations> ask(Cluster cluster) {
         Operators files = new Operators(cluster);
@@ -41,8 +39,7 @@ record ClusterRevocations(Operators files, JsonNode operators) {
                 try {
                     return Optional.of(new ClusterRevocations(
                             files,
-                            client.call(AdminOperation.OPERATOR_CERTIFICATE_LIST, Map.of())
-                                    .orElseThrow()));
+                            client.call(CertificateApi.LIST, new Nothing()).revocations()));
                 } catch (CliException e) {
                     if (e.exitCode() == ExitCode.UNAVAILABLE) {
                         break; // this node is down; otherwise the operator was refused
@@ -58,21 +55,18 @@ record ClusterRevocations(Operators files, JsonNode operators) {
         return switch (purpose) {
             case NODES -> false;
             case OPERATORS ->
-                operators
-                        .path("revocations")
-                        .valueStream()
-                        .anyMatch(it -> it.path("name").asText().equalsIgnoreCase(name) && covers(it, issued));
+                revocations.stream().anyMatch(it -> it.name().equalsIgnoreCase(name) && covers(it, issued));
         };
     }
 
     /** The records do not say when a certificate was issued. Only the operator's latest can show that it came later. */
-    private boolean covers(JsonNode revocation, Issued issued) {
-        String serial = revocation.path("serial").asText();
+    private boolean covers(RevocationEntry revocation, Issued issued) {
+        String serial = revocation.serial();
         if (!serial.isEmpty()) {
             return serial.equals(issued.serial().toString(16));
         }
         Path latest = files.certificateFile(issued.subject().name());
-        Instant revoked = Instant.parse(revocation.path("revokedAt").asText());
+        Instant revoked = revocation.revokedAt();
         return !Files.exists(latest)
                 || PemFiles.certificates(latest).stream()
                         .noneMatch(it -> it.getSerialNumber().equals(issued.serial())

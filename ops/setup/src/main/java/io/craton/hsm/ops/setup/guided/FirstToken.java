@@ -1,9 +1,16 @@
 package io.craton.hsm.ops.setup.guided;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.secret.RandomPin;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.application.ApplicationApi;
+import io.craton.hsm.ops.api.application.ApplicationEntry;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi;
+import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.setup.cluster.Installation;
@@ -15,7 +22,6 @@ import io.craton.hsm.ops.setup.join.AdminApi;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -31,7 +37,7 @@ final class FirstToken {
 
     /** See {@link AdminApi#call}. */
     interface Api {
-        Optional<JsonNode> call(AdminOperation operation, Map<String, ?> fields, Object... pathValues);
+        <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q request, Object... pathValues);
     }
 
     private final Path directory;
@@ -70,81 +76,67 @@ final class FirstToken {
     }
 
     private Optional<String> attempt(String label) {
-        if (api.call(AdminOperation.CLUSTER_SHOW, Map.of())
-                        .orElseThrow()
-                        .path("level")
-                        .asInt()
-                == 0) {
+        if (api.call(ClusterApi.SHOW, new Nothing()).level() == 0) {
             // A new cluster sets the highest level by itself, within seconds.
             return Optional.of("the cluster has not enabled its features yet");
         }
-        JsonNode token = api.call(AdminOperation.TOKEN_SHOW, Map.of(), SLOT)
-                .orElseThrow()
-                .path("token");
-        if (token.isMissingNode()) {
+        SlotView.Token token = api.call(TokenApi.SHOW, new Nothing(), SLOT).token();
+        if (token == null) {
             return Optional.of("the token in slot 0 does not answer");
         }
-        if (!token.required("initialized").asBoolean()) {
-            change(AdminOperation.TOKEN_INIT, Map.of("label", label, "soPin", pin(soPinFile())), SLOT);
+        if (!token.initialized()) {
+            try (Pin soPin = pin(soPinFile())) {
+                api.call(TokenApi.INIT, new TokenApi.InitRequest(label, soPin), SLOT);
+            }
         }
-        if (!token.at("/userPin/set").asBoolean() && Files.exists(soPinFile())) {
-            change(AdminOperation.PIN_RESET, Map.of("soPin", pin(soPinFile()), "newPin", pin(userPinFile())), SLOT);
+        if (!token.userPin().set() && Files.exists(soPinFile())) {
+            try (Pin soPin = pin(soPinFile());
+                    Pin userPin = pin(userPinFile())) {
+                api.call(TokenApi.RESET_PIN, new TokenApi.UserPinRequest(soPin, userPin), SLOT);
+            }
         }
         // A token that has keys is in use, and an operator may have made it attended on purpose.
-        if (!token.path("unattended").asBoolean()
-                && token.path("objects").asInt() == 0
-                && Files.exists(userPinFile())) {
-            change(
-                    AdminOperation.TOKEN_SET_UNATTENDED,
-                    Map.of("unattended", true, "userPin", pin(userPinFile())),
-                    SLOT);
+        if (!token.unattended() && token.objects() == 0 && Files.exists(userPinFile())) {
+            try (Pin userPin = pin(userPinFile())) {
+                api.call(UnattendedApi.SET_MODE, new UnattendedApi.ModeRequest(true, userPin), SLOT);
+            }
         }
         admitRoot();
         return Optional.empty();
     }
 
     private void admitRoot() {
-        Optional<JsonNode> earlier = api.call(AdminOperation.APPLICATION_LIST_REGISTERED, Map.of())
-                .orElseThrow()
-                .path("applications")
-                .valueStream()
-                .filter(it -> it.path("name").asText().equals(APPLICATION))
-                .findFirst();
+        Optional<ApplicationEntry> earlier =
+                api.call(ApplicationApi.LIST, new ApplicationApi.KeyFilter(null, null, null)).applications().stream()
+                        .filter(it -> it.name().equals(APPLICATION))
+                        .findFirst();
         if (earlier.isEmpty()) {
-            change(
-                    AdminOperation.APPLICATION_CREATE,
-                    Map.of(
-                            "name",
+            api.call(
+                    ApplicationApi.CREATE,
+                    new ApplicationApi.NewApplication(
                             APPLICATION,
-                            "description",
                             "Root on the nodes' machines",
-                            "interfaces",
                             List.of(ApplicationInterface.PKCS11.text()),
-                            "credentials",
-                            List.of("user:root")));
+                            List.of("user:root"),
+                            null,
+                            null));
         }
         // An operator may have revoked it, or chosen its grants.
-        if (earlier.filter(it -> !it.path("state").asText().equals("active")
-                        || !it.path("grants").isEmpty())
-                .isEmpty()) {
-            change(
-                    AdminOperation.APPLICATION_GRANT,
-                    Map.of("grant", "slot=" + SLOT + " keys=all allow=use,create,destroy"),
+        if (earlier.stream()
+                .allMatch(it -> it.state() == ApplicationEntry.State.ACTIVE
+                        && it.grants().isEmpty())) {
+            api.call(
+                    ApplicationApi.GRANT,
+                    new ApplicationApi.GrantRequest("slot=" + SLOT + " keys=all allow=use,create,destroy"),
                     APPLICATION);
         }
     }
 
-    private void change(AdminOperation operation, Map<String, ?> fields, Object... path) {
-        if (api.call(operation, fields, path).isEmpty()) {
-            throw new SetupException(operation.id() + " needs approval.");
-        }
-    }
-
-    private char[] pin(Path file) {
+    private Pin pin(Path file) {
         if (!Files.exists(file)) {
             SafeFiles.directory(directory, Access.PRIVATE);
             SafeFiles.write(file, RandomPin.generate(ProfileOption.random()), Access.PRIVATE);
         }
-        return SafeFiles.readText(file).strip().toCharArray();
+        return new Pin(SafeFiles.readText(file).strip().toCharArray());
     }
 }

@@ -2,8 +2,9 @@ package io.craton.hsm.ops.setup.guided;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.keyring.ProtectionMethod;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.SecretSource;
 import io.craton.hsm.ops.setup.cluster.Installation;
@@ -16,7 +17,6 @@ import io.craton.hsm.ops.setup.join.AdminApi;
 import java.io.Console;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -122,10 +122,7 @@ final class KeyProtectionChoice {
         } else if (method.get() != ProtectionMethod.FILE) {
             AdminApi api = new AdminApi(installation, "security-officer");
             // Replacing a protection needs approval, so a passphrase that is entered now would not take effect.
-            if (api.read(AdminOperation.CLUSTER_KEY_PROTECTION_SHOW)
-                    .path("method")
-                    .asText()
-                    .equals(ProtectionMethod.FILE.word())) {
+            if (api.read(ClusterKeyApi.PROTECTION_SHOW).method().equals(ProtectionMethod.FILE.word())) {
                 protect(api, method.get());
             } else {
                 progress.accept(
@@ -133,9 +130,7 @@ final class KeyProtectionChoice {
             }
             retry.until(
                     Retry.REMOTE,
-                    () -> api.read(AdminOperation.CLUSTER_KEY_PROTECTION_SHOW)
-                                    .path("complete")
-                                    .asBoolean()
+                    () -> api.read(ClusterKeyApi.PROTECTION_SHOW).complete()
                             ? Optional.empty()
                             : Optional.of("the node has not rewritten its key file yet"));
             progress.accept(
@@ -145,21 +140,14 @@ final class KeyProtectionChoice {
     }
 
     private void protect(AdminApi api, ProtectionMethod method) {
-        char[] passphrase = {};
-        try {
-            passphrase =
-                    SecretSource.readNew(passphraseFile, "Passphrase (at least 16 characters)", "--passphrase-file");
-            if (api.call(AdminOperation.CLUSTER_KEY_PROTECT, Map.of("method", method.word(), "passphrase", passphrase))
-                    .isEmpty()) {
-                throw new SetupException("the change needs approval");
-            }
+        try (Pin passphrase = new Pin(
+                SecretSource.readNew(passphraseFile, "Passphrase (at least 16 characters)", "--passphrase-file"))) {
+            api.call(ClusterKeyApi.PROTECT, new ClusterKeyApi.ProtectRequest(method.word(), passphrase, null, null));
         } catch (CliException | SetupException e) {
             throw new SetupException(
                     "the cluster key is not protected yet (" + e.getMessage()
                             + "); run the command again, perhaps with another --key-protection",
                     e);
-        } finally {
-            Arrays.fill(passphrase, '\0');
         }
     }
 

@@ -1,17 +1,15 @@
 package io.craton.hsm.ops.setup.guided;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.craton.hsm.core.outbound.Deadline;
+import io.craton.hsm.ops.api.status.NodeReport;
+import io.craton.hsm.ops.api.status.StatusClient;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.NodeFile;
 import io.craton.hsm.ops.setup.files.Access;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -19,9 +17,7 @@ import java.util.stream.Collectors;
 
 /** Starts the installed node, and follows its progress on its status socket. Not thread-safe. */
 final class LocalNode {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(10);
-    private static final int MAX_STATUS_BYTES = 64 * 1024;
 
     /** A node that was just started by hand needs a moment to open its status socket. */
     private static final Duration START_GRACE = Duration.ofSeconds(10);
@@ -76,43 +72,39 @@ final class LocalNode {
 
     /** What keeps the node from accepting connections of other nodes; empty if nothing does. */
     Optional<String> untilStarted() {
-        Optional<JsonNode> status = status();
+        Optional<NodeReport> status = status();
         if (status.isEmpty() && isService && Systemd.isStopped(Systemd.NODE_UNIT)) {
             progress.accept(Systemd.logTail(Systemd.NODE_UNIT));
             throw new SetupException("the node has exited (see \"journalctl -u " + Systemd.NODE_UNIT
                     + "\"); fix the cause, and run the same command again to continue");
         }
-        if (status.isPresent() && status.get().path("state").asText().equals("sealed")) {
-            return Optional.of(
-                    "the node is sealed: " + status.get().path("reason").asText() + " with the endpoint "
-                            + status.get().path("adminUrl").asText());
+        if (status.isPresent() && status.get().state().equals("sealed")) {
+            return Optional.of("the node is sealed: " + status.get().reason() + " with the endpoint "
+                    + status.get().adminUrl());
         }
         String starting = "the node is starting";
         return status.isEmpty()
                 ? Optional.of(starting)
-                : status.filter(it -> it.path("state").asText().equals("starting"))
-                        .map(it -> it.path("reason").asText(starting));
+                : status.filter(it -> it.state().equals("starting"))
+                        .map(it -> Objects.requireNonNullElse(it.reason(), starting));
     }
 
     /** What keeps the node from serving; empty if it serves, for which it needs a vote in every group. */
     Optional<String> untilServing() {
-        Optional<JsonNode> status = status();
+        Optional<NodeReport> status = status();
         if (status.isEmpty()
-                || Set.of("starting", "sealed")
-                        .contains(status.get().path("state").asText())) {
+                || Set.of("starting", "sealed").contains(status.get().state())) {
             return untilStarted().or(() -> Optional.of("the node is starting"));
         }
-        if (status.get().path("serving").asBoolean()) {
+        if (status.get().serving()) {
             return Optional.empty();
         }
-        if (status.get().path("state").asText().equals("error")) {
-            throw new SetupException(status.get().path("reason").asText());
+        if (status.get().state().equals("error")) {
+            throw new SetupException(String.valueOf(status.get().reason()));
         }
-        String missing = status.get()
-                .path("groups")
-                .valueStream()
-                .filter(group -> !group.hasNonNull("leader"))
-                .map(group -> group.path("group").asText())
+        String missing = status.get().groups().stream()
+                .filter(group -> group.leader() == null)
+                .map(group -> group.group())
                 .collect(Collectors.joining(", "));
         return Optional.of(
                 missing.isEmpty()
@@ -121,11 +113,9 @@ final class LocalNode {
     }
 
     /** Empty if the node does not answer. */
-    private Optional<JsonNode> status() {
-        try (Deadline deadline = Deadline.after(STATUS_TIMEOUT);
-                SocketChannel channel = deadline.connect(installation.statusSocket())) {
-            JsonNode status = JSON.readTree(Channels.newInputStream(channel).readNBytes(MAX_STATUS_BYTES));
-            return Optional.of(status).filter(JsonNode::isObject);
+    private Optional<NodeReport> status() {
+        try {
+            return Optional.of(StatusClient.ask(installation.statusSocket(), STATUS_TIMEOUT));
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -2,8 +2,8 @@ package io.craton.hsm.ops.setup.guided;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.token.TokenLimits;
+import io.craton.hsm.ops.api.operator.SignInApi;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.cli.client.Profiles;
 import io.craton.hsm.ops.program.CliException;
@@ -159,7 +159,7 @@ public final class SetupCommand extends GuidedCommand {
     private void introduceOperators(Installation installation) {
         for (Subject operator : Operators.FIRST) {
             try {
-                var _ = new AdminApi(installation, operator.name()).read(AdminOperation.SIGN_IN_SHOW);
+                var _ = new AdminApi(installation, operator.name()).read(SignInApi.SHOW);
             } catch (SetupException e) {
                 progress("No alert watches the certificate of " + operator.name() + " until it is used: "
                         + e.getMessage());

@@ -1,10 +1,18 @@
 package io.craton.hsm.ops.setup.join;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
+import io.craton.hsm.ops.api.cluster.ClusterView;
+import io.craton.hsm.ops.api.cluster.NodeApi;
+import io.craton.hsm.ops.api.operator.ApprovalApi;
+import io.craton.hsm.ops.api.operator.ApprovalEntry;
+import io.craton.hsm.ops.api.operator.ApprovalRuleApi;
 import io.craton.hsm.ops.cli.client.OperatorClient;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.setup.cluster.Installation;
@@ -19,10 +27,9 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** The administration API of this machine's node, used as one of the operators that {@code setup} creates. */
-public final class AdminApi implements ClusterApi {
+public final class AdminApi implements RunningCluster {
     private final Installation installation;
     private final String operator;
 
@@ -58,103 +65,92 @@ public final class AdminApi implements ClusterApi {
         return new OperatorClient(endpoint, NodeFile.NODE_CA.in(installation.configuration()), certificate, key);
     }
 
-    /** The response; empty if the change now waits for approval. */
-    public Optional<JsonNode> call(AdminOperation operation, Map<String, ?> fields, Object... pathValues) {
+    /** @throws SetupException also if the change now waits for approval; its cause is the {@link CliException} */
+    public <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q request, Object... pathValues) {
         try {
-            return client().call(operation, fields, pathValues);
+            return client().call(endpoint, request, pathValues);
         } catch (CliException e) {
-            throw new SetupException(operation.id() + " failed: " + e.getMessage(), e);
+            throw new SetupException(
+                    endpoint.operation().id()
+                            + (e.approval().isPresent() ? " needs approval: " : " failed: ")
+                            + e.getMessage(),
+                    e);
         }
     }
 
-    public JsonNode read(AdminOperation operation, Object... pathValues) {
-        return call(operation, Map.of(), pathValues).orElseThrow();
+    public <R extends Record> R read(Endpoint<Nothing, R> endpoint) {
+        return call(endpoint, new Nothing());
     }
 
     @Override
     public Members members() {
-        JsonNode cluster = read(AdminOperation.CLUSTER_SHOW);
-        List<JsonNode> groups = cluster.path("groups").valueStream().toList();
+        ClusterView cluster = read(ClusterApi.SHOW);
+        List<ClusterView.Group> groups = cluster.groups();
         if (groups.isEmpty()
-                || groups.stream().anyMatch(group -> group.path("members").isEmpty())) {
+                || groups.stream().anyMatch(group -> group.members().isEmpty())) {
             throw new SetupException("the cluster has no leader; see \"craton-admin status\"");
         }
         List<String> names = groups.stream()
-                .flatMap(group -> group.path("members").valueStream())
-                .map(member -> member.path("name").asText())
+                .flatMap(group -> group.members().stream())
+                .map(member -> member.name())
                 .distinct()
                 .toList();
         List<String> changing = names.stream()
                 .filter(name -> !groups.stream().allMatch(group -> hasVote(group, name)))
                 .toList();
-        return new Members(names, changing, cluster.path("level").asInt());
+        return new Members(names, changing, cluster.level());
     }
 
-    private static boolean hasVote(JsonNode group, String name) {
-        return group.path("members")
-                .valueStream()
-                .anyMatch(member -> member.path("name").asText().equals(name)
-                        && !member.path("role").asText().equals("learner")
-                        && !member.path("leaves").asBoolean());
+    private static boolean hasVote(ClusterView.Group group, String name) {
+        return group.member(name).filter(it -> it.voter() && !it.leaves()).isPresent();
     }
 
     @Override
     public boolean isReplacingKey() {
-        return read(AdminOperation.CLUSTER_KEY_SHOW).path("keys").size() > 1;
+        return read(ClusterKeyApi.SHOW).keys().size() > 1;
     }
 
     @Override
     public Approval approval(Node node) {
-        boolean required = read(AdminOperation.APPROVAL_RULE_LIST)
-                .required("rules")
-                .valueStream()
-                .anyMatch(rule -> rule.path("effect").asText().equals(Effect.CLUSTER.label())
-                        && rule.path("needed").asInt() > 0);
+        boolean required = read(ApprovalRuleApi.LIST).rules().stream()
+                .anyMatch(rule -> rule.effect().equals(Effect.CLUSTER.label()) && rule.needed() > 0);
         if (!required) {
             return new Approval.Granted();
         }
-        JsonNode request = latestRequest(node).orElseGet(() -> {
-            var _ = requestAdd(node);
-            return latestRequest(node).orElseThrow(() -> new SetupException("the approval request is not listed yet"));
-        });
-        String id = request.path("approval").asText();
-        return switch (request.path("state").asText()) {
-            case "approved", "started", "executed" -> new Approval.Granted();
-            case "pending" -> new Approval.Pending(id);
-            default -> new Approval.Denied(id);
+        Map<?, ?> fields = ApiJson.MAPPER.convertValue(addition(node), Map.class);
+        return read(ApprovalApi.LIST).approvals().stream()
+                .filter(it -> it.operation().equals(AdminOperation.NODE_ADD.id())
+                        && it.fields().equals(fields))
+                .max(Comparator.comparing(ApprovalEntry::askedAt))
+                .map(AdminApi::outcome)
+                .orElseGet(() -> requestApproval(node));
+    }
+
+    private static Approval outcome(ApprovalEntry request) {
+        return switch (request.state()) {
+            case APPROVED, STARTED, EXECUTED -> new Approval.Granted();
+            case PENDING -> new Approval.Pending(request.approval());
+            case OUTDATED, DENIED, EXPIRED -> new Approval.Denied(request.approval());
         };
     }
 
-    private Optional<JsonNode> latestRequest(Node node) {
-        String fields = JsonNodeFactory.instance
-                .objectNode()
-                .put("name", node.name())
-                .put("host", node.host())
-                .put("raftPort", node.ports().raft())
-                .put("actorPort", node.ports().actor())
-                .toString();
-        return read(AdminOperation.APPROVAL_LIST)
-                .path("approvals")
-                .valueStream()
-                .filter(entry -> entry.path("operation").asText().equals(AdminOperation.NODE_ADD.id()))
-                .filter(entry -> entry.path("request").asText().endsWith(" " + fields))
-                .max(Comparator.comparing(entry -> entry.path("askedAt").asText()));
+    private Approval requestApproval(Node node) {
+        try {
+            client().call(NodeApi.ADD, addition(node));
+            return new Approval.Granted();
+        } catch (CliException e) {
+            return new Approval.Pending(e.approval()
+                    .orElseThrow(() -> new SetupException("cannot ask for approval: " + e.getMessage(), e)));
+        }
     }
 
     @Override
     public void add(Node node) {
-        if (requestAdd(node).isEmpty()) {
-            throw new SetupException("adding " + node.name() + " needs another approval");
-        }
+        call(NodeApi.ADD, addition(node));
     }
 
-    private Optional<JsonNode> requestAdd(Node node) {
-        return call(
-                AdminOperation.NODE_ADD,
-                Map.of(
-                        "name", node.name(),
-                        "host", node.host(),
-                        "raftPort", node.ports().raft(),
-                        "actorPort", node.ports().actor()));
+    private static NodeApi.AddRequest addition(Node node) {
+        return new NodeApi.AddRequest(
+                node.name(), node.host(), node.ports().raft(), node.ports().actor());
     }
 }

@@ -22,7 +22,7 @@ public final class JoinServer implements AutoCloseable {
     public JoinServer(
             Installation installation,
             InetSocketAddress address,
-            ClusterApi api,
+            RunningCluster api,
             InstantSource clock,
             Consumer<String> log) {
         var _ = JoinService.clusterKey(installation);

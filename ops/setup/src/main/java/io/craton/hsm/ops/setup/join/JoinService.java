@@ -11,10 +11,10 @@ import io.craton.hsm.ops.setup.cluster.Node;
 import io.craton.hsm.ops.setup.cluster.NodeFile;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
-import io.craton.hsm.ops.setup.join.ClusterApi.Approval;
-import io.craton.hsm.ops.setup.join.ClusterApi.Members;
 import io.craton.hsm.ops.setup.join.JoinReply.Refused;
 import io.craton.hsm.ops.setup.join.JoinReply.Wait;
+import io.craton.hsm.ops.setup.join.RunningCluster.Approval;
+import io.craton.hsm.ops.setup.join.RunningCluster.Members;
 import io.craton.hsm.ops.setup.join.TokenRecord.Claim;
 import io.craton.hsm.ops.setup.join.TokenRecord.State;
 import io.craton.hsm.ops.setup.pki.Purpose;
@@ -55,7 +55,7 @@ final class JoinService {
     private static final String NEW_TOKEN = "; create a new one with \"craton-hsm join-token create\"";
 
     private final Installation installation;
-    private final ClusterApi api;
+    private final RunningCluster api;
     private final InstantSource clock;
     private final Consumer<String> log;
     private final TokenStore store;
@@ -63,7 +63,7 @@ final class JoinService {
     /** The last line about each token, because machines repeat their requests. */
     private final Map<String, String> logged = new ConcurrentHashMap<>();
 
-    JoinService(Installation installation, ClusterApi api, InstantSource clock, Consumer<String> log) {
+    JoinService(Installation installation, RunningCluster api, InstantSource clock, Consumer<String> log) {
         this.installation = installation;
         this.api = api;
         this.clock = clock;

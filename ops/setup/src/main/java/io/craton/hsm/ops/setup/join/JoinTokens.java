@@ -27,11 +27,11 @@ public final class JoinTokens {
     private static final Duration RETENTION = Duration.ofDays(7);
 
     private final Installation installation;
-    private final ClusterApi api;
+    private final RunningCluster api;
     private final InstantSource clock;
     private final TokenStore store;
 
-    public JoinTokens(Installation installation, ClusterApi api, InstantSource clock) {
+    public JoinTokens(Installation installation, RunningCluster api, InstantSource clock) {
         this.installation = installation;
         this.api = api;
         this.clock = clock;

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a first node n1 at 192.0.2.11, and its join listener on loopback. No node is running. */
-public final class JoinFixture implements ClusterApi, AutoCloseable {
+public final class JoinFixture implements RunningCluster, AutoCloseable {
     static final InetSocketAddress ANY_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     final Installation first;

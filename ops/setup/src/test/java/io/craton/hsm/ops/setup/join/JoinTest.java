@@ -10,7 +10,7 @@ import io.craton.hsm.ops.setup.cluster.Member;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
 import io.craton.hsm.ops.setup.cluster.NodeFile;
 import io.craton.hsm.ops.setup.files.SetupException;
-import io.craton.hsm.ops.setup.join.ClusterApi.Approval;
+import io.craton.hsm.ops.setup.join.RunningCluster.Approval;
 import io.craton.hsm.ops.setup.pki.Issued;
 import io.craton.hsm.ops.setup.pki.Purpose;
 import java.io.IOException;

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Repository;
+import io.craton.hsm.ops.api.status.NodeReport;
 import io.craton.hsm.ops.cluster.AdminProgram;
 import io.craton.hsm.ops.cluster.LoopClient;
 import io.craton.hsm.ops.cluster.LoopClient.Operation;
 import io.craton.hsm.ops.cluster.TestCluster;
-import io.craton.hsm.ops.status.NodeReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package io.craton.hsm.ops.cluster.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.ops.api.status.NodeReport;
 import io.craton.hsm.ops.chaos.FaultDescriptions;
 import io.craton.hsm.ops.cluster.ApiClient;
 import io.craton.hsm.ops.cluster.LoopClient;
 import io.craton.hsm.ops.cluster.TestCluster;
-import io.craton.hsm.ops.status.NodeReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.craton.hsm.ops.cluster.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.ops.api.status.NodeReport;
 import io.craton.hsm.ops.cluster.LoopClient;
 import io.craton.hsm.ops.cluster.LoopClient.Operation;
 import io.craton.hsm.ops.cluster.TestCluster;
-import io.craton.hsm.ops.status.NodeReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -80,7 +80,7 @@ class MembersTest {
 
         TestCluster.changeFiles(home, "add", "127.0.0.1");
         start("n4");
-        assertThat(running.get("n4")).isNotNull().matches(node -> !node.serving(), "waits to be added");
+        assertThat(running.get("n4")).isNotNull().matches(node -> !node.isServing(), "waits to be added");
         assertThat(add("n2", "n4").status()).isEqualTo(200);
         awaitServing("n4");
         awaitVoters("n2", "n1", "n2", "n3", "n4");
@@ -94,7 +94,7 @@ class MembersTest {
         ClusteredNode gone = Objects.requireNonNull(running.get("n1"));
         assertThat(gone.failure().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                 .contains("node n1 was removed from the cluster");
-        assertThat(gone.serving()).isFalse();
+        assertThat(gone.isServing()).isFalse();
         assertThat(home.resolve("n1/gateway.sock")).doesNotExist();
         gone.close();
         running.remove("n1");
@@ -257,7 +257,7 @@ class MembersTest {
                 .atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(Stream.of(names)
                                 .filter(name -> Objects.requireNonNull(running.get(name))
-                                        .serving()))
+                                        .isServing()))
                         .containsExactly(names));
     }
 

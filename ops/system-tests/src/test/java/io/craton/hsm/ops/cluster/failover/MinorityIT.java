@@ -2,12 +2,12 @@ package io.craton.hsm.ops.cluster.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.ops.api.status.StatusClient;
 import io.craton.hsm.ops.cluster.AdminProgram;
 import io.craton.hsm.ops.cluster.LoopClient;
 import io.craton.hsm.ops.cluster.LoopClient.Operation;
 import io.craton.hsm.ops.cluster.SupportBundle;
 import io.craton.hsm.ops.cluster.TestCluster;
-import io.craton.hsm.ops.status.StatusClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

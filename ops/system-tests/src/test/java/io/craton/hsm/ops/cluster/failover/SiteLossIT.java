@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.formats.file.Directories;
 import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.api.status.NodeReport;
 import io.craton.hsm.ops.backup.BackupName;
 import io.craton.hsm.ops.backup.BackupStore;
 import io.craton.hsm.ops.cluster.AdminProgram;
 import io.craton.hsm.ops.cluster.S3Server;
 import io.craton.hsm.ops.cluster.TestCluster;
 import io.craton.hsm.ops.config.NodeConfiguration;
-import io.craton.hsm.ops.status.NodeReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.SoftHsm;
 import io.craton.hsm.core.SoftwareTpm;
+import io.craton.hsm.ops.api.status.NodeReport;
 import io.craton.hsm.ops.cluster.AdminProgram;
 import io.craton.hsm.ops.cluster.DocumentedPage;
 import io.craton.hsm.ops.cluster.TestCluster;
 import io.craton.hsm.ops.cluster.recovery.ProtectedClusterIT;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.program.ExitCode;
-import io.craton.hsm.ops.status.NodeReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

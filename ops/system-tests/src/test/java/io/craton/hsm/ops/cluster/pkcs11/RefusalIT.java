@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.FreePorts;
+import io.craton.hsm.ops.api.status.NodeReport;
 import io.craton.hsm.ops.cluster.TestCluster;
 import io.craton.hsm.ops.status.ClusterHome;
-import io.craton.hsm.ops.status.NodeReport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

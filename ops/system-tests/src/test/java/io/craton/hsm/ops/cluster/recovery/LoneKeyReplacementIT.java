@@ -42,7 +42,7 @@ class LoneKeyReplacementIT {
 
     private ClusteredNode start() throws Exception {
         ClusteredNode started = ClusteredNode.start(NodeConfiguration.load(home.resolve("n1/node.conf")));
-        Awaitility.await().atMost(PATIENCE).until(started::serving);
+        Awaitility.await().atMost(PATIENCE).until(started::isServing);
         return started;
     }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.edge.AgreedCluster;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -16,11 +17,14 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.applications.ApplicationService;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.KeyFixture;
+import io.craton.hsm.ops.route.RequestText;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.application.RegistryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
@@ -29,9 +33,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +60,7 @@ class FirstTokenTest {
             await().atMost(Duration.ofMinutes(1))
                     .ignoreExceptions()
                     .until(() -> applications.read().applications().isEmpty());
-            node.applications = Optional.of(applications);
+            node.applications = applications;
             RouteCaller routes = new RouteCaller(
                     Stream.of(
                                     new SlotResource(node).routes(),
@@ -65,8 +69,14 @@ class FirstTokenTest {
                             .<Route<?, ?>>flatMap(List::stream)
                             .toList(),
                     new MemoryTrail().operators());
-            FirstToken first =
-                    new FirstToken(pins, (operation, fields, _) -> Optional.of(call(routes, operation, fields)));
+            FirstToken first = new FirstToken(pins, new FirstToken.Api() {
+                @Override
+                public <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q request, Object... path) {
+                    return ApiJson.MAPPER.convertValue(
+                            FirstTokenTest.call(routes, endpoint.operation(), RequestText.fields(request)),
+                            endpoint.response());
+                }
+            });
 
             assertThat(first.initialise("first")).isEmpty();
             JsonNode token = call(routes, AdminOperation.TOKEN_SHOW, Map.of()).path("token");
@@ -100,7 +110,9 @@ class FirstTokenTest {
         if (operation == AdminOperation.CLUSTER_SHOW) {
             return JSON.valueToTree(Map.of("level", 1));
         }
-        String body = operation.method().hasBody() ? JSON.valueToTree(fields).toString() : "";
+        Map<String, Object> plain = new HashMap<>(fields);
+        plain.replaceAll((_, value) -> value instanceof Pin pin ? pin.copy() : value);
+        String body = operation.method().hasBody() ? JSON.valueToTree(plain).toString() : "";
         return KeyFixture.done(routes.ask(
                 OFFICER,
                 operation,

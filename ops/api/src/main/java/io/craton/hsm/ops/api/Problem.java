@@ -1,0 +1,63 @@
+package io.craton.hsm.ops.api;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Reason;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An error response (RFC 9457, {@code application/problem+json}).
+ *
+ * @param type ends in the name of its {@link ProblemKind}, in lower case with hyphens
+ * @param instance the request ID as a URN; the node's log has the same ID
+ * @param fault the token's PKCS#11 return value without its prefix
+ * @param reason names the cause for programs, such as {@code name-taken}, if the type and the fault have several
+ */
+@JsonPropertyOrder({"type", "title", "status", "detail", "instance", "fault", "reason"})
+public record Problem(
+        String type,
+        String title,
+        int status,
+        String detail,
+        @Nullable String instance,
+        @Nullable String fault,
+        @Nullable String reason) {
+    /** The reasons for which the admin API refuses by itself. */
+    public enum Cause implements Reason {
+        NODE_STARTING,
+        /** The token is attended, and the request has no PIN. */
+        PIN_REQUIRED,
+        /** Repeating the request cannot execute it; it needs a new approval. */
+        APPROVAL_OUTDATED
+    }
+
+    public static final String CONTENT_TYPE = "application/problem+json";
+
+    /** @param detail one sentence for people; must not contain secrets */
+    public static Problem of(ProblemKind kind, String detail) {
+        return new Problem(kind.urn(), kind.title(), kind.httpStatus(), detail, null, null, null);
+    }
+
+    /** A problem of another kind, with the same fault. */
+    public Problem as(ProblemKind kind, String newDetail) {
+        return new Problem(kind.urn(), kind.title(), kind.httpStatus(), newDetail, instance, fault, reason);
+    }
+
+    public Problem about(String requestId) {
+        return new Problem(type, title, status, detail, "urn:craton-hsm:request:" + requestId, fault, reason);
+    }
+
+    public boolean is(Reason wanted) {
+        return wanted.wireName().equals(reason);
+    }
+
+    /** The name of its {@link ProblemKind}, which may be one that this version does not know. */
+    @JsonIgnore
+    public String kind() {
+        return type.substring(type.lastIndexOf(':') + 1)
+                .toUpperCase(Locale.ROOT)
+                .replace('-', '_');
+    }
+}

@@ -1,0 +1,79 @@
+package io.craton.hsm.ops.api.cluster;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Verdict;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The operations on the whole cluster. */
+public final class ClusterApi {
+    public static final Endpoint<Nothing, ClusterView> SHOW =
+            new Endpoint<>(AdminOperation.CLUSTER_SHOW, Nothing.class, ClusterView.class);
+    public static final Endpoint<Nothing, Upgraded> UPGRADE =
+            new Endpoint<>(AdminOperation.CLUSTER_UPGRADE, Nothing.class, Upgraded.class);
+    public static final Endpoint<Nothing, Alerts> ALERTS =
+            new Endpoint<>(AdminOperation.ALERT_LIST, Nothing.class, Alerts.class);
+    public static final Endpoint<Nothing, MechanismView> MECHANISMS =
+            new Endpoint<>(AdminOperation.MECHANISM_LIST, Nothing.class, MechanismView.class);
+    public static final Endpoint<TrafficQuery, TrafficView> TRAFFIC =
+            new Endpoint<>(AdminOperation.TRAFFIC_SHOW, TrafficQuery.class, TrafficView.class);
+    public static final Endpoint<Nothing, SelfTests> SELF_TESTS =
+            new Endpoint<>(AdminOperation.SELF_TEST_LIST, Nothing.class, SelfTests.class);
+    public static final Endpoint<Nothing, NodeTests> RUN_SELF_TESTS =
+            new Endpoint<>(AdminOperation.SELF_TEST_RUN, Nothing.class, NodeTests.class);
+
+    /** @param level the cluster's feature level after the upgrade */
+    public record Upgraded(int level) {}
+
+    /**
+     * @param severity that of the most severe alert, or {@code none}
+     * @param alerts the most severe first
+     */
+    public record Alerts(String answeredBy, AlertView.Severity severity, List<AlertView> alerts) {}
+
+    /** @param hours the length of the range, 1 to 24; the default is 1 */
+    public record TrafficQuery(@Nullable Integer hours) {}
+
+    /**
+     * @param current the last few seconds
+     * @param total the whole range
+     * @param steps oldest first; the last one is still in progress
+     */
+    public record TrafficView(
+            long stepSeconds, TrafficPeriod current, TrafficPeriod total, List<TrafficPeriod> steps) {}
+
+    /**
+     * @param observedSeconds how much of the period this node has observed; 0 if it was not running
+     */
+    public record TrafficPeriod(
+            Instant start, double observedSeconds, long succeeded, long failed, double p50Micros, double p99Micros) {}
+
+    /**
+     * @param approvedOnly whether the cluster runs in approved mode
+     * @param notTested descriptions of the missing self-tests
+     */
+    public record SelfTests(boolean approvedOnly, List<String> notTested, List<NodeTests> nodes) {}
+
+    public record NodeTests(String node, boolean answers, List<BackendTests> backends) implements Verdict {
+        @Override
+        public String failure() {
+            return backends.stream()
+                    .filter(it -> it.tests().stream().anyMatch(test -> !test.passed()) || !it.usable())
+                    .map(it -> it.name() + ": " + it.detail())
+                    .collect(Collectors.joining("; "));
+        }
+    }
+
+    /** @param tested when the tests started */
+    public record BackendTests(
+            String name, String version, boolean usable, String detail, Instant tested, List<KnownAnswer> tests) {}
+
+    /** @param source the document that publishes the expected answer */
+    public record KnownAnswer(String name, String source, boolean passed, long micros) {}
+
+    private ClusterApi() {}
+}
