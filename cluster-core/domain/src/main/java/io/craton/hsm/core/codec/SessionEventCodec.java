@@ -60,7 +60,7 @@ public final class SessionEventCodec {
             case SessionEvent.PrivateObjectsDestroyed() ->
                 proto.setPrivateObjectsDestroyed(PrivateObjectsDestroyedProto.getDefaultInstance());
             case SessionEvent.Ended() -> proto.setEnded(SessionEndedProto.getDefaultInstance());
-            case SessionEvent.SealedAgain(List<StoredObject> objects) ->
+            case SessionEvent.Resealed(List<StoredObject> objects) ->
                 proto.setSealedAgain(SessionSealedAgainProto.newBuilder()
                         .addAllObjects(
                                 objects.stream().map(SharedRecords::write).toList()));
@@ -98,7 +98,7 @@ public final class SessionEventCodec {
             }
             case SEALED_AGAIN -> {
                 Check.known(proto.getSealedAgain());
-                yield new SessionEvent.SealedAgain(
+                yield new SessionEvent.Resealed(
                         SharedRecords.readAll(proto.getSealedAgain().getObjectsList()));
             }
             case CHANGES_MERGED -> event(proto.getChangesMerged());

@@ -132,7 +132,7 @@ public final class TokenEventCodec {
             case TokenEvent.AttributesChanged it -> proto.setAttributesChanged(RotationRecords.write(it));
             case TokenEvent.KeyStatesChanged it -> proto.setKeyStatesChanged(KeyStateRecords.write(it));
             case TokenEvent.UsesReported it -> proto.setUsesReported(UsageRecords.write(it.report()));
-            case TokenEvent.SealedAgain it -> proto.setSealedAgain(proto(it));
+            case TokenEvent.Resealed it -> proto.setSealedAgain(proto(it));
             case TokenEvent.LimitsChanged it -> proto.setLimitsChanged(LimitRecords.write(it.change()));
             case TokenEvent.EncryptionsReserved it ->
                 proto.setEncryptionsReserved(EncryptionsReservedProto.newBuilder()
@@ -208,7 +208,7 @@ public final class TokenEventCodec {
                 .addAllObjects(it.objects().stream().map(SharedRecords::write).toList());
     }
 
-    private static TokenSealedAgainProto.Builder proto(TokenEvent.SealedAgain it) {
+    private static TokenSealedAgainProto.Builder proto(TokenEvent.Resealed it) {
         TokenSealedAgainProto.Builder proto = TokenSealedAgainProto.newBuilder()
                 .addAllObjects(it.objects().stream().map(SharedRecords::write).toList());
         it.loginKey().ifPresent(key -> proto.setLoginKey(key.toByteString()));
@@ -411,7 +411,7 @@ public final class TokenEventCodec {
 
     private static TokenEvent event(TokenSealedAgainProto it) {
         Check.known(it);
-        return new TokenEvent.SealedAgain(
+        return new TokenEvent.Resealed(
                 SharedRecords.readAll(it.getObjectsList()),
                 it.hasLoginKey() ? Optional.of(loginKey(it.getLoginKey())) : Optional.empty(),
                 it.hasUnattendedKey()

@@ -14,7 +14,7 @@ public final class WrittenObjects {
             case TokenEvent.ObjectsCreated it -> it.objects();
             case TokenEvent.ObjectChanged it -> List.of(it.object());
             case TokenEvent.KeyEvent it -> it.written();
-            case TokenEvent.SealedAgain it -> it.objects();
+            case TokenEvent.Resealed it -> it.objects();
             case TokenEvent.Restoring(var _, RestoreStep.Add it) -> it.part().objects();
             case TokenEvent other -> List.of();
         };

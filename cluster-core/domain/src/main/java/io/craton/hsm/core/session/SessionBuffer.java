@@ -300,8 +300,8 @@ public final class SessionBuffer {
     }
 
     /** Replaces objects with their resealed form. An empty list requests a snapshot. */
-    public void sealAgain(List<StoredObject> objects) {
-        append(new SessionEvent.SealedAgain(objects));
+    public void reseal(List<StoredObject> objects) {
+        append(new SessionEvent.Resealed(objects));
     }
 
     /** Replaces the receipt key with its resealed form. */
@@ -337,8 +337,8 @@ public final class SessionBuffer {
     }
 
     private void append(SessionEvent event, SessionState after, long sequence, boolean hasReceipt) {
-        // An empty SealedAgain must reach the actor, which takes a snapshot then.
-        boolean isMerged = after.receipts().isPresent() && !(event instanceof SessionEvent.SealedAgain);
+        // An empty Resealed must reach the actor, which takes a snapshot then.
+        boolean isMerged = after.receipts().isPresent() && !(event instanceof SessionEvent.Resealed);
         Change change = new Change(
                 isMerged ? Optional.empty() : Optional.of(event),
                 after,

@@ -27,7 +27,7 @@ public sealed interface SessionEvent {
      * Data sealed under a former cluster key was resealed under the current one. Nothing else changes. An empty event
      * requests a snapshot.
      */
-    record SealedAgain(List<StoredObject> objects) implements SessionEvent {}
+    record Resealed(List<StoredObject> objects) implements SessionEvent {}
 
     /**
      * The net effect of any number of changes. A session that has used receipts records its changes in this form, so an

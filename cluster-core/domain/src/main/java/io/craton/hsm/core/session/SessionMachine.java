@@ -95,7 +95,7 @@ public final class SessionMachine {
                 state.with(state.objects().minus(object), state.objectCounter()).withResult(request, Result.NOTHING);
             case SessionEvent.PrivateObjectsDestroyed() -> withoutPrivateObjects(state);
             case SessionEvent.Ended() -> state.over();
-            case SessionEvent.SealedAgain(List<StoredObject> objects) ->
+            case SessionEvent.Resealed(List<StoredObject> objects) ->
                 state.with(withAll(state.objects(), objects), state.objectCounter());
             case SessionEvent.ChangesMerged it ->
                 it.host()
@@ -154,7 +154,7 @@ public final class SessionMachine {
             case SessionEvent.TakenOver _,
                     SessionEvent.PrivateObjectsDestroyed _,
                     SessionEvent.Ended _,
-                    SessionEvent.SealedAgain _,
+                    SessionEvent.Resealed _,
                     SessionEvent.ChangesMerged _ -> Optional.empty();
         };
     }
@@ -164,7 +164,7 @@ public final class SessionMachine {
         return switch (event) {
             case SessionEvent.ObjectsCreated it -> it.objects();
             case SessionEvent.ObjectChanged it -> List.of(it.object());
-            case SessionEvent.SealedAgain it -> it.objects();
+            case SessionEvent.Resealed it -> it.objects();
             case SessionEvent.ChangesMerged it -> it.stored();
             case SessionEvent.TakenOver _,
                     SessionEvent.ObjectDestroyed _,
@@ -176,7 +176,7 @@ public final class SessionMachine {
     /** The objects that the event concerns, as they are before and after it. */
     static List<StoredObject> touched(SessionState before, SessionEvent event) {
         return switch (event) {
-            case SessionEvent.TakenOver _, SessionEvent.ObjectsCreated _, SessionEvent.SealedAgain _ -> stored(event);
+            case SessionEvent.TakenOver _, SessionEvent.ObjectsCreated _, SessionEvent.Resealed _ -> stored(event);
             case SessionEvent.ObjectChanged(SessionRequest _, StoredObject object) ->
                 List.of(before.object(object.handle()).orElse(object), object);
             case SessionEvent.ObjectDestroyed it ->

@@ -141,7 +141,7 @@ public sealed interface TokenEvent {
      * @param loginKey empty if it is unchanged
      * @param unattendedKey empty if {@link Unattended#dataKey} is unchanged
      */
-    record SealedAgain(List<StoredObject> objects, Optional<Octets> loginKey, Optional<Octets> unattendedKey)
+    record Resealed(List<StoredObject> objects, Optional<Octets> loginKey, Optional<Octets> unattendedKey)
             implements TokenEvent {
         public boolean isEmpty() {
             return objects.isEmpty() && loginKey.isEmpty() && unattendedKey.isEmpty();

@@ -71,7 +71,7 @@ final class TokenEvolution {
             case TokenEvent.Restoring it -> TokenRestore.evolve(state, it);
             case TokenEvent.UsesReported it ->
                 state.withUsage(state.usage().with(it.report(), state.objects()::containsKey));
-            case TokenEvent.SealedAgain it -> sealedAgain(state, it);
+            case TokenEvent.Resealed it -> resealed(state, it);
         };
     }
 
@@ -258,7 +258,7 @@ final class TokenEvolution {
                 .withLifecycles(state.lifecycles().with(devices));
     }
 
-    private static TokenState sealedAgain(TokenState state, TokenEvent.SealedAgain it) {
+    private static TokenState resealed(TokenState state, TokenEvent.Resealed it) {
         List<StoredObject> objects = it.objects().stream()
                 .flatMap(object -> state.object(object.handle()).map(known -> object.withTerms(known.terms())).stream())
                 .toList();

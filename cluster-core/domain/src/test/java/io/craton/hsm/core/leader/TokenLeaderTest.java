@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 class TokenLeaderTest {
     private static final long MILLI = 1_000_000;
     private static final TokenState STATE = TokenState.blank(new SlotId(0));
-    private static final Decision<TokenEvent> WRITES = Decision.accepted(
-            new TokenEvent.SealedAgain(List.of(), Optional.empty(), Optional.empty()), Result.NOTHING);
+    private static final Decision<TokenEvent> WRITES =
+            Decision.accepted(new TokenEvent.Resealed(List.of(), Optional.empty(), Optional.empty()), Result.NOTHING);
 
     private final Deque<Runnable> mailbox = new ArrayDeque<>();
     private final Deque<Runnable> timers = new ArrayDeque<>();

@@ -122,7 +122,7 @@ final class Invariants {
             case SessionEvent.TakenOver _,
                     SessionEvent.PrivateObjectsDestroyed _,
                     SessionEvent.Ended _,
-                    SessionEvent.SealedAgain _ -> {}
+                    SessionEvent.Resealed _ -> {}
         }
     }
 

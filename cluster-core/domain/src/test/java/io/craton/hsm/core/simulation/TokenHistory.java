@@ -112,7 +112,7 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.DeletionScheduled _,
                     TokenEvent.TokenConfigured _,
                     TokenEvent.TokenBlanked _,
-                    TokenEvent.SealedAgain _ -> Optional.empty();
+                    TokenEvent.Resealed _ -> Optional.empty();
             case TokenEvent.ObjectsCreated it -> Optional.of(it.cause());
             case TokenEvent.ObjectChanged it -> Optional.of(it.cause());
             case TokenEvent.KeyRequestDone it -> Optional.of(it.cause());

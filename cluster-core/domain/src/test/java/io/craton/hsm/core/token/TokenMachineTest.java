@@ -80,16 +80,15 @@ final class TokenMachineTest {
                             Optional.of(new SealedMaterial(seal))))
                     .toList();
             TokenState after =
-                    TokenMachine.evolve(state, new TokenEvent.SealedAgain(sealed, Optional.of(seal), Optional.empty()));
+                    TokenMachine.evolve(state, new TokenEvent.Resealed(sealed, Optional.of(seal), Optional.empty()));
             assertThat(after.objects().values()).containsExactlyElementsOf(sealed);
             assertThat(after.loginKey()).isEqualTo(state.loginKey().map(_ -> seal));
             List<StoredObject> former = List.copyOf(state.objects().values());
-            assertThat(TokenMachine.evolve(
-                            after, new TokenEvent.SealedAgain(former, state.loginKey(), Optional.empty())))
+            assertThat(TokenMachine.evolve(after, new TokenEvent.Resealed(former, state.loginKey(), Optional.empty())))
                     .isEqualTo(state);
             assertThat(TokenMachine.evolve(
                             TokenState.blank(SLOT),
-                            new TokenEvent.SealedAgain(sealed, Optional.of(seal), Optional.empty())))
+                            new TokenEvent.Resealed(sealed, Optional.of(seal), Optional.empty())))
                     .isEqualTo(TokenState.blank(SLOT));
         }
     }

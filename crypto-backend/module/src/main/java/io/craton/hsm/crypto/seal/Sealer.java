@@ -25,7 +25,7 @@ public interface Sealer {
     boolean isFormer(Octets blob);
 
     /** Seals the plaintext of a blob again under the active key. Returns empty if the blob cannot be opened. */
-    default Optional<Octets> sealAgain(Octets blob, byte[] context) {
+    default Optional<Octets> reseal(Octets blob, byte[] context) {
         return openSecret(blob, context).map(plain -> {
             try (plain) {
                 return seal(plain, context);

@@ -128,11 +128,10 @@ class KeyRingTest {
             second = activated(key, key(2)).id();
             assertThat(key.sealer(Purpose.JOURNAL).isFormer(old)).isTrue();
             assertThat(key.sealer(Purpose.OBJECT).isFormer(old)).isFalse();
-            Octets again = key.sealer(Purpose.JOURNAL).sealAgain(old, CONTEXT).orElseThrow();
+            Octets again = key.sealer(Purpose.JOURNAL).reseal(old, CONTEXT).orElseThrow();
             assertThat(key.sealer(Purpose.JOURNAL).isFormer(again)).isFalse();
             assertThat(again.toByteArray()).startsWith(key.beginning(Purpose.JOURNAL));
-            assertThat(key.sealer(Purpose.JOURNAL).sealAgain(old, text("another")))
-                    .isEmpty();
+            assertThat(key.sealer(Purpose.JOURNAL).reseal(old, text("another"))).isEmpty();
             assertThat(key.keepOnly(key.ids())).isFalse();
             assertThat(key.keepOnly(List.of(second))).isTrue();
             for (int i = 0; i < 2; i++) {

@@ -34,6 +34,6 @@ public final class FormerTotpSeals {
     }
 
     private Optional<Octets> again(OperatorId owner, Octets sealed) {
-        return sealer.isFormer(sealed) ? sealer.sealAgain(sealed, SealedTotpSecrets.context(owner)) : Optional.empty();
+        return sealer.isFormer(sealed) ? sealer.reseal(sealed, SealedTotpSecrets.context(owner)) : Optional.empty();
     }
 }

@@ -34,7 +34,7 @@ public final class ProviderSecrets {
         OperatorSettings next = settings;
         for (ProviderDefinition provider : settings.providers().values()) {
             if (sealer.isFormer(provider.sealedSecret())) {
-                next = sealer.sealAgain(provider.sealedSecret(), context(provider.name()))
+                next = sealer.reseal(provider.sealedSecret(), context(provider.name()))
                         .map(provider::withSecret)
                         .map(next::with)
                         .orElse(next);

@@ -9,6 +9,7 @@ import io.craton.hsm.actors.agreed.RevisionActor;
 import io.craton.hsm.actors.journal.PersistedType;
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.system.NodeSystem;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.auth.application.AccessKeys;
 import io.craton.hsm.auth.application.AdmissionControl;
 import io.craton.hsm.auth.application.ApiTokens;
@@ -39,7 +40,6 @@ import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.crypto.seal.Sealer;
-import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.members.AgreedJournal;
 import java.time.Clock;
 import java.time.Duration;
@@ -166,7 +166,7 @@ public final class ApplicationService implements AutoCloseable {
     static List<ApplicationEvent> reseal(ApplicationRegistry registry, Sealer sealer) {
         Function<Credential.Generated, Octets> again = it -> it.kind() == SecretKind.ACCESS_KEY
                         && sealer.isFormer(it.verifier())
-                ? sealer.sealAgain(it.verifier(), AccessKeys.context(it.id())).orElse(it.verifier())
+                ? sealer.reseal(it.verifier(), AccessKeys.context(it.id())).orElse(it.verifier())
                 : it.verifier();
         return registry.applications().stream()
                 .flatMap(before -> Stream.of(before.withVerifiers(again)).filter(after -> !after.equals(before)))

@@ -57,11 +57,11 @@ public final class ResealingService {
             boolean needsSnapshot = journals.contains(TokenJournal.persistenceId(consensus, slot, group));
             List<SessionHandle> own = sessions.stream()
                     .filter(session -> session.slot().equals(slot))
-                    .limit(TokenMessage.SealAgain.MAX_SESSIONS)
+                    .limit(TokenMessage.Reseal.MAX_SESSIONS)
                     .toList();
             TokenReply reply =
-                    tokens.ask(slot, deadline, replyTo -> new TokenMessage.SealAgain(needsSnapshot, own, replyTo));
-            if (!(reply instanceof TokenReply.SealedAgain(long ofToken))) {
+                    tokens.ask(slot, deadline, replyTo -> new TokenMessage.Reseal(needsSnapshot, own, replyTo));
+            if (!(reply instanceof TokenReply.Resealed(long ofToken))) {
                 return OptionalLong.empty();
             }
             left += ofToken;
@@ -76,7 +76,7 @@ public final class ResealingService {
      * @return the number of objects still under a former key
      */
     public long sessions(int group, Collection<String> journals) {
-        tokens.directory().slotsOf(group).forEach(slot -> registry.token(slot).sealAgain());
+        tokens.directory().slotsOf(group).forEach(slot -> registry.token(slot).reseal());
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         for (Map.Entry<SessionHandle, ApplicationId> left :
                 registry.residencies().elsewhere().entrySet()) {
@@ -97,7 +97,7 @@ public final class ResealingService {
                         journals.contains(SessionActor.persistenceId(consensus, session.handle(), group));
                 long objects = seals.count(session.state());
                 if (thenSnapshot || objects > 0) {
-                    session.changes().sealAgain(seals, thenSnapshot);
+                    session.changes().reseal(seals, thenSnapshot);
                 }
                 left += objects;
             }

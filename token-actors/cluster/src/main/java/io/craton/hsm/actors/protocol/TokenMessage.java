@@ -28,26 +28,26 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 public sealed interface TokenMessage extends ClusterMessage {
     /** A message that expects a reply. */
-    sealed interface Asked extends TokenMessage, Askable {
+    sealed interface Question extends TokenMessage, Askable {
         @Override
         ActorRef<TokenReply> replyTo();
     }
 
     /** A request that names the process that has caused it. */
-    sealed interface FromApplication extends Asked {
+    sealed interface FromApplication extends Question {
         ApplicationId application();
     }
 
     /** A request whose result the token records, so that a retry finds it. */
-    sealed interface Requested extends Asked {
+    sealed interface Requested extends Question {
         Cause cause();
     }
 
     /** A change that needs neither a key nor a PIN and goes directly to the token's state machine. */
-    record Change(TokenCommand command, ActorRef<TokenReply> replyTo) implements Asked {}
+    record Change(TokenCommand command, ActorRef<TokenReply> replyTo) implements Question {}
 
     /** Asks the leader of a group for {@link TokenReply.Slots}. It reaches no token actor. */
-    record ListSlots(ActorRef<TokenReply> replyTo) implements Asked {}
+    record ListSlots(ActorRef<TokenReply> replyTo) implements Question {}
 
     record InitializeToken(Cause cause, Octets soPin, String label, ActorRef<TokenReply> replyTo)
             implements Requested {}
@@ -93,15 +93,15 @@ public sealed interface TokenMessage extends ClusterMessage {
             implements Requested {}
 
     /** A request that only an unattended token serves, or that makes a token unattended or attended. */
-    sealed interface AboutUnattended extends Requested {}
+    sealed interface UnattendedRequest extends Requested {}
 
     /** See {@link TokenCommand.LogInWithoutPin}. */
     record LogInWithoutPin(Cause cause, SessionHandle session, ActorRef<TokenReply> replyTo)
-            implements AboutUnattended {}
+            implements UnattendedRequest {}
 
     /** See {@link TokenCommand.ChangeUnattended}. */
     record SetUnattended(Cause cause, String serial, Octets userPin, boolean isUnattended, ActorRef<TokenReply> replyTo)
-            implements AboutUnattended {}
+            implements UnattendedRequest {}
 
     /** See {@link TokenCommand.ChangeUnattended}. */
     record SetApplicationPin(
@@ -112,11 +112,11 @@ public sealed interface TokenMessage extends ClusterMessage {
             String application,
             Octets newPin,
             ActorRef<TokenReply> replyTo)
-            implements AboutUnattended {}
+            implements UnattendedRequest {}
 
     /** See {@link TokenCommand.RestrictUnattended}. */
     record RestrictUnattended(Cause cause, UnattendedChange.Restriction change, ActorRef<TokenReply> replyTo)
-            implements AboutUnattended {}
+            implements UnattendedRequest {}
 
     record ChangeAttributes(
             Cause cause, SessionHandle session, ObjectHandle object, Attributes changes, ActorRef<TokenReply> replyTo)
@@ -128,18 +128,18 @@ public sealed interface TokenMessage extends ClusterMessage {
      * @param event an encoded {@link io.craton.hsm.core.token.TokenEvent.Restoring}, with objects that are sealed for storage
      * @param following see {@link io.craton.hsm.core.token.TokenRestore#decide}
      */
-    record RestoreToken(Octets event, ObjectHandle following, ActorRef<TokenReply> replyTo) implements Asked {}
+    record RestoreToken(Octets event, ObjectHandle following, ActorRef<TokenReply> replyTo) implements Question {}
 
-    record ChangeLedger(LedgerCommand command, ActorRef<TokenReply> replyTo) implements Asked {}
+    record ChangeLedger(LedgerCommand command, ActorRef<TokenReply> replyTo) implements Question {}
 
     /** A read-only request. */
-    sealed interface Question extends Asked {}
+    sealed interface Read extends Question {}
 
     /**
      * @param application the PIN status is the one for this application, whose owner may have used up its attempts while
      *     others have not; empty for the status of all owners together
      */
-    record View(Optional<ApplicationId> application, ActorRef<TokenReply> replyTo) implements Question {}
+    record View(Optional<ApplicationId> application, ActorRef<TokenReply> replyTo) implements Read {}
 
     /** Requests at most {@code limit} matching handles, starting after {@code after}. */
     record FindObjects(
@@ -149,7 +149,7 @@ public sealed interface TokenMessage extends ClusterMessage {
             ObjectHandle after,
             int limit,
             ActorRef<TokenReply> replyTo)
-            implements Question, FromApplication {}
+            implements Read, FromApplication {}
 
     /**
      * Like {@link FindObjects}, without the objects that the application's grants hide.
@@ -157,8 +157,7 @@ public sealed interface TokenMessage extends ClusterMessage {
      * @param grants the text of each grant
      * @param showsRetired whether to include the certificates of other versions that applications do not find
      */
-    record FindGranted(FindObjects search, List<String> grants, boolean showsRetired)
-            implements Question, FromApplication {
+    record FindGranted(FindObjects search, List<String> grants, boolean showsRetired) implements Read, FromApplication {
         @Override
         public ActorRef<TokenReply> replyTo() {
             return search.replyTo();
@@ -185,10 +184,10 @@ public sealed interface TokenMessage extends ClusterMessage {
             boolean needsLease,
             boolean wantsToCache,
             ActorRef<TokenReply> replyTo)
-            implements Question, FromApplication {}
+            implements Read, FromApplication {}
 
     record ReadSession(ApplicationId application, SessionHandle session, ActorRef<TokenReply> replyTo)
-            implements Question, FromApplication {}
+            implements Read, FromApplication {}
 
     /**
      * The application continues one of its sessions on another node.
@@ -225,32 +224,31 @@ public sealed interface TokenMessage extends ClusterMessage {
             boolean needsLease,
             long heldStamp,
             ActorRef<TokenReply> replyTo)
-            implements Question, FromApplication {}
+            implements Read, FromApplication {}
 
     /** Requests the material of a CKA_ALWAYS_AUTHENTICATE key for the use that the PIN was entered for. */
     record LendKey(
             ApplicationId application, SessionHandle session, ObjectHandle key, long use, ActorRef<TokenReply> replyTo)
-            implements Question, FromApplication {}
+            implements Read, FromApplication {}
 
     /** @param incarnation identifies the node's running process, which keeps its applications from being detached */
-    record RenewLease(String node, String incarnation, long heldStamp, ActorRef<TokenReply> replyTo)
-            implements Question {}
+    record RenewLease(String node, String incarnation, long heldStamp, ActorRef<TokenReply> replyTo) implements Read {}
 
     /**
      * Releases all leases granted to the node up to {@code grant}.
      *
      * @param grant the number of the latest grant that the node knows
      */
-    record GiveBackLease(String node, long term, long grant, ActorRef<TokenReply> replyTo) implements Asked {}
+    record GiveBackLease(String node, long term, long grant, ActorRef<TokenReply> replyTo) implements Question {}
 
     /** Answered with {@link TokenReply.KeyDone} when no node can use the key as it was before. */
-    record ChangeKey(KeyCommand command, ActorRef<TokenReply> replyTo) implements Asked {}
+    record ChangeKey(KeyCommand command, ActorRef<TokenReply> replyTo) implements Question {}
 
     /** Answered with {@link TokenReply.KeysRead}. */
-    record AskAboutKeys(Requester by, KeyQuestion query, ActorRef<TokenReply> replyTo) implements Question {}
+    record AskAboutKeys(Requester by, KeyQuestion query, ActorRef<TokenReply> replyTo) implements Read {}
 
     /** Answered with {@link TokenReply.LookedUp} if a session finds one key, and otherwise like its {@link #plain} form. */
-    record LookUp(Requester by, KeyQuestion query, ActorRef<TokenReply> replyTo) implements Question {
+    record LookUp(Requester by, KeyQuestion query, ActorRef<TokenReply> replyTo) implements Read {
         public AskAboutKeys plain() {
             return new AskAboutKeys(by, query, replyTo);
         }
@@ -261,32 +259,31 @@ public sealed interface TokenMessage extends ClusterMessage {
      *
      * @param key the fingerprint of the key's value
      */
-    record ReserveEncryptions(Octets key, ActorRef<TokenReply> replyTo) implements Asked {}
+    record ReserveEncryptions(Octets key, ActorRef<TokenReply> replyTo) implements Question {}
 
     /** Requests a lease and the recorded state of a key, which need not exist any more. */
-    record LeaseKeyState(ObjectHandle key, String node, long heldStamp, ActorRef<TokenReply> replyTo)
-            implements Question {}
+    record LeaseKeyState(ObjectHandle key, String node, long heldStamp, ActorRef<TokenReply> replyTo) implements Read {}
 
     /** Refused with USER_NOT_LOGGED_IN if the token will never need this login secret again. */
-    record NeedsLoginSecret(Octets digest, ActorRef<TokenReply> replyTo) implements Asked {}
+    record NeedsLoginSecret(Octets digest, ActorRef<TokenReply> replyTo) implements Question {}
 
     /** A request about the usage limits of a key. */
-    sealed interface AboutLimits extends Asked {}
+    sealed interface LimitRequest extends Question {}
 
     /** Answered with {@link TokenReply.UsesReserved}. After any other reply, the request must be repeated. */
-    record ReserveUses(BlockRequest request, ActorRef<TokenReply> replyTo) implements AboutLimits {}
+    record ReserveUses(BlockRequest request, ActorRef<TokenReply> replyTo) implements LimitRequest {}
 
     /** Requests the index of an unused one-time key of a stateful key. */
-    record TakeIndex(ObjectHandle key, ActorRef<TokenReply> replyTo) implements AboutLimits {}
+    record TakeIndex(ObjectHandle key, ActorRef<TokenReply> replyTo) implements LimitRequest {}
 
     /** Requests the counters, including all uses that reachable nodes have completed before. */
-    record ReadLimits(ObjectHandle key, ActorRef<TokenReply> replyTo) implements AboutLimits {}
+    record ReadLimits(ObjectHandle key, ActorRef<TokenReply> replyTo) implements LimitRequest {}
 
     /** Reads whether stateful keys may sign, after an operator's change if there is one. */
-    record StatefulSigning(Optional<Boolean> change, ActorRef<TokenReply> replyTo) implements AboutLimits {}
+    record StatefulSigning(Optional<Boolean> change, ActorRef<TokenReply> replyTo) implements LimitRequest {}
 
     /** A read-only request from an operator. */
-    sealed interface Administrative extends Question {}
+    sealed interface Administrative extends Read {}
 
     record DescribeToken(ActorRef<TokenReply> replyTo) implements Administrative {}
 
@@ -330,8 +327,8 @@ public sealed interface TokenMessage extends ClusterMessage {
      * @param thenSnapshot whether the token's journal needs a snapshot to get rid of old records
      * @param sessions sessions whose journals have old records; those that have ended are deleted
      */
-    record SealAgain(boolean thenSnapshot, List<SessionHandle> sessions, ActorRef<TokenReply> replyTo)
-            implements Asked {
+    record Reseal(boolean thenSnapshot, List<SessionHandle> sessions, ActorRef<TokenReply> replyTo)
+            implements Question {
         /** Further sessions are sent in the next request. */
         public static final int MAX_SESSIONS = 4_096;
     }

@@ -125,7 +125,7 @@ public sealed interface TokenReply extends ClusterMessage {
     record Sessions(List<SessionEntry> sessions, boolean isLast) implements TokenReply {}
 
     /** @param left 0 only if no object or data key of the token is under a former cluster key */
-    record SealedAgain(long left) implements TokenReply {}
+    record Resealed(long left) implements TokenReply {}
 
     /** @param count the number of AES-GCM encryptions granted to the node */
     record Reserved(long count) implements TokenReply {}

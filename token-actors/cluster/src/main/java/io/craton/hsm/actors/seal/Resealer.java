@@ -68,15 +68,15 @@ public final class Resealer {
      * @param reached the last object that it looked at; empty if there was none
      * @param unopened the objects that stay under a former key, because they cannot be opened
      */
-    public record Step(TokenEvent.SealedAgain event, Optional<ObjectHandle> reached, int unopened) {}
+    public record Step(TokenEvent.Resealed event, Optional<ObjectHandle> reached, int unopened) {}
 
     /** Reseals the data keys and some of the objects after a handle. */
     public Step next(TokenState state, ObjectHandle after) {
         Optional<Octets> loginKey = state.loginKey()
                 .filter(loginKeys::isFormer)
-                .flatMap(blob -> loginKeys.sealAgain(blob, SealContext.ofLoginKey(state.slot())));
+                .flatMap(blob -> loginKeys.reseal(blob, SealContext.ofLoginKey(state.slot())));
         Optional<Octets> unattendedKey = formerUnattendedKey(state)
-                .flatMap(blob -> loginKeys.sealAgain(blob, SealContext.ofUnattendedKey(state.slot())));
+                .flatMap(blob -> loginKeys.reseal(blob, SealContext.ofUnattendedKey(state.slot())));
         List<StoredObject> former = new ArrayList<>();
         Optional<ObjectHandle> reached = Optional.empty();
         long bytes = 0;
@@ -93,7 +93,7 @@ public final class Resealer {
         List<StoredObject> sealed =
                 former.stream().flatMap(it -> again(state.slot(), it).stream()).toList();
         return new Step(
-                new TokenEvent.SealedAgain(sealed, loginKey, unattendedKey), reached, former.size() - sealed.size());
+                new TokenEvent.Resealed(sealed, loginKey, unattendedKey), reached, former.size() - sealed.size());
     }
 
     /** Reseals the next batch of objects. Empty if none needs it. Skips an object that cannot be opened. */
@@ -115,7 +115,7 @@ public final class Resealer {
 
     private Optional<StoredObject> again(SlotId slot, StoredObject object) {
         Optional<Octets> attributes = object.isPrivate()
-                ? objects.sealAgain(object.attributes(), SealContext.of(slot, object.uid(), false))
+                ? objects.reseal(object.attributes(), SealContext.of(slot, object.uid(), false))
                 : Optional.of(object.attributes());
         Optional<SealedMaterial> material = object.material()
                 .flatMap(blob -> KeyMaterial.reseal(blob, objects, objects, SealContext.of(slot, object.uid(), true)));

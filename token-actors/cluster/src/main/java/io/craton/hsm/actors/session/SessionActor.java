@@ -162,7 +162,7 @@ public final class SessionActor extends EventSourcedBehavior<SessionMessage, Ses
     public boolean shouldSnapshot(SessionState state, SessionEvent event, long sequenceNumber) {
         boolean isOutdated = size.compactsTo(state);
         isCompacting |= isOutdated;
-        return isOutdated || event instanceof SessionEvent.SealedAgain(List<StoredObject> objects) && objects.isEmpty();
+        return isOutdated || event instanceof SessionEvent.Resealed(List<StoredObject> objects) && objects.isEmpty();
     }
 
     private void saved(long sequenceNr) {

@@ -102,7 +102,7 @@ public final class EndedSessions implements AutoCloseable {
                     TokenEvent.Restoring _,
                     TokenEvent.KeyEvent _,
                     TokenEvent.UsesReported _,
-                    TokenEvent.SealedAgain _ -> List.of();
+                    TokenEvent.Resealed _ -> List.of();
         };
     }
 

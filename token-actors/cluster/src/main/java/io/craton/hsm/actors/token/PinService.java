@@ -236,7 +236,7 @@ final class PinService implements AutoCloseable {
         });
     }
 
-    void handle(TokenState state, TokenMessage.AboutUnattended message) {
+    void handle(TokenState state, TokenMessage.UnattendedRequest message) {
         if (!requests.begin(message.cause(), message.replyTo())) {
             return;
         }

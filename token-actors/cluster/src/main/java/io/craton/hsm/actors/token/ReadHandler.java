@@ -51,7 +51,7 @@ final class ReadHandler {
         this.searches = searches;
     }
 
-    void answer(TokenState state, TokenMessage.Question question) {
+    void answer(TokenState state, TokenMessage.Read question) {
         switch (question) {
             case TokenMessage.View it ->
                 leader.whileLeading(now -> it.replyTo().tell(reader.view(now, it.application())));

@@ -99,7 +99,7 @@ final class TokenRequests implements AutoCloseable {
         pins.happened(now);
     }
 
-    void begin(TokenState state, TokenMessage.Asked message) {
+    void begin(TokenState state, TokenMessage.Question message) {
         if (mustWait(state, message)) {
             Busy.tell(message.replyTo());
             return;
@@ -120,33 +120,33 @@ final class TokenRequests implements AutoCloseable {
             case TokenMessage.LogInForUse it -> pins.logInForUse(it);
             case TokenMessage.SetUserPin it -> pins.setUserPin(state, it);
             case TokenMessage.ChangePin it -> pins.changePin(state, it);
-            case TokenMessage.AboutUnattended it -> pins.handle(state, it);
+            case TokenMessage.UnattendedRequest it -> pins.handle(state, it);
             case TokenMessage.ChangeAttributes it ->
                 leader.change(
                         now -> reader.changed(now, it, environment.time().millis()), answering(true, it.replyTo()));
             case TokenMessage.RestoreToken it -> restore(it);
             case TokenMessage.ChangeKey it -> changeKey(it);
             case TokenMessage.ReserveEncryptions it -> reserve(it);
-            case TokenMessage.AboutLimits it -> limits.handle(state, it);
+            case TokenMessage.LimitRequest it -> limits.handle(state, it);
             case TokenMessage.AttachSession it -> attach(it);
             case TokenMessage.AttachApplication it -> attach(it);
-            case TokenMessage.Question it -> answer(state, it);
-            case TokenMessage.SealAgain it -> sealAgain(state, it);
+            case TokenMessage.Read it -> answer(state, it);
+            case TokenMessage.Reseal it -> reseal(state, it);
             case TokenMessage.GiveBackLease it -> giveBack(it);
         }
     }
 
-    private boolean mustWait(TokenState state, TokenMessage.Asked message) {
+    private boolean mustWait(TokenState state, TokenMessage.Question message) {
         return loginSecret.isWaiting(state)
                 || switch (message) {
                     case TokenMessage.Change(TokenCommand.Detach _, var _) -> orphans.awaitsArrivals(System.nanoTime());
                     case TokenMessage.ChangeKey it ->
                         it.command().needsTime() && !environment.time().isAgreed();
-                    case TokenMessage.Asked _ -> false;
+                    case TokenMessage.Question _ -> false;
                 };
     }
 
-    private void answer(TokenState state, TokenMessage.Question question) {
+    private void answer(TokenState state, TokenMessage.Read question) {
         if (question instanceof TokenMessage.RenewLease renewal) {
             orphans.heard(renewal.incarnation(), System.nanoTime());
         }
@@ -177,10 +177,10 @@ final class TokenRequests implements AutoCloseable {
         });
     }
 
-    private void sealAgain(TokenState state, TokenMessage.SealAgain it) {
+    private void reseal(TokenState state, TokenMessage.Reseal it) {
         resealing.request(state, it.thenSnapshot(), (now, left) -> {
             environment.endedSessions().forget(EndedSessions.among(it.sessions(), now));
-            it.replyTo().tell(new TokenReply.SealedAgain(left));
+            it.replyTo().tell(new TokenReply.Resealed(left));
         });
     }
 

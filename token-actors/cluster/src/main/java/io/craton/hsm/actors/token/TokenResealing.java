@@ -114,7 +114,7 @@ public final class TokenResealing {
         afterWrite = new Position(Optional.empty(), position.record().flatMap(records::reseal), position.unopened());
         // An empty event causes a snapshot. The last one replaces the head and the events.
         return records.hasResealed() || afterWrite.isEnd()
-                ? List.of(new TokenEvent.SealedAgain(List.of(), Optional.empty(), Optional.empty()))
+                ? List.of(new TokenEvent.Resealed(List.of(), Optional.empty(), Optional.empty()))
                 : List.of();
     }
 

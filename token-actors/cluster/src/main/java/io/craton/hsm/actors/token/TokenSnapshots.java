@@ -83,7 +83,7 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState> {
         return workBytes + work(before, event)
                         >= Math.max(writes < WRITES ? TokenFootprint.UNSAVED_BYTES : 0, headBytes)
                 || dropsKeys(before, event)
-                || (event instanceof TokenEvent.SealedAgain it && it.isEmpty());
+                || (event instanceof TokenEvent.Resealed it && it.isEmpty());
     }
 
     /** No further event may follow these, and the stored keys must not go into every later backup. */

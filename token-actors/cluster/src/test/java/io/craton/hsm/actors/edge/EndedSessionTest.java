@@ -136,7 +136,7 @@ class EndedSessionTest {
         SessionHandle ended = withAnObject();
         assertDeletedAgainBy(
                 ended,
-                () -> cluster.ask(slot, replyTo -> new TokenMessage.SealAgain(false, List.of(open, ended), replyTo)));
+                () -> cluster.ask(slot, replyTo -> new TokenMessage.Reseal(false, List.of(open, ended), replyTo)));
         assertThat(cluster.log().hasForgotten(id(open))).isFalse();
     }
 

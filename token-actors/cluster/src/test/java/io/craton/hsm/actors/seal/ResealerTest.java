@@ -133,7 +133,7 @@ class ResealerTest {
             assertThat(token.reseal(false)).isPositive();
             assertThat(token.reseal(false)).isZero();
 
-            token.apply(new TokenEvent.SealedAgain(List.of(many[0]), Optional.empty(), Optional.empty()));
+            token.apply(new TokenEvent.Resealed(List.of(many[0]), Optional.empty(), Optional.empty()));
             token.resealing.written(List.of(many[0]));
             assertThat(token.reseal(false)).isZero();
             assertThat(token.state.objects().values()).noneMatch(new Resealer(key)::isFormer);
@@ -171,7 +171,7 @@ class ResealerTest {
             Token token = new Token(key, state(key));
             assertThat(token.reseal(true)).isZero();
             assertThat(token.written)
-                    .containsExactly(new TokenEvent.SealedAgain(List.of(), Optional.empty(), Optional.empty()));
+                    .containsExactly(new TokenEvent.Resealed(List.of(), Optional.empty(), Optional.empty()));
         }
     }
 

@@ -38,7 +38,7 @@ class ObjectVaultTest {
                             .toList());
             assertThat(search(vault, before)).hasSize(3);
 
-            TokenEvent resealed = new TokenEvent.SealedAgain(objects(), Optional.empty(), Optional.empty());
+            TokenEvent resealed = new TokenEvent.Resealed(objects(), Optional.empty(), Optional.empty());
             TokenState after = TokenMachine.evolve(before, resealed);
 
             assertThat(search(vault, after)).hasSize(3);

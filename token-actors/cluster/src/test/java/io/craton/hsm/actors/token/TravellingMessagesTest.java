@@ -390,7 +390,7 @@ class TravellingMessagesTest {
                         List.of("slot=0 label=web allow=use"),
                         true),
                 new TokenMessage.RestoreToken(Octets.wrap(new byte[] {1}), OBJECT, replyTo),
-                new TokenMessage.SealAgain(true, List.of(SESSION), replyTo),
+                new TokenMessage.Reseal(true, List.of(SESSION), replyTo),
                 new TokenMessage.NeedsLoginSecret(BLOB, replyTo),
                 new TokenMessage.ReadSession(APPLICATION, SESSION, replyTo),
                 new TokenMessage.AttachSession(APPLICATION, SESSION, "n2/0011", true, replyTo),
@@ -473,7 +473,7 @@ class TravellingMessagesTest {
                 new TokenReply.KeyDone(new KeyChangeResult(Optional.of(KEY), List.of(OBJECT))),
                 new TokenReply.KeysRead(new KeyQuestion.Found(KEY)),
                 new TokenReply.LeasedKeyState(OBJECT, KeyValidity.UNRESTRICTED, true, 3, 4),
-                new TokenReply.SealedAgain(3),
+                new TokenReply.Resealed(3),
                 new TokenReply.LookedUp(
                         new KeyQuestion.Searched(new SearchPage(List.of(), OBJECT, true)),
                         new TokenReply.LeasedObject(

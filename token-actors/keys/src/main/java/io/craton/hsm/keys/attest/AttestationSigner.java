@@ -81,7 +81,7 @@ final class AttestationSigner {
     /** The event that seals both keys under the active cluster key; none if they already are. */
     static List<AttestationKeys.Replaced> reseal(AttestationKeys keys, Sealer sealer) {
         UnaryOperator<Key> again = key -> sealer.isFormer(key.sealed())
-                ? sealer.sealAgain(key.sealed(), key.publicKey().toByteArray())
+                ? sealer.reseal(key.sealed(), key.publicKey().toByteArray())
                         .map(blob -> new Key(key.publicKey(), blob))
                         .orElse(key)
                 : key;

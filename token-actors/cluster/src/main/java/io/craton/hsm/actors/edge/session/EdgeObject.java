@@ -167,7 +167,7 @@ public final class EdgeObject implements AutoCloseable {
     }
 
     /** Reseals the key material under the active cluster key if a former key sealed it. The object stays usable. */
-    void sealAgain() {
+    void reseal() {
         Optional<SealedMaterial> former = sealedMaterial.filter(blob -> KeyMaterial.needsResealing(blob, sealer));
         if (former.isPresent()) {
             sealedMaterial = Optional.of(KeyMaterial.reseal(former.get(), sealer, sealer, context)

@@ -274,8 +274,8 @@ public final class EdgeToken {
     }
 
     /** Reseals cached objects after the cluster key changes. The leader may have sealed them long ago. */
-    public void sealAgain() {
-        objects.all().forEach(EdgeObject::sealAgain);
+    public void reseal() {
+        objects.all().forEach(EdgeObject::reseal);
     }
 
     /** Drops everything permanently, because this node is stopping. */

@@ -34,8 +34,8 @@ public final class ReceiptKeys {
     }
 
     /** The stored key under the active cluster key, or empty if it already is. */
-    Optional<Octets> sealAgain(SessionHandle session, Octets stored) {
-        return kept.isFormer(stored) ? kept.sealAgain(stored, SealContext.ofReceiptKey(session)) : Optional.empty();
+    Optional<Octets> reseal(SessionHandle session, Octets stored) {
+        return kept.isFormer(stored) ? kept.reseal(stored, SealContext.ofReceiptKey(session)) : Optional.empty();
     }
 
     Key open(SessionHandle session, Octets stored) {

@@ -208,19 +208,19 @@ public final class SessionChanges implements SessionListener {
     }
 
     /** Reseals the objects and the receipt key under the active cluster key, and optionally takes a snapshot. */
-    public void sealAgain(Resealer seals, boolean thenSnapshot) {
+    public void reseal(Resealer seals, boolean thenSnapshot) {
         var _ = whenReady(() -> {
             buffer.state()
                     .receipts()
                     .map(ReceiptState::key)
-                    .flatMap(stored -> keys.sealAgain(handle, stored))
+                    .flatMap(stored -> keys.reseal(handle, stored))
                     .ifPresent(buffer::sealKeyAgain);
             List<StoredObject> sealed =
                     seals.some(handle.slot(), buffer.state().objects().values());
             if (thenSnapshot || !sealed.isEmpty()) {
-                buffer.sealAgain(sealed);
+                buffer.reseal(sealed);
             }
-            return sealed.isEmpty() ? commit() : commit().whenComplete((_, _) -> sealAgain(seals, thenSnapshot));
+            return sealed.isEmpty() ? commit() : commit().whenComplete((_, _) -> reseal(seals, thenSnapshot));
         });
     }
 
