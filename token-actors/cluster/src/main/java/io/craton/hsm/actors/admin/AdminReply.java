@@ -9,11 +9,14 @@ import java.util.List;
 public sealed interface AdminReply extends ClusterMessage {
     record Described(NodeDescription description) implements AdminReply {}
 
-    record Done() implements AdminReply {}
+    /** A reply to a command that has no result. */
+    sealed interface Acknowledgement extends AdminReply {}
+
+    record Done() implements Acknowledgement {}
 
     record Members(MembersAnswer answer) implements AdminReply {}
 
-    record Refused(Fault fault) implements AdminReply {}
+    record Refused(Fault fault) implements Acknowledgement {}
 
     record Indicators(List<SessionIndicator> sessions) implements AdminReply {}
 }

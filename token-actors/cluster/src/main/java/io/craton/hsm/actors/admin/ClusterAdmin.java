@@ -243,15 +243,14 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
     @Override
     public Outcome<Page<ApplicationView>> applications(
             SlotId slot, Optional<ApplicationId> after, int limit, long deadlineNanos) {
-        return tokens.applications(
-                        slot, deadlineNanos, replyTo -> new TokenMessage.ListApplications(after, limit, replyTo))
+        return tokens.ask(slot, deadlineNanos, replyTo -> new TokenMessage.ListApplications(after, limit, replyTo))
                 .map(found -> new Page<>(found.applications(), found.isLast()));
     }
 
     @Override
     public Outcome<Page<SessionEntry>> sessions(
             SlotId slot, Optional<ApplicationId> application, SessionHandle after, int limit, long deadlineNanos) {
-        return tokens.sessions(
+        return tokens.ask(
                         slot,
                         deadlineNanos,
                         replyTo -> new TokenMessage.ListSessions(application, after, limit, replyTo))
@@ -331,10 +330,7 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
             AdminReply reply = askLater(leader.get(), deadline, message)
                     .toCompletableFuture()
                     .get(deadline.toMillis(), TimeUnit.MILLISECONDS);
-            if (reply instanceof AdminReply.Members(MembersAnswer answer)) {
-                return answer;
-            }
-            throw new IllegalStateException("unexpected reply");
+            return Asks.expect(AdminReply.Members.class, reply).answer();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return MembersAnswer.unavailable("interrupted");
@@ -350,11 +346,9 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
             AdminReply reply = askLater(node, deadline, message)
                     .toCompletableFuture()
                     .get(deadline.toMillis(), TimeUnit.MILLISECONDS);
-            return switch (reply) {
+            return switch (Asks.expect(AdminReply.Acknowledgement.class, reply)) {
                 case AdminReply.Done() -> Outcome.OK;
                 case AdminReply.Refused(Fault fault) -> Outcome.refused(fault);
-                case AdminReply.Described _, AdminReply.Members _, AdminReply.Indicators _ ->
-                    throw new IllegalStateException("unexpected reply");
             };
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

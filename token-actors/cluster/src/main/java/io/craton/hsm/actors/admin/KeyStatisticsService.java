@@ -35,10 +35,7 @@ public final class KeyStatisticsService {
         for (int from = 0; from < keys.size() && outcome.isDone(); from += step) {
             List<ObjectHandle> some = List.copyOf(keys.subList(from, Math.min(keys.size(), from + step)));
             outcome = tokens.ask(
-                            slot,
-                            deadlineNanos,
-                            replyTo -> new TokenMessage.ReadStatistics(some, withHistory, replyTo),
-                            TokenReply.Statistics.class)
+                            slot, deadlineNanos, replyTo -> new TokenMessage.ReadStatistics(some, withHistory, replyTo))
                     .map(reply -> {
                         reply.keys().forEach(key -> found.put(key.key(), key));
                         return found;
@@ -50,11 +47,7 @@ public final class KeyStatisticsService {
     /** At most {@code limit} keys and all users of a token, with their uses since the start of a day in UTC. */
     public Outcome<TokenUsage> busiest(SlotId slot, LocalDate firstDay, int limit, long deadlineNanos) {
         int day = Math.toIntExact(firstDay.toEpochDay());
-        return tokens.ask(
-                        slot,
-                        deadlineNanos,
-                        replyTo -> new TokenMessage.ReadBusiest(day, limit, replyTo),
-                        TokenReply.Busiest.class)
+        return tokens.ask(slot, deadlineNanos, replyTo -> new TokenMessage.ReadBusiest(day, limit, replyTo))
                 .map(TokenReply.Busiest::usage);
     }
 }

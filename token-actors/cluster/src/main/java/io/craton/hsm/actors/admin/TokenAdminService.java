@@ -19,9 +19,6 @@ import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.UnattendedChange;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /** Sends operators' queries and changes to the tokens' leaders. Thread-safe. */
 final class TokenAdminService implements TokenManager {
@@ -40,8 +37,7 @@ final class TokenAdminService implements TokenManager {
     }
 
     Outcome<TokenDescription> describe(SlotId slot, long deadlineNanos) {
-        return ask(slot, deadlineNanos, TokenMessage.DescribeToken::new, TokenReply.Described.class)
-                .map(reply -> withMinimum(reply.token()));
+        return ask(slot, deadlineNanos, TokenMessage.DescribeToken::new).map(reply -> withMinimum(reply.token()));
     }
 
     private TokenDescription withMinimum(TokenDescription it) {
@@ -59,7 +55,7 @@ final class TokenAdminService implements TokenManager {
 
     @Override
     public Outcome<TokenDetails> inspect(SlotId slot, long deadlineNanos) {
-        return ask(slot, deadlineNanos, TokenMessage.InspectToken::new, TokenReply.Inspected.class)
+        return ask(slot, deadlineNanos, TokenMessage.InspectToken::new)
                 .map(TokenReply.Inspected::token)
                 .map(it -> new TokenDetails(
                         withMinimum(it.description()),
@@ -76,7 +72,7 @@ final class TokenAdminService implements TokenManager {
         Cause cause = cause(by);
         return newPins.seal(slot, token.soPin())
                 .flatMap(soPin -> newPins.seal(slot, token.userPin())
-                        .flatMap(userPin -> ask(
+                        .flatMap(userPin -> send(
                                 slot,
                                 deadlineNanos,
                                 replyTo -> new TokenMessage.CreateToken(
@@ -88,9 +84,7 @@ final class TokenAdminService implements TokenManager {
                                         userPin,
                                         token.isUnattended(),
                                         token.device(),
-                                        replyTo),
-                                TokenReply.Answer.class)))
-                .map(_ -> Outcome.Unit.UNIT);
+                                        replyTo))));
     }
 
     @Override
@@ -144,40 +138,17 @@ final class TokenAdminService implements TokenManager {
     }
 
     private Outcome<Outcome.Unit> send(
-            SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message) {
-        return ask(slot, deadlineNanos, message, TokenReply.Answer.class).map(_ -> Outcome.Unit.UNIT);
-    }
-
-    Outcome<TokenReply.Applications> applications(
-            SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message) {
-        return ask(slot, deadlineNanos, message, TokenReply.Applications.class);
-    }
-
-    Outcome<TokenReply.Sessions> sessions(
-            SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message) {
-        return ask(slot, deadlineNanos, message, TokenReply.Sessions.class);
+            SlotId slot, long deadlineNanos, TokenMessage.Factory<TokenReply.Answer> message) {
+        return ask(slot, deadlineNanos, message).map(_ -> Outcome.Unit.UNIT);
     }
 
     Outcome<Outcome.Unit> change(SlotId slot, long deadlineNanos, TokenCommand command) {
         return send(slot, deadlineNanos, replyTo -> new TokenMessage.Change(command, replyTo));
     }
 
-    <R extends TokenReply> Outcome<R> ask(
-            SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message, Class<R> expected) {
-        return inSlot(slot, () -> {
-            TokenReply reply = tokens.ask(slot, deadlineNanos, message);
-            if (reply instanceof TokenReply.Refusal refusal) {
-                return refusal.outcome();
-            }
-            if (expected.isInstance(reply)) {
-                return Outcome.done(expected.cast(reply));
-            }
-            throw new IllegalStateException(
-                    "unexpected reply: " + reply.getClass().getSimpleName());
-        });
-    }
-
-    private <R> Outcome<R> inSlot(SlotId slot, Supplier<Outcome<R>> next) {
-        return slot.value() < slots ? next.get() : Outcome.refused(Fault.SLOT_ID_INVALID);
+    <R extends TokenReply> Outcome<R> ask(SlotId slot, long deadlineNanos, TokenMessage.Factory<R> question) {
+        return slot.value() < slots
+                ? tokens.ask(slot, deadlineNanos, question)
+                : Outcome.refused(Fault.SLOT_ID_INVALID);
     }
 }

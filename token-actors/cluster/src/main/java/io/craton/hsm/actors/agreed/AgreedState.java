@@ -1,6 +1,7 @@
 package io.craton.hsm.actors.agreed;
 
 import io.craton.hsm.actors.journal.RecentChanges.ChangeId;
+import io.craton.hsm.actors.message.Asks;
 import io.craton.hsm.actors.shard.NoMajorityException;
 import io.craton.hsm.actors.shard.ShardRouter;
 import io.craton.hsm.core.Octets;
@@ -187,11 +188,9 @@ public final class AgreedState<S, E> {
     }
 
     private Versioned<S> received(AgreedReply reply) throws UnavailableException {
-        return switch (reply) {
+        return switch (Asks.expect(AgreedReply.ToRead.class, reply)) {
             case AgreedReply.Current current -> known(decoded(current));
             case AgreedReply.TooLarge _ -> throw tooLarge();
-            case AgreedReply.Appended _, AgreedReply.Forgotten _, AgreedReply.Rejected _, AgreedReply.Unchanged _ ->
-                throw new IllegalStateException("unexpected reply to a read");
         };
     }
 
@@ -217,7 +216,7 @@ public final class AgreedState<S, E> {
             UNANSWERED.orElse(_ -> {}).accept(() -> isCommitted(id));
             throw e;
         }
-        return switch (reply) {
+        return switch (Asks.expect(AgreedReply.ToAppend.class, reply)) {
             case AgreedReply.Appended _ -> known(next);
             case AgreedReply.Current current -> known(decoded(current));
             // The only attempt was refused: this node has not looked at the state for a long time.
@@ -229,7 +228,6 @@ public final class AgreedState<S, E> {
             }
             case AgreedReply.TooLarge _ -> throw tooLarge();
             case AgreedReply.Rejected _ -> throw rejected();
-            case AgreedReply.Unchanged _ -> throw new IllegalStateException("unexpected reply to a change");
         };
     }
 

@@ -5,6 +5,7 @@ import io.craton.hsm.actors.edge.session.Residencies;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.LeaseTerms;
 import java.time.Duration;
@@ -72,7 +73,7 @@ final class LeaseKeeper {
         long asked = System.nanoTime();
         var _ = ask(token, LeaseTerms.DURATION).whenComplete((reply, failure) -> {
             pending.release();
-            if (reply instanceof TokenReply.Renewed renewed) {
+            if (reply instanceof Outcome.Done<TokenReply.Renewed>(var renewed)) {
                 token.renewed(renewed, asked);
             } else if (failure != null) {
                 LOG.debug(
@@ -81,14 +82,14 @@ final class LeaseKeeper {
         });
     }
 
-    private CompletionStage<TokenReply> ask(EdgeToken token, Duration timeout) {
+    private CompletionStage<Outcome<TokenReply.Renewed>> ask(EdgeToken token, Duration timeout) {
         return tokens.askLater(
                 token.slot(),
                 System.nanoTime() + timeout.toNanos(),
                 replyTo -> new TokenMessage.RenewLease(self, incarnation, token.stamp(), replyTo));
     }
 
-    private CompletionStage<TokenReply> giveBack(SlotId slot, long term, long grant, Duration timeout) {
+    private CompletionStage<Outcome<TokenReply.Answer>> giveBack(SlotId slot, long term, long grant, Duration timeout) {
         return tokens.askLater(
                 slot,
                 System.nanoTime() + timeout.toNanos(),
@@ -109,11 +110,11 @@ final class LeaseKeeper {
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    private CompletableFuture<TokenReply> release(EdgeToken token) {
+    private CompletableFuture<?> release(EdgeToken token) {
         return ask(token, RELEASE_TIMEOUT)
-                .thenCompose(reply -> reply instanceof TokenReply.Renewed(long term, long _, long grant, var _)
-                        ? giveBack(token.slot(), term, grant, RELEASE_TIMEOUT)
-                        : CompletableFuture.completedStage(reply))
+                .thenCompose(reply -> reply instanceof Outcome.Done<TokenReply.Renewed>(var lease)
+                        ? giveBack(token.slot(), lease.term(), lease.grant(), RELEASE_TIMEOUT)
+                        : CompletableFuture.completedStage(reply.asRefusal()))
                 .toCompletableFuture();
     }
 }

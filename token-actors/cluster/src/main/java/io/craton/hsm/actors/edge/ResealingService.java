@@ -9,6 +9,7 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.seal.Resealer;
 import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
@@ -59,12 +60,12 @@ public final class ResealingService {
                     .filter(session -> session.slot().equals(slot))
                     .limit(TokenMessage.Reseal.MAX_SESSIONS)
                     .toList();
-            TokenReply reply =
+            Outcome<TokenReply.Resealed> reply =
                     tokens.ask(slot, deadline, replyTo -> new TokenMessage.Reseal(needsSnapshot, own, replyTo));
-            if (!(reply instanceof TokenReply.Resealed(long ofToken))) {
+            if (!(reply instanceof Outcome.Done<TokenReply.Resealed>(var resealed))) {
                 return OptionalLong.empty();
             }
-            left += ofToken;
+            left += resealed.left();
         }
         return OptionalLong.of(left);
     }

@@ -25,4 +25,17 @@ public final class Asks {
                         system.executionContext());
         return answer;
     }
+
+    /**
+     * Narrows a reply to the type that its request calls for.
+     *
+     * @throws IllegalStateException for any other reply, which is a bug of the actor that sent it
+     */
+    public static <R> R expect(Class<R> type, Object reply) {
+        if (!type.isInstance(reply)) {
+            throw new IllegalStateException(
+                    "unexpected reply: " + reply.getClass().getSimpleName());
+        }
+        return type.cast(reply);
+    }
 }

@@ -27,27 +27,37 @@ import org.apache.pekko.actor.typed.ActorRef;
  * material are sealed under the cluster key.
  */
 public sealed interface TokenMessage extends ClusterMessage {
-    /** A message that expects a reply. */
-    sealed interface Question extends TokenMessage, Askable {
+    /**
+     * A message that expects a reply. The token answers with an {@code R} or with a {@link TokenReply.Refusal}.
+     *
+     * @param <R> the answer, which {@code TokenClient.ask} returns
+     */
+    sealed interface Question<R extends TokenReply> extends TokenMessage, Askable {
         @Override
         ActorRef<TokenReply> replyTo();
     }
 
-    /** A request that names the process that has caused it. */
-    sealed interface FromApplication extends Question {
+    /** Creates a question, once for each attempt to send it. */
+    @FunctionalInterface
+    interface Factory<R extends TokenReply> {
+        Question<R> create(ActorRef<TokenReply> replyTo);
+    }
+
+    /** A question that names the process that has caused it. */
+    interface FromApplication {
         ApplicationId application();
     }
 
     /** A request whose result the token records, so that a retry finds it. */
-    sealed interface Requested extends Question {
+    sealed interface Requested extends Question<TokenReply.Answer> {
         Cause cause();
     }
 
     /** A change that needs neither a key nor a PIN and goes directly to the token's state machine. */
-    record Change(TokenCommand command, ActorRef<TokenReply> replyTo) implements Question {}
+    record Change(TokenCommand command, ActorRef<TokenReply> replyTo) implements Question<TokenReply.Answer> {}
 
-    /** Asks the leader of a group for {@link TokenReply.Slots}. It reaches no token actor. */
-    record ListSlots(ActorRef<TokenReply> replyTo) implements Question {}
+    /** Asks the leader of a group which slots are in use. It reaches no token actor. */
+    record ListSlots(ActorRef<TokenReply> replyTo) implements Question<TokenReply.Slots> {}
 
     record InitializeToken(Cause cause, Octets soPin, String label, ActorRef<TokenReply> replyTo)
             implements Requested {}
@@ -128,18 +138,19 @@ public sealed interface TokenMessage extends ClusterMessage {
      * @param event an encoded {@link io.craton.hsm.core.token.TokenEvent.Restoring}, with objects that are sealed for storage
      * @param following see {@link io.craton.hsm.core.token.TokenRestore#decide}
      */
-    record RestoreToken(Octets event, ObjectHandle following, ActorRef<TokenReply> replyTo) implements Question {}
+    record RestoreToken(Octets event, ObjectHandle following, ActorRef<TokenReply> replyTo)
+            implements Question<TokenReply.Answer> {}
 
-    record ChangeLedger(LedgerCommand command, ActorRef<TokenReply> replyTo) implements Question {}
+    record ChangeLedger(LedgerCommand command, ActorRef<TokenReply> replyTo) implements Question<TokenReply.Answer> {}
 
     /** A read-only request. */
-    sealed interface Read extends Question {}
+    sealed interface Read<R extends TokenReply> extends Question<R> {}
 
     /**
      * @param application the PIN status is the one for this application, whose owner may have used up its attempts while
      *     others have not; empty for the status of all owners together
      */
-    record View(Optional<ApplicationId> application, ActorRef<TokenReply> replyTo) implements Read {}
+    record View(Optional<ApplicationId> application, ActorRef<TokenReply> replyTo) implements Read<TokenReply.Viewed> {}
 
     /** Requests at most {@code limit} matching handles, starting after {@code after}. */
     record FindObjects(
@@ -149,7 +160,7 @@ public sealed interface TokenMessage extends ClusterMessage {
             ObjectHandle after,
             int limit,
             ActorRef<TokenReply> replyTo)
-            implements Read, FromApplication {}
+            implements Read<TokenReply.Matches>, FromApplication {}
 
     /**
      * Like {@link FindObjects}, without the objects that the application's grants hide.
@@ -157,7 +168,8 @@ public sealed interface TokenMessage extends ClusterMessage {
      * @param grants the text of each grant
      * @param showsRetired whether to include the certificates of other versions that applications do not find
      */
-    record FindGranted(FindObjects search, List<String> grants, boolean showsRetired) implements Read, FromApplication {
+    record FindGranted(FindObjects search, List<String> grants, boolean showsRetired)
+            implements Read<TokenReply.Matches>, FromApplication {
         @Override
         public ActorRef<TokenReply> replyTo() {
             return search.replyTo();
@@ -184,10 +196,10 @@ public sealed interface TokenMessage extends ClusterMessage {
             boolean needsLease,
             boolean wantsToCache,
             ActorRef<TokenReply> replyTo)
-            implements Read, FromApplication {}
+            implements Read<TokenReply.SearchReply>, FromApplication {}
 
     record ReadSession(ApplicationId application, SessionHandle session, ActorRef<TokenReply> replyTo)
-            implements Read, FromApplication {}
+            implements Read<TokenReply.SessionFacts>, FromApplication {}
 
     /**
      * The application continues one of its sessions on another node.
@@ -201,7 +213,7 @@ public sealed interface TokenMessage extends ClusterMessage {
             String node,
             boolean wantsAll,
             ActorRef<TokenReply> replyTo)
-            implements FromApplication {}
+            implements Question<TokenReply.Attached>, FromApplication {}
 
     /**
      * The application continues on another node, with all its sessions.
@@ -209,7 +221,7 @@ public sealed interface TokenMessage extends ClusterMessage {
      * @param node the name of its residency there
      */
     record AttachApplication(ApplicationId application, String node, ActorRef<TokenReply> replyTo)
-            implements FromApplication {}
+            implements Question<TokenReply.Attached>, FromApplication {}
 
     /**
      * Requests an object and, if the node has none, a lease.
@@ -224,31 +236,33 @@ public sealed interface TokenMessage extends ClusterMessage {
             boolean needsLease,
             long heldStamp,
             ActorRef<TokenReply> replyTo)
-            implements Read, FromApplication {}
+            implements Read<TokenReply.LeasedObject>, FromApplication {}
 
     /** Requests the material of a CKA_ALWAYS_AUTHENTICATE key for the use that the PIN was entered for. */
     record LendKey(
             ApplicationId application, SessionHandle session, ObjectHandle key, long use, ActorRef<TokenReply> replyTo)
-            implements Read, FromApplication {}
+            implements Read<TokenReply.LeasedObject>, FromApplication {}
 
     /** @param incarnation identifies the node's running process, which keeps its applications from being detached */
-    record RenewLease(String node, String incarnation, long heldStamp, ActorRef<TokenReply> replyTo) implements Read {}
+    record RenewLease(String node, String incarnation, long heldStamp, ActorRef<TokenReply> replyTo)
+            implements Read<TokenReply.Renewed> {}
 
     /**
      * Releases all leases granted to the node up to {@code grant}.
      *
      * @param grant the number of the latest grant that the node knows
      */
-    record GiveBackLease(String node, long term, long grant, ActorRef<TokenReply> replyTo) implements Question {}
+    record GiveBackLease(String node, long term, long grant, ActorRef<TokenReply> replyTo)
+            implements Question<TokenReply.Answer> {}
 
-    /** Answered with {@link TokenReply.KeyDone} when no node can use the key as it was before. */
-    record ChangeKey(KeyCommand command, ActorRef<TokenReply> replyTo) implements Question {}
+    /** Answered when no node can use the key as it was before. */
+    record ChangeKey(KeyCommand command, ActorRef<TokenReply> replyTo) implements Question<TokenReply.KeyDone> {}
 
-    /** Answered with {@link TokenReply.KeysRead}. */
-    record AskAboutKeys(Requester by, KeyQuestion query, ActorRef<TokenReply> replyTo) implements Read {}
+    record AskAboutKeys(Requester by, KeyQuestion query, ActorRef<TokenReply> replyTo)
+            implements Read<TokenReply.KeysRead> {}
 
     /** Answered with {@link TokenReply.LookedUp} if a session finds one key, and otherwise like its {@link #plain} form. */
-    record LookUp(Requester by, KeyQuestion query, ActorRef<TokenReply> replyTo) implements Read {
+    record LookUp(Requester by, KeyQuestion query, ActorRef<TokenReply> replyTo) implements Read<TokenReply.KeyReply> {
         public AskAboutKeys plain() {
             return new AskAboutKeys(by, query, replyTo);
         }
@@ -259,47 +273,51 @@ public sealed interface TokenMessage extends ClusterMessage {
      *
      * @param key the fingerprint of the key's value
      */
-    record ReserveEncryptions(Octets key, ActorRef<TokenReply> replyTo) implements Question {}
+    record ReserveEncryptions(Octets key, ActorRef<TokenReply> replyTo) implements Question<TokenReply.Reservation> {}
 
     /** Requests a lease and the recorded state of a key, which need not exist any more. */
-    record LeaseKeyState(ObjectHandle key, String node, long heldStamp, ActorRef<TokenReply> replyTo) implements Read {}
+    record LeaseKeyState(ObjectHandle key, String node, long heldStamp, ActorRef<TokenReply> replyTo)
+            implements Read<TokenReply.LeasedKeyState> {}
 
     /** Refused with USER_NOT_LOGGED_IN if the token will never need this login secret again. */
-    record NeedsLoginSecret(Octets digest, ActorRef<TokenReply> replyTo) implements Question {}
+    record NeedsLoginSecret(Octets digest, ActorRef<TokenReply> replyTo) implements Question<TokenReply.Answer> {}
 
     /** A request about the usage limits of a key. */
-    sealed interface LimitRequest extends Question {}
+    sealed interface LimitRequest<R extends TokenReply> extends Question<R> {}
 
-    /** Answered with {@link TokenReply.UsesReserved}. After any other reply, the request must be repeated. */
-    record ReserveUses(BlockRequest request, ActorRef<TokenReply> replyTo) implements LimitRequest {}
+    /** Requests a block of uses, and returns the previous one. It must be repeated until it is answered. */
+    record ReserveUses(BlockRequest request, ActorRef<TokenReply> replyTo)
+            implements LimitRequest<TokenReply.UsesReserved> {}
 
     /** Requests the index of an unused one-time key of a stateful key. */
-    record TakeIndex(ObjectHandle key, ActorRef<TokenReply> replyTo) implements LimitRequest {}
+    record TakeIndex(ObjectHandle key, ActorRef<TokenReply> replyTo) implements LimitRequest<TokenReply.IndexTaken> {}
 
     /** Requests the counters, including all uses that reachable nodes have completed before. */
-    record ReadLimits(ObjectHandle key, ActorRef<TokenReply> replyTo) implements LimitRequest {}
+    record ReadLimits(ObjectHandle key, ActorRef<TokenReply> replyTo) implements LimitRequest<TokenReply.Limits> {}
 
     /** Reads whether stateful keys may sign, after an operator's change if there is one. */
-    record StatefulSigning(Optional<Boolean> change, ActorRef<TokenReply> replyTo) implements LimitRequest {}
+    record StatefulSigning(Optional<Boolean> change, ActorRef<TokenReply> replyTo)
+            implements LimitRequest<TokenReply.StatefulSigningIs> {}
 
     /** A read-only request from an operator. */
-    sealed interface Administrative extends Read {}
+    sealed interface Administrative<R extends TokenReply> extends Read<R> {}
 
-    record DescribeToken(ActorRef<TokenReply> replyTo) implements Administrative {}
+    record DescribeToken(ActorRef<TokenReply> replyTo) implements Administrative<TokenReply.Described> {}
 
     /** Requests a page of the device ledger. */
-    record ReadLedger(DeviceBinding device, String after, ActorRef<TokenReply> replyTo) implements Administrative {}
+    record ReadLedger(DeviceBinding device, String after, ActorRef<TokenReply> replyTo)
+            implements Administrative<TokenReply.LedgerRead> {}
 
-    record InspectToken(ActorRef<TokenReply> replyTo) implements Administrative {}
+    record InspectToken(ActorRef<TokenReply> replyTo) implements Administrative<TokenReply.Inspected> {}
 
     /** Requests at most {@code limit} applications, starting after {@code after}. */
     record ListApplications(Optional<ApplicationId> after, int limit, ActorRef<TokenReply> replyTo)
-            implements Administrative {}
+            implements Administrative<TokenReply.Applications> {}
 
     /** Requests at most {@code limit} sessions of one or all applications, starting after {@code after}. */
     record ListSessions(
             Optional<ApplicationId> application, SessionHandle after, int limit, ActorRef<TokenReply> replyTo)
-            implements Administrative {}
+            implements Administrative<TokenReply.Sessions> {}
 
     /**
      * Requests the statistics of objects.
@@ -307,7 +325,7 @@ public sealed interface TokenMessage extends ClusterMessage {
      * @param withHistory false to leave out the daily counts and recent users
      */
     record ReadStatistics(List<ObjectHandle> keys, boolean withHistory, ActorRef<TokenReply> replyTo)
-            implements Administrative {
+            implements Administrative<TokenReply.Statistics> {
         /** The reply must fit in one message even with the longest names. */
         public static int maxKeys(boolean withHistory) {
             return withHistory ? 128 : 768;
@@ -319,7 +337,8 @@ public sealed interface TokenMessage extends ClusterMessage {
      *
      * @param firstDay in UTC, counted from the epoch
      */
-    record ReadBusiest(int firstDay, int limit, ActorRef<TokenReply> replyTo) implements Administrative {}
+    record ReadBusiest(int firstDay, int limit, ActorRef<TokenReply> replyTo)
+            implements Administrative<TokenReply.Busiest> {}
 
     /**
      * Reseals the token's state under the active cluster key.
@@ -328,7 +347,7 @@ public sealed interface TokenMessage extends ClusterMessage {
      * @param sessions sessions whose journals have old records; those that have ended are deleted
      */
     record Reseal(boolean thenSnapshot, List<SessionHandle> sessions, ActorRef<TokenReply> replyTo)
-            implements Question {
+            implements Question<TokenReply.Resealed> {
         /** Further sessions are sent in the next request. */
         public static final int MAX_SESSIONS = 4_096;
     }

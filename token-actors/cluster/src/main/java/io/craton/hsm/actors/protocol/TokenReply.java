@@ -10,7 +10,6 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.DeviceLedger;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -32,7 +31,7 @@ import io.craton.hsm.core.usage.KeyStatistics;
 import java.util.List;
 import java.util.Optional;
 
-/** A reply from a token actor. */
+/** A reply from a token actor. Each {@link TokenMessage.Question} names the one that answers it. */
 public sealed interface TokenReply extends ClusterMessage {
 
     record Answer(Result result) implements TokenReply {}
@@ -44,10 +43,6 @@ public sealed interface TokenReply extends ClusterMessage {
 
         public Refusal(Decision.Refused<?> decision) {
             this(decision.fault(), decision.reason());
-        }
-
-        public <T> Outcome<T> outcome() {
-            return new Outcome.Refused<>(fault, reason);
         }
     }
 
@@ -64,14 +59,22 @@ public sealed interface TokenReply extends ClusterMessage {
 
     record Viewed(TokenView view) implements TokenReply {}
 
+    /** An answer to the first page of a search from a node that caches searches. */
+    sealed interface SearchReply extends TokenReply {}
+
+    /** An answer to one step of a search. */
+    sealed interface Matches extends SearchReply {
+        List<ObjectHandle> objects();
+    }
+
     /** A page of positions, as in {@code FoundObjects}. A page shorter than requested is the last. */
-    record Found(List<ObjectHandle> objects) implements TokenReply {}
+    record Found(List<ObjectHandle> objects) implements Matches {}
 
     /** Like {@link Found}, with the terms on which the node may use and cache the handles. */
-    record LeasedSearch(List<ObjectHandle> objects, SearchGrant grant) implements TokenReply {}
+    record LeasedSearch(List<ObjectHandle> objects, SearchGrant grant) implements SearchReply {}
 
     /** The positions that one step of a long search has found. The next step begins after the handle {@code reached}. */
-    record FoundSoFar(List<ObjectHandle> objects, ObjectHandle reached) implements TokenReply {}
+    record FoundSoFar(List<ObjectHandle> objects, ObjectHandle reached) implements Matches {}
 
     record SessionFacts(boolean readWrite, Optional<Role> login, long term, long stamp) implements TokenReply {}
 
@@ -113,10 +116,15 @@ public sealed interface TokenReply extends ClusterMessage {
 
     record KeyDone(KeyChangeResult change) implements TokenReply {}
 
-    record KeysRead(KeyQuestion.Answer answer) implements TokenReply {}
+    /** An answer to a question about keys. */
+    sealed interface KeyReply extends TokenReply {
+        KeyQuestion.Answer answer();
+    }
+
+    record KeysRead(KeyQuestion.Answer answer) implements KeyReply {}
 
     /** Sent without a leadership check, so the answer is valid only under a lease that covers the object. */
-    record LookedUp(KeyQuestion.Answer answer, LeasedObject object) implements TokenReply {}
+    record LookedUp(KeyQuestion.Answer answer, LeasedObject object) implements KeyReply {}
 
     record Inspected(TokenDetails token) implements TokenReply {}
 
@@ -127,14 +135,17 @@ public sealed interface TokenReply extends ClusterMessage {
     /** @param left 0 only if no object or data key of the token is under a former cluster key */
     record Resealed(long left) implements TokenReply {}
 
+    /** A block of AES-GCM encryptions. */
+    sealed interface Reservation extends TokenReply {}
+
     /** @param count the number of AES-GCM encryptions granted to the node */
-    record Reserved(long count) implements TokenReply {}
+    record Reserved(long count) implements Reservation {}
 
     /**
      * @param count the number of AES-GCM encryptions granted to the node for each key
      * @param exhausted the fingerprints of the keys that are excluded
      */
-    record ReservedForAnyKey(long count, List<Octets> exhausted) implements TokenReply {}
+    record ReservedForAnyKey(long count, List<Octets> exhausted) implements Reservation {}
 
     /**
      * The token has counted the node's former block.

@@ -79,7 +79,7 @@ public final class DeviceSurvey {
             while (next.isPresent()) {
                 String after = next.get();
                 if (!(tokens.ask(slot, deadline, to -> new TokenMessage.ReadLedger(device, after, to))
-                        instanceof TokenReply.LedgerRead(DeviceLedger.Page page))) {
+                        instanceof Outcome.Done<?>(TokenReply.LedgerRead(DeviceLedger.Page page)))) {
                     return Outcome.refused(tokens.noAnswerFault(slot));
                 }
                 page.live().forEach(key -> known.live().put(key.label(), key));

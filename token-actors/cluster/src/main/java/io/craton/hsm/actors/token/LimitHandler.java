@@ -61,7 +61,7 @@ final class LimitHandler {
         }
     }
 
-    void handle(TokenState state, TokenMessage.LimitRequest message) {
+    void handle(TokenState state, TokenMessage.LimitRequest<?> message) {
         if (!time.isAgreed() && dependsOnTheDay(state, message)) {
             Busy.tell(message.replyTo());
             return;
@@ -98,7 +98,7 @@ final class LimitHandler {
                                         : TokenReplies.of(decided.decision())));
     }
 
-    private boolean dependsOnTheDay(TokenState state, TokenMessage.LimitRequest message) {
+    private boolean dependsOnTheDay(TokenState state, TokenMessage.LimitRequest<?> message) {
         return switch (message) {
             case TokenMessage.ReserveUses it ->
                 hasDailyLimit(state, it.request().key());

@@ -4,12 +4,12 @@ import io.craton.hsm.actors.message.Asks;
 import io.craton.hsm.actors.message.ClusterMessage;
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.protocol.TokenMessage;
-import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.seal.LoginKeys;
 import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.crypto.seal.ClusterKey;
@@ -182,11 +182,11 @@ public final class LoginSecretService implements AutoCloseable {
     public void eraseUnneeded(TokenClient tokens) {
         for (LoginSecrets.Id id : secrets.ids()) {
             try {
-                TokenReply reply = tokens.ask(
+                Outcome<?> reply = tokens.ask(
                         new SlotId(id.slot()),
                         System.nanoTime() + TIMEOUT.toNanos(),
                         replyTo -> new TokenMessage.NeedsLoginSecret(id.digest(), replyTo));
-                if (reply instanceof TokenReply.Refusal(Fault fault, var _) && fault == Fault.USER_NOT_LOGGED_IN) {
+                if (reply.isRefused(Fault.USER_NOT_LOGGED_IN)) {
                     secrets.erase(id);
                 }
             } catch (IOException | RuntimeException e) {

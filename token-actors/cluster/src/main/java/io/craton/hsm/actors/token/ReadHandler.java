@@ -51,7 +51,7 @@ final class ReadHandler {
         this.searches = searches;
     }
 
-    void answer(TokenState state, TokenMessage.Read question) {
+    void answer(TokenState state, TokenMessage.Read<?> question) {
         switch (question) {
             case TokenMessage.View it ->
                 leader.whileLeading(now -> it.replyTo().tell(reader.view(now, it.application())));
@@ -89,7 +89,7 @@ final class ReadHandler {
                         it.replyTo(),
                         now -> it.replyTo().tell(reader.renew(now, it)));
             case TokenMessage.ReadBusiest it -> inSteps(administration.busiest(it), it.replyTo());
-            case TokenMessage.Administrative it ->
+            case TokenMessage.Administrative<?> it ->
                 leader.whileLeading(now -> it.replyTo().tell(administration.answer(now, it)));
         }
     }

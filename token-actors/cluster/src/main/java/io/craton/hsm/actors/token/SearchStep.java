@@ -23,7 +23,7 @@ final class SearchStep {
      * Reads objects in the order of their handles. After the position of a staged or previous version it finds only
      * such versions, and after any other position all matches with a higher handle.
      */
-    static TokenReply take(
+    static TokenReply.Matches take(
             TokenKeys keys,
             Attributes wanted,
             ObjectHandle after,

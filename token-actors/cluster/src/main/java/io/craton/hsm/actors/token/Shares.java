@@ -15,12 +15,12 @@ import java.util.Optional;
 final class Shares {
     private Shares() {}
 
-    static RequestQueue.Request of(TokenMessage.Question message) {
+    static RequestQueue.Request of(TokenMessage.Question<?> message) {
         return new RequestQueue.Request(
-                sender(message), MessageSize.bytesOf(message), message instanceof TokenMessage.Read);
+                sender(message), MessageSize.bytesOf(message), message instanceof TokenMessage.Read<?>);
     }
 
-    private static Object sender(TokenMessage.Question message) {
+    private static Object sender(TokenMessage.Question<?> message) {
         return switch (message) {
             case TokenMessage.Change(TokenCommand.Requested it, var _) ->
                 it.application().owner();
@@ -34,7 +34,7 @@ final class Shares {
             when it.isPresent() -> it.get().owner();
             case TokenMessage.Requested it -> it.cause().request().application().owner();
             case TokenMessage.FromApplication it -> it.application().owner();
-            case TokenMessage.Question other -> other.getClass();
+            case TokenMessage.Question<?> other -> other.getClass();
         };
     }
 

@@ -126,7 +126,7 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
     /** Every case returns quickly, and none may read the token's state, because a write may be in progress. */
     private Behavior<TokenMessage> on(TokenMessage message) {
         switch (message) {
-            case TokenMessage.Question it -> offer(it);
+            case TokenMessage.Question<?> it -> offer(it);
             case TokenMessage.ConfirmRevocation it -> revocations.confirmed(it.node(), it.stamp(), it.settledStamp());
             case TokenMessage.ConfirmInvalidation it -> searches.confirmed(it);
             case TokenMessage.Internal it -> it.task().run();
@@ -134,7 +134,7 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
         return isDone ? Behaviors.stopped() : this;
     }
 
-    private void offer(TokenMessage.Question request) {
+    private void offer(TokenMessage.Question<?> request) {
         offered++;
         if (!leader.offer(Shares.of(request), state -> requests.begin(state, request))) {
             Busy.tell(request.replyTo());

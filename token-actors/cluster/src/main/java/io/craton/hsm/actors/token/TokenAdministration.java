@@ -54,7 +54,7 @@ final class TokenAdministration {
         this.reader = reader;
     }
 
-    TokenReply answer(TokenState current, TokenMessage.Administrative message) {
+    TokenReply answer(TokenState current, TokenMessage.Administrative<?> message) {
         TokenState state = shown(current);
         return switch (message) {
             case TokenMessage.DescribeToken _ -> new TokenReply.Described(describe(state));

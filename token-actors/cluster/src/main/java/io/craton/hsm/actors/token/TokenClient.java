@@ -9,6 +9,8 @@ import io.craton.hsm.core.Background;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.LedgerCommand;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.core.token.TokenCommand;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -52,6 +55,14 @@ public final class TokenClient {
     /** More than all connections of a node have under way, and a small part of what the router accepts. */
     private static final int BUSY_REQUESTS = 1_024;
 
+    /**
+     * The outcome of a question, with what the token has said about it.
+     *
+     * @param isRepeated whether an earlier attempt of the same request has executed it
+     * @param device where the token keeps its keys; only the reply to a new session has it
+     */
+    public record Reply<R>(Outcome<R> outcome, boolean isRepeated, Optional<DeviceBinding> device) {}
+
     private final Consensus consensus;
     private final ShardRouter<TokenMessage> router;
     private final TokenDirectory directory;
@@ -68,13 +79,13 @@ public final class TokenClient {
 
     /** Asks the leader of each group once. Blocks until all have answered, or until the deadline. */
     public TokenSlots slots(long deadlineNanos) {
-        Map<SlotId, CompletionStage<TokenReply>> asked = new TreeMap<>();
+        Map<SlotId, CompletionStage<Outcome<TokenReply.Slots>>> asked = new TreeMap<>();
         firstSlots().forEach(first -> asked.put(first, askLater(first, deadlineNanos, TokenMessage.ListSlots::new)));
         List<SlotId> found = new ArrayList<>();
         List<SlotId> silent = new ArrayList<>();
         asked.forEach((first, reply) -> {
-            if (answer(reply, deadlineNanos) instanceof TokenReply.Slots(List<SlotId> slots)) {
-                found.addAll(slots);
+            if (answer(reply, deadlineNanos) instanceof Outcome.Done<TokenReply.Slots>(var listed)) {
+                found.addAll(listed.slots());
             } else {
                 List<SlotId> known = slotsKnownHere(consensus.groupOf(first));
                 silent.addAll(known.isEmpty() ? List.of(first) : known);
@@ -87,8 +98,8 @@ public final class TokenClient {
     public void findSlots(Consumer<SlotId> found) {
         for (SlotId first : firstSlots()) {
             var _ = askUntilAnswered(first, TokenMessage.ListSlots::new).thenAccept(reply -> {
-                if (reply instanceof TokenReply.Slots(List<SlotId> slots)) {
-                    slots.forEach(found);
+                if (reply instanceof Outcome.Done<TokenReply.Slots>(var listed)) {
+                    listed.slots().forEach(found);
                 }
             });
         }
@@ -119,17 +130,24 @@ public final class TokenClient {
                 .toList();
     }
 
-    public CompletionStage<TokenReply> askLater(
-            SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message) {
-        return router.ask(consensus.groupOf(slot), slot.value(), message, deadlineNanos);
+    /** Sends a question without waiting. The stage fails as described in {@link ShardRouter#ask}. */
+    public <R extends TokenReply> CompletionStage<Outcome<R>> askLater(
+            SlotId slot, long deadlineNanos, TokenMessage.Factory<R> question) {
+        Exchange<R> exchange = new Exchange<>(question);
+        return send(slot, deadlineNanos, exchange).thenApply(exchange::outcome);
+    }
+
+    private CompletionStage<TokenReply> send(SlotId slot, long deadlineNanos, Exchange<?> exchange) {
+        return router.ask(consensus.groupOf(slot), slot.value(), exchange::attempt, deadlineNanos);
     }
 
     /** Retries until there is a reply, even without a majority or room in the router. Fails only if this node stops. */
-    public CompletionStage<TokenReply> askUntilAnswered(
-            SlotId slot, Function<ActorRef<TokenReply>, TokenMessage> message) {
+    public <R extends TokenReply> CompletionStage<Outcome<R>> askUntilAnswered(
+            SlotId slot, TokenMessage.Factory<R> question) {
+        Exchange<R> exchange = new Exchange<>(question);
         CompletableFuture<TokenReply> answer = new CompletableFuture<>();
-        askUntilAnswered(slot, message, answer);
-        return answer;
+        askUntilAnswered(slot, exchange::attempt, answer);
+        return answer.thenApply(exchange::outcome);
     }
 
     private void askUntilAnswered(
@@ -153,7 +171,7 @@ public final class TokenClient {
     }
 
     /** Completes when the token has counted the report, now or earlier. */
-    public CompletionStage<TokenReply> report(SlotId slot, UsageReport report) {
+    public CompletionStage<?> report(SlotId slot, UsageReport report) {
         return askUntilAnswered(slot, replyTo -> new TokenMessage.Change(new TokenCommand.ReportUses(report), replyTo));
     }
 
@@ -182,29 +200,52 @@ public final class TokenClient {
      * timeout. A call with a long deadline, such as key generation, waits only one round and then gets {@code
      * NO_MAJORITY}, so that the client tries another node.
      */
-    public TokenReply ask(SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message) {
-        long latest = System.nanoTime() + ROUND.toNanos();
-        if (deadlineNanos - latest <= 0) {
-            return answer(askLater(slot, deadlineNanos, message), deadlineNanos);
-        }
-        TokenReply reply = answer(askLater(slot, latest, message), latest);
-        return System.nanoTime() - latest >= 0 && reply.equals(new TokenReply.Refusal(Fault.DEVICE_ERROR))
-                ? new TokenReply.Refusal(Fault.NO_MAJORITY)
-                : reply;
+    public <R extends TokenReply> Outcome<R> ask(SlotId slot, long deadlineNanos, TokenMessage.Factory<R> question) {
+        return exchange(slot, deadlineNanos, question).outcome();
     }
 
-    /** Waits for a reply, with the same faults. */
-    public TokenReply answer(CompletionStage<TokenReply> asked, long deadlineNanos) {
+    /** The same within a call's deadline. Marks the call if the token has recognised it as a retry. */
+    public <R extends TokenReply> Outcome<R> ask(Call call, SlotId slot, TokenMessage.Factory<R> question) {
+        return exchange(call, slot, question).outcome();
+    }
+
+    /** Like {@link #ask(Call, SlotId, TokenMessage.Factory)}, and returns the whole reply. */
+    public <R extends TokenReply> Reply<R> exchange(Call call, SlotId slot, TokenMessage.Factory<R> question) {
+        Reply<R> reply = exchange(slot, call.deadlineNanos(), question);
+        if (reply.isRepeated()) {
+            call.retry().set();
+        }
+        return reply;
+    }
+
+    private <R extends TokenReply> Reply<R> exchange(
+            SlotId slot, long deadlineNanos, TokenMessage.Factory<R> question) {
+        long roundEnd = System.nanoTime() + ROUND.toNanos();
+        boolean isLong = deadlineNanos - roundEnd > 0;
+        long end = isLong ? roundEnd : deadlineNanos;
+        Exchange<R> exchange = new Exchange<>(question);
+        TokenReply reply = awaitOrRefuse(send(slot, end, exchange), end, TokenReply.Refusal::new);
+        boolean isRoundOver =
+                isLong && System.nanoTime() - end >= 0 && reply.equals(new TokenReply.Refusal(Fault.DEVICE_ERROR));
+        return exchange.unwrap(isRoundOver ? new TokenReply.Refusal(Fault.NO_MAJORITY) : reply);
+    }
+
+    /** Waits for the result of {@link #askLater}, with the faults of {@link #ask}. */
+    public <R> Outcome<R> answer(CompletionStage<Outcome<R>> asked, long deadlineNanos) {
+        return awaitOrRefuse(asked, deadlineNanos, Outcome::refused);
+    }
+
+    private static <T> T awaitOrRefuse(CompletionStage<T> asked, long deadlineNanos, Function<Fault, T> refusal) {
         try {
             return await(asked.toCompletableFuture(), deadlineNanos);
         } catch (TimeoutException e) {
-            return new TokenReply.Refusal(Fault.DEVICE_ERROR);
+            return refusal.apply(Fault.DEVICE_ERROR);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof NoMajorityException) {
-                return new TokenReply.Refusal(Fault.NO_MAJORITY);
+                return refusal.apply(Fault.NO_MAJORITY);
             }
             LOG.warn("a request to a token failed: {}", String.valueOf(e.getCause()));
-            return new TokenReply.Refusal(Fault.DEVICE_ERROR);
+            return refusal.apply(Fault.DEVICE_ERROR);
         }
     }
 

@@ -99,7 +99,7 @@ final class TokenRequests implements AutoCloseable {
         pins.happened(now);
     }
 
-    void begin(TokenState state, TokenMessage.Question message) {
+    void begin(TokenState state, TokenMessage.Question<?> message) {
         if (mustWait(state, message)) {
             Busy.tell(message.replyTo());
             return;
@@ -127,26 +127,26 @@ final class TokenRequests implements AutoCloseable {
             case TokenMessage.RestoreToken it -> restore(it);
             case TokenMessage.ChangeKey it -> changeKey(it);
             case TokenMessage.ReserveEncryptions it -> reserve(it);
-            case TokenMessage.LimitRequest it -> limits.handle(state, it);
+            case TokenMessage.LimitRequest<?> it -> limits.handle(state, it);
             case TokenMessage.AttachSession it -> attach(it);
             case TokenMessage.AttachApplication it -> attach(it);
-            case TokenMessage.Read it -> answer(state, it);
+            case TokenMessage.Read<?> it -> answer(state, it);
             case TokenMessage.Reseal it -> reseal(state, it);
             case TokenMessage.GiveBackLease it -> giveBack(it);
         }
     }
 
-    private boolean mustWait(TokenState state, TokenMessage.Question message) {
+    private boolean mustWait(TokenState state, TokenMessage.Question<?> message) {
         return loginSecret.isWaiting(state)
                 || switch (message) {
                     case TokenMessage.Change(TokenCommand.Detach _, var _) -> orphans.awaitsArrivals(System.nanoTime());
                     case TokenMessage.ChangeKey it ->
                         it.command().needsTime() && !environment.time().isAgreed();
-                    case TokenMessage.Question _ -> false;
+                    case TokenMessage.Question<?> _ -> false;
                 };
     }
 
-    private void answer(TokenState state, TokenMessage.Read question) {
+    private void answer(TokenState state, TokenMessage.Read<?> question) {
         if (question instanceof TokenMessage.RenewLease renewal) {
             orphans.heard(renewal.incarnation(), System.nanoTime());
         }

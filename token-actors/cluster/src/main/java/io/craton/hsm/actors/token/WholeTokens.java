@@ -92,7 +92,7 @@ public final class WholeTokens {
                                 replyTo -> new TokenMessage.Change(
                                         new TokenCommand.Duplicate(ObjectHandle.ofToken(state.objectCounter()), true),
                                         replyTo))
-                        instanceof TokenReply.Answer;
+                        .isDone();
     }
 
     /** Begins a restore. Returns the handle that follows the reserved ones; see {@link TokenRestore#decide}. */
@@ -104,12 +104,10 @@ public final class WholeTokens {
     /** @param following the result of {@link #begin} */
     public Outcome<Result> commit(SlotId slot, RequestId by, ObjectHandle following, RestoreStep step) {
         Octets event = Octets.wrap(TokenEventCodec.encode(new TokenEvent.Restoring(by, step)));
-        TokenReply reply = tokens.ask(
-                slot,
-                System.nanoTime() + STEP_TIMEOUT.toNanos(),
-                replyTo -> new TokenMessage.RestoreToken(event, following, replyTo));
-        return reply instanceof TokenReply.Refusal refusal
-                ? refusal.outcome()
-                : Outcome.done(((TokenReply.Answer) reply).result());
+        return tokens.ask(
+                        slot,
+                        System.nanoTime() + STEP_TIMEOUT.toNanos(),
+                        replyTo -> new TokenMessage.RestoreToken(event, following, replyTo))
+                .map(TokenReply.Answer::result);
     }
 }

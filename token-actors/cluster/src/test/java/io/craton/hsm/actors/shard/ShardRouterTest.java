@@ -15,6 +15,7 @@ import io.craton.hsm.actors.token.TokenDirectory;
 import io.craton.hsm.actors.wire.TestMessages.Ping;
 import io.craton.hsm.actors.wire.TestMessages.Pong;
 import io.craton.hsm.core.Waiting;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.Result;
 import java.nio.file.Path;
@@ -34,7 +35,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -244,17 +244,17 @@ class ShardRouterTest {
         moving.lead("n1");
         TokenReply done = new TokenReply.Answer(Result.NOTHING);
         BlockingQueue<ActorRef<TokenReply>> attempts = new LinkedBlockingQueue<>();
-        Function<ActorRef<TokenReply>, TokenMessage> question = replyTo -> {
+        TokenMessage.Factory<TokenReply.Answer> question = replyTo -> {
             attempts.add(replyTo);
-            return new TokenMessage.DescribeToken(replyTo);
+            return new TokenMessage.GiveBackLease("n1", 1, 1, replyTo);
         };
         Duration never = Duration.ofHours(1);
-        CompletionStage<TokenReply> unanswered;
+        CompletionStage<Outcome<TokenReply.Answer>> unanswered;
         try (ShardRouter<TokenMessage> small = routerWith(new RouterLimits(never, never, never, 1))) {
             Consensus consensus = small.consensus();
             TokenClient tokens = new TokenClient(consensus, small, new TokenDirectory(consensus, 1));
             var _ = tokens.askUntilAnswered(new SlotId(0), question);
-            CompletionStage<TokenReply> second = tokens.askUntilAnswered(new SlotId(0), question);
+            CompletionStage<Outcome<TokenReply.Answer>> second = tokens.askUntilAnswered(new SlotId(0), question);
             assertThat(small.status().refused()).isPositive();
 
             for (int i = 0; i < 2; i++) {
@@ -262,7 +262,7 @@ class ShardRouterTest {
                 attempts.remove().tell(done);
             }
 
-            assertThat(second).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(done);
+            assertThat(second).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(Outcome.done(done));
             unanswered = tokens.askUntilAnswered(new SlotId(0), question);
         }
         assertThat(unanswered).failsWithin(Duration.ofSeconds(20));

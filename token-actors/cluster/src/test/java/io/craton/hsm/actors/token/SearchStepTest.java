@@ -7,6 +7,7 @@ import io.craton.hsm.actors.edge.session.TokenSearch;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.seal.LoginKeys;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -132,11 +133,11 @@ final class SearchStepTest {
         return FoundObjects.at(found, true).handles();
     }
 
-    private TokenReply step(Attributes wanted, ObjectHandle after, int limit) {
-        TokenReply reply = SearchStep.take(vault.keys(state), wanted, after, limit, (_, _) -> true);
+    private Outcome<TokenReply.Matches> step(Attributes wanted, ObjectHandle after, int limit) {
+        TokenReply.Matches reply = SearchStep.take(vault.keys(state), wanted, after, limit, (_, _) -> true);
         steps++;
         afterStep.run();
-        return reply;
+        return Outcome.done(reply);
     }
 
     private static Attributes attributes(int number) {

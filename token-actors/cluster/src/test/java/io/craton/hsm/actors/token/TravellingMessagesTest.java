@@ -14,6 +14,7 @@ import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.actors.view.TokenUsage;
+import io.craton.hsm.actors.wire.Cases;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.device.Arrangement;
@@ -106,7 +107,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -115,7 +115,7 @@ import org.apache.pekko.serialization.SerializationExtension;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Every message between nodes survives serialization unchanged. */
+/** Messages between nodes survive serialization unchanged. {@code MessageRegistryTest} checks that none is missing. */
 class TravellingMessagesTest {
     private static final DeviceBinding DEVICE = new DeviceBinding("luna", Arrangement.SHARED);
     private static final SlotId SLOT = new SlotId(5);
@@ -186,20 +186,17 @@ class TravellingMessagesTest {
     }
 
     @Test
-    void carriesEveryQuestionToATokenWrappedForItsSlot() {
+    void carriesQuestionsToATokenWrappedForItsSlot() {
         for (TokenMessage message : questions()) {
             assertTravels(message);
             assertTravels(new ToSlot(SLOT.value(), message));
         }
         assertThat(questions()).allMatch(question -> MessageSize.bytesOf(question) > 0);
-        assertThat(classesOf(questions())).isEqualTo(concrete(TokenMessage.class, TokenMessage.Internal.class));
     }
 
     @Test
-    void carriesEveryAnswerOfAToken() {
-        List<TokenReply> answers = answers();
-        answers.forEach(this::assertTravels);
-        assertThat(classesOf(answers)).isEqualTo(concrete(TokenReply.class));
+    void carriesTheAnswersOfAToken() {
+        answers().forEach(this::assertTravels);
     }
 
     @Test
@@ -263,8 +260,8 @@ class TravellingMessagesTest {
         changes.forEach(change -> commands.add(new KeyCommand.Apply(REQUESTER, OBJECT, change)));
 
         commands.forEach(command -> assertTravels(new TokenMessage.ChangeKey(command, replyTo)));
-        assertThat(classesOf(changes)).isEqualTo(concrete(KeyChange.class));
-        assertThat(classesOf(commands)).isEqualTo(concrete(KeyCommand.class));
+        assertThat(classesOf(changes)).isEqualTo(Cases.of(KeyChange.class));
+        assertThat(classesOf(commands)).isEqualTo(Cases.of(KeyCommand.class));
     }
 
     @Test
@@ -299,8 +296,8 @@ class TravellingMessagesTest {
 
         questions.forEach(it -> assertTravels(new TokenMessage.AskAboutKeys(REQUESTER, it, replyTo)));
         answers.forEach(it -> assertTravels(new TokenReply.KeysRead(it)));
-        assertThat(classesOf(questions)).isEqualTo(concrete(KeyQuestion.class));
-        assertThat(classesOf(answers)).isEqualTo(concrete(KeyQuestion.Answer.class));
+        assertThat(classesOf(questions)).isEqualTo(Cases.of(KeyQuestion.class));
+        assertThat(classesOf(answers)).isEqualTo(Cases.of(KeyQuestion.Answer.class));
     }
 
     @Test
@@ -347,7 +344,7 @@ class TravellingMessagesTest {
         }
         Set<Class<?>> all = classesOf(own);
         all.addAll(classesOf(travelling()));
-        assertThat(all).isEqualTo(concrete(TokenCommand.class));
+        assertThat(all).isEqualTo(Cases.of(TokenCommand.class));
     }
 
     @Test
@@ -594,15 +591,5 @@ class TravellingMessagesTest {
         Set<Class<?>> classes = new HashSet<>();
         messages.forEach(message -> classes.add(message.getClass()));
         return classes;
-    }
-
-    private static Set<Class<?>> concrete(Class<?> sealed, Class<?>... except) {
-        Set<Class<?>> found = new HashSet<>();
-        for (Class<?> permitted : sealed.getPermittedSubclasses()) {
-            if (Stream.of(except).noneMatch(permitted::equals)) {
-                found.addAll(permitted.isSealed() ? concrete(permitted, except) : Set.of(permitted));
-            }
-        }
-        return found;
     }
 }

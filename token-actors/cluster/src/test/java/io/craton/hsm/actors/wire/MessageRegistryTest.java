@@ -3,46 +3,65 @@ package io.craton.hsm.actors.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.wire.MessageRegistry.Entry;
+import io.craton.hsm.core.key.KeyEdit;
 import java.io.IOException;
-import java.io.InputStream;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
-import java.nio.charset.StandardCharsets;
+import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MessageRegistryTest {
+    private static final Path RELEASED = Path.of("src/test/resources/io/craton/hsm/actors/wire/message-numbers.txt");
     private static final Set<Class<?>> PRIMITIVES = Set.of(int.class, long.class, boolean.class, byte.class);
     private static final Set<Class<?>> BOXED = Set.of(Integer.class, Long.class, Boolean.class, Byte.class);
 
-    /**
-     * {@code message-numbers.txt} lists every number ever used. A new class adds a line, and existing lines never
-     * change.
-     */
+    /** A class that was added since the last release need not be in the file. A release writes it again. */
     @Test
-    void keepsEveryNumberForItsClass() throws IOException {
+    void keepsEveryReleasedNumberForItsClass() throws IOException {
         List<String> present = MessageRegistry.standard().entries().stream()
                 .map(entry -> entry.number() + " " + entry.type().getTypeName())
                 .toList();
-        assertThat(present)
-                .as("lines of src/test/resources/io/craton/hsm/actors/wire/message-numbers.txt")
-                .containsExactlyElementsOf(pinned());
+        if (Boolean.getBoolean("craton.golden.update")) {
+            Files.write(RELEASED, present);
+        }
+
+        assertThat(present).as("lines of %s", RELEASED).containsAll(Files.readAllLines(RELEASED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {TokenMessage.class, TokenReply.class, KeyEdit.class})
+    void hasANumberForEveryCaseOf(Class<?> sealed) {
+        Set<Class<?>> cases = Cases.of(sealed);
+        cases.remove(TokenMessage.Internal.class);
+
+        assertThat(registered()).containsAll(cases);
+    }
+
+    private static List<Class<?>> registered() {
+        return MessageRegistry.standard().entries().stream()
+                .<Class<?>>map(Entry::type)
+                .toList();
     }
 
     @Test
     void hasAFormForEveryComponentOfEveryRecord() {
-        List<Class<?>> registered = MessageRegistry.standard().entries().stream()
-                .<Class<?>>map(Entry::type)
-                .toList();
+        List<Class<?>> registered = registered();
         for (Class<?> type : registered) {
             if (type.isRecord()) {
                 for (RecordComponent component : type.getRecordComponents()) {
-                    assertThat(travels(component.getType(), registered))
+                    assertThat(travels(component.getGenericType(), registered))
                             .as("%s of %s", component.getName(), type)
                             .isTrue();
                 }
@@ -62,7 +81,16 @@ class MessageRegistryTest {
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    private static boolean travels(Class<?> component, List<Class<?>> registered) {
+    private static boolean travels(Type type, List<Class<?>> registered) {
+        if (type instanceof ParameterizedType it) {
+            boolean hasElements = it.getRawType() == List.class || it.getRawType() == Optional.class;
+            return travels(it.getRawType(), registered)
+                    && (!hasElements || travels(it.getActualTypeArguments()[0], registered));
+        }
+        return !(type instanceof Class<?> plain) || hasAForm(plain, registered);
+    }
+
+    private static boolean hasAForm(Class<?> component, List<Class<?>> registered) {
         if (component.isPrimitive()) {
             return PRIMITIVES.contains(component);
         }
@@ -75,14 +103,5 @@ class MessageRegistryTest {
                 || component == Optional.class
                 || BOXED.contains(component)
                 || registered.contains(component);
-    }
-
-    private static List<String> pinned() throws IOException {
-        try (InputStream lines =
-                Objects.requireNonNull(MessageRegistryTest.class.getResourceAsStream("message-numbers.txt"))) {
-            return new String(lines.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
-        }
     }
 }

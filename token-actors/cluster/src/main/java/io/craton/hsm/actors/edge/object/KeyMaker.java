@@ -5,7 +5,6 @@ import io.craton.hsm.actors.edge.session.EdgeObject;
 import io.craton.hsm.actors.edge.session.EdgeSession;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.protocol.TokenMessage;
-import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.LedgerCommand;
@@ -13,7 +12,6 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.KeyScope;
-import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -62,10 +60,9 @@ public final class KeyMaker {
             return registry.session(call, scope.session().get())
                     .map(it -> it.token().device());
         }
-        return tokens.ask(scope.slot(), call.deadlineNanos(), to -> new TokenMessage.View(Optional.empty(), to))
-                        instanceof TokenReply.Viewed(TokenView view)
-                ? Outcome.done(view.device())
-                : Outcome.refused(tokens.noAnswerFault(scope.slot()));
+        return tokens.ask(call, scope.slot(), to -> new TokenMessage.View(Optional.empty(), to))
+                .map(it -> it.view().device())
+                .mapFault(_ -> tokens.noAnswerFault(scope.slot()));
     }
 
     /**
@@ -120,9 +117,9 @@ public final class KeyMaker {
                 intent.device(),
                 TimeUnit.NANOSECONDS.toMillis(call.remainingNanos()),
                 intent.owner().map(EdgeSession::handle));
-        if (tokens.ask(intent.slot(), call.deadlineNanos(), to -> new TokenMessage.ChangeLedger(intend, to))
-                instanceof TokenReply.Refusal refusal) {
-            return refusal.outcome();
+        Outcome<?> recorded = tokens.ask(call, intent.slot(), to -> new TokenMessage.ChangeLedger(intend, to));
+        if (!recorded.isDone()) {
+            return recorded.asRefusal();
         }
         Outcome<T> made = custodians.run(call, Optional.of(intent.device()), pace, work);
         if (made.isDone()) {

@@ -51,9 +51,7 @@ import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.usage.KeyUser;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Executes {@link KeyRequest}s. It generates or imports new objects on this node, and leaves every decision, including
@@ -163,14 +161,12 @@ public final class KeyRequestHandler {
 
     private Outcome<LimitStatus> limits(Call call, KeyScope scope, ObjectHandle part) {
         return state(call, scope, part)
-                .flatMap(_ -> send(call, scope, to -> new TokenMessage.ReadLimits(part, to), TokenReply.Limits.class))
+                .flatMap(_ -> tokens.ask(call, scope.slot(), to -> new TokenMessage.ReadLimits(part, to)))
                 .map(TokenReply.Limits::status);
     }
 
     private Outcome<Boolean> statefulSigning(Call call, KeyRequest.StatefulSigning request) {
-        Function<ActorRef<TokenReply>, TokenMessage> message =
-                to -> new TokenMessage.StatefulSigning(request.change(), to);
-        return send(call, request.scope(), message, TokenReply.StatefulSigningIs.class)
+        return tokens.ask(call, request.scope().slot(), to -> new TokenMessage.StatefulSigning(request.change(), to))
                 .map(TokenReply.StatefulSigningIs::isOn);
     }
 
@@ -238,13 +234,11 @@ public final class KeyRequestHandler {
             return ask(call, scope, question);
         }
         Requester by = requester(call, scope);
-        return send(call, scope, to -> new TokenMessage.LookUp(by, question, to), TokenReply.class)
-                .flatMap(reply -> switch (reply) {
-                    case TokenReply.LookedUp it
-                    when token.storeIfLeased(call.application(), it) -> Outcome.done(it.answer());
-                    case TokenReply.KeysRead it -> Outcome.done(it.answer());
-                    case TokenReply _ -> ask(call, scope, question);
-                });
+        return tokens.ask(call, scope.slot(), to -> new TokenMessage.LookUp(by, question, to))
+                .flatMap(
+                        reply -> reply instanceof TokenReply.LookedUp it && !token.storeIfLeased(call.application(), it)
+                                ? ask(call, scope, question)
+                                : Outcome.done(reply.answer()));
     }
 
     private Outcome<ObjectPage> objects(Call call, KeyScope scope, ObjectQuery query) {
@@ -437,8 +431,8 @@ public final class KeyRequestHandler {
             // The caller sees a failure, so it must not find the change later.
             return Outcome.refused(Fault.DEVICE_ERROR);
         }
-        Outcome<KeyChangeResult> changed = send(
-                        call, request.scope(), to -> new TokenMessage.ChangeKey(command, to), TokenReply.KeyDone.class)
+        Outcome<KeyChangeResult> changed = tokens.ask(
+                        call, request.scope().slot(), to -> new TokenMessage.ChangeKey(command, to))
                 .map(done -> {
                     done.change().key().ifPresent(key -> named(call, key));
                     return done.change();
@@ -468,20 +462,7 @@ public final class KeyRequestHandler {
 
     private Outcome<KeyQuestion.Answer> ask(Call call, KeyScope scope, KeyQuestion query) {
         Requester by = requester(call, scope);
-        return send(call, scope, to -> new TokenMessage.AskAboutKeys(by, query, to), TokenReply.KeysRead.class)
+        return tokens.ask(call, scope.slot(), to -> new TokenMessage.AskAboutKeys(by, query, to))
                 .map(TokenReply.KeysRead::answer);
-    }
-
-    private <R extends TokenReply> Outcome<R> send(
-            Call call, KeyScope scope, Function<ActorRef<TokenReply>, TokenMessage> message, Class<R> expected) {
-        TokenReply reply = tokens.ask(scope.slot(), call.deadlineNanos(), message);
-        if (reply instanceof TokenReply.Repeated(TokenReply first)) {
-            call.retry().set();
-            reply = first;
-        }
-        return switch (reply) {
-            case TokenReply.Refusal refusal -> refusal.outcome();
-            case TokenReply other -> Outcome.done(expected.cast(other));
-        };
     }
 }

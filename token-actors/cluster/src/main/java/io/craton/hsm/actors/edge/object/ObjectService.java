@@ -9,7 +9,6 @@ import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.actors.protocol.TokenMessage;
-import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
@@ -51,7 +50,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /** Reads, finds, changes and destroys objects for sessions on this node. Thread-safe. */
 public final class ObjectService {
@@ -345,9 +343,10 @@ public final class ObjectService {
     /** The token's leader checks the key rules. */
     private Outcome<Outcome.Unit> changeOnToken(
             Call call, SessionHandle session, ObjectHandle handle, Attributes changes) {
-        Function<ActorRef<TokenReply>, TokenMessage> change =
-                replyTo -> new TokenMessage.ChangeAttributes(sessions.cause(call), session, handle, changes, replyTo);
-        return sessions.ask(call, session.slot(), change).map(_ -> Outcome.Unit.UNIT);
+        return sessions.change(
+                call,
+                session.slot(),
+                replyTo -> new TokenMessage.ChangeAttributes(sessions.cause(call), session, handle, changes, replyTo));
     }
 
     private Outcome<Attributes> changed(Call call, SessionHandle session, EdgeObject object, Attributes changes) {

@@ -136,7 +136,7 @@ public final class EncryptionBudget {
         }
     }
 
-    private CompletionStage<TokenReply> reserve(CountedKey key) {
+    private CompletionStage<Outcome<TokenReply.Reservation>> reserve(CountedKey key) {
         return tokens.askLater(
                 key.slot(),
                 System.nanoTime() + TIMEOUT.toNanos(),
@@ -150,7 +150,6 @@ public final class EncryptionBudget {
         if (allowance.isExhausted()) {
             return Outcome.refused(Fault.KEY_EXHAUSTED);
         }
-        TokenReply reply = tokens.answer(allowance.more(), call.deadlineNanos());
-        return reply instanceof TokenReply.Refusal refusal ? refusal.outcome() : Outcome.OK;
+        return tokens.answer(allowance.more(), call.deadlineNanos()).map(_ -> Outcome.Unit.UNIT);
     }
 }

@@ -5,7 +5,6 @@ import io.craton.hsm.actors.edge.session.EdgeObject;
 import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.actors.protocol.TokenMessage;
-import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Denial;
@@ -142,18 +141,13 @@ public final class KeyLoans {
             return Outcome.done(new Loan(known, false));
         }
         long number = use.login().get().use();
-        TokenReply reply = tokens.ask(
-                session.slot(),
-                call.deadlineNanos(),
-                replyTo -> new TokenMessage.LendKey(call.application(), session, use.key(), number, replyTo));
-        return switch (reply) {
-            case TokenReply.LeasedObject lent ->
-                Outcome.done(new Loan(
-                        new EdgeObject(session.slot(), lent.uid(), lent.attributes(), lent.material(), transit), true));
-            case TokenReply.Refusal refusal ->
-                refusal.<Loan>outcome().replaceFault(Fault.OBJECT_HANDLE_INVALID, Fault.KEY_HANDLE_INVALID);
-            case TokenReply other -> throw SessionService.unexpected(other);
-        };
+        return tokens.ask(
+                        call,
+                        session.slot(),
+                        replyTo -> new TokenMessage.LendKey(call.application(), session, use.key(), number, replyTo))
+                .map(lent -> new EdgeObject(session.slot(), lent.uid(), lent.attributes(), lent.material(), transit))
+                .map(key -> new Loan(key, true))
+                .replaceFault(Fault.OBJECT_HANDLE_INVALID, Fault.KEY_HANDLE_INVALID);
     }
 
     /** Returns the result of a finished operation if the login can be spent on its input. */

@@ -3,6 +3,7 @@ package io.craton.hsm.actors.edge.operation;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.limit.SharedBlock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * each further one before it is needed. Thread-safe; never waits for the token.
  */
 final class SharedAllowance {
-    private final Supplier<CompletionStage<TokenReply>> reserve;
+    private final Supplier<CompletionStage<Outcome<TokenReply.Reservation>>> reserve;
 
     /** Guarded by this, like the other fields. */
     private @Nullable SharedBlock block;
@@ -26,7 +27,7 @@ final class SharedAllowance {
     private boolean exhausted;
 
     /** @param reserve asks the token for a shared block */
-    SharedAllowance(Supplier<CompletionStage<TokenReply>> reserve) {
+    SharedAllowance(Supplier<CompletionStage<Outcome<TokenReply.Reservation>>> reserve) {
         this.reserve = reserve;
     }
 
@@ -38,10 +39,10 @@ final class SharedAllowance {
         return block == null ? SharedBlock.Grant.DENIED : block.take(key);
     }
 
-    private synchronized void accept(TokenReply reply) {
-        if (reply instanceof TokenReply.ReservedForAnyKey(long count, List<Octets> excluded)) {
+    private synchronized void accept(Outcome<TokenReply.Reservation> reply) {
+        if (reply instanceof Outcome.Done<?>(TokenReply.ReservedForAnyKey(long count, List<Octets> excluded))) {
             block = new SharedBlock(count, excluded);
-        } else if (reply.equals(new TokenReply.Refusal(Fault.KEY_EXHAUSTED))) {
+        } else if (reply.isRefused(Fault.KEY_EXHAUSTED)) {
             exhausted = true;
         }
     }

@@ -3,9 +3,9 @@ package io.craton.hsm.actors.edge.operation;
 import io.craton.hsm.actors.edge.session.EdgeObject;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.HeldUses;
-import io.craton.hsm.core.token.Result;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,11 +21,14 @@ final class UsageAllowance {
     /** A block is given up after this time, so that an idle node holds nothing and counters are recent. */
     static final Duration HOLD = Duration.ofSeconds(1);
 
+    /** Neither a block nor a refusal. */
+    private static final TokenReply.UsesReserved ASK_AGAIN = new TokenReply.UsesReserved(0, 0, Optional.empty());
+
     /** The connection to the token and to the node. */
     interface Host {
         long nextSequence();
 
-        CompletionStage<TokenReply> send(BlockRequest request);
+        CompletionStage<Outcome<TokenReply.UsesReserved>> send(BlockRequest request);
 
         void later(Duration delay, Runnable task);
 
@@ -36,8 +39,8 @@ final class UsageAllowance {
     private final HeldUses held;
     private final Host host;
 
-    private CompletableFuture<TokenReply> asked =
-            CompletableFuture.completedFuture(new TokenReply.Answer(Result.NOTHING));
+    private CompletableFuture<Outcome<TokenReply.UsesReserved>> asked =
+            CompletableFuture.completedFuture(Outcome.done(ASK_AGAIN));
     private @Nullable EdgeObject askedFor;
     private long sequence;
     private long askedUnits;
@@ -69,7 +72,8 @@ final class UsageAllowance {
     }
 
     /** Returns empty if this node has the uses, and otherwise the request after which to try again. */
-    synchronized Optional<CompletableFuture<TokenReply>> askUnlessHeld(EdgeObject key, long units) {
+    synchronized Optional<CompletableFuture<Outcome<TokenReply.UsesReserved>>> askUnlessHeld(
+            EdgeObject key, long units) {
         if (has(key, units)) {
             return Optional.empty();
         }
@@ -80,8 +84,7 @@ final class UsageAllowance {
             return Optional.of(asked);
         }
         // A refusal for an earlier version of the key, or for a larger operation, says nothing about this one.
-        TokenReply askAgain = new TokenReply.UsesReserved(0, 0, Optional.empty());
-        return Optional.of(asked.thenApply(reply -> reply instanceof TokenReply.UsesReserved ? askAgain : reply));
+        return Optional.of(asked.thenApply(reply -> reply.map(_ -> ASK_AGAIN)));
     }
 
     /**
@@ -96,7 +99,7 @@ final class UsageAllowance {
     }
 
     /** Gives up the block, now or when the pending request is answered. Completes with the token's reply. */
-    synchronized CompletableFuture<TokenReply> release() {
+    synchronized CompletableFuture<?> release() {
         if (!asked.isDone()) {
             return asked.thenCompose(_ -> release());
         }
@@ -113,17 +116,18 @@ final class UsageAllowance {
             askedFor = key;
             askedUnits = request.least();
         }
-        CompletableFuture<TokenReply> answer = new CompletableFuture<>();
+        CompletableFuture<Outcome<TokenReply.UsesReserved>> answer = new CompletableFuture<>();
         asked = answer;
         var _ = host.send(request)
                 .whenComplete((reply, failure) -> answered(
-                        request.sequence(),
-                        failure == null ? reply : new TokenReply.Refusal(Fault.DEVICE_ERROR),
-                        answer));
+                        request.sequence(), failure == null ? reply : Outcome.refused(Fault.DEVICE_ERROR), answer));
     }
 
-    private synchronized void answered(long ofSequence, TokenReply reply, CompletableFuture<TokenReply> answer) {
-        if (reply instanceof TokenReply.UsesReserved it) {
+    private synchronized void answered(
+            long ofSequence,
+            Outcome<TokenReply.UsesReserved> reply,
+            CompletableFuture<Outcome<TokenReply.UsesReserved>> answer) {
+        if (reply instanceof Outcome.Done<TokenReply.UsesReserved>(var it)) {
             held.answered(ofSequence, it.size(), TimeUnit.MILLISECONDS.toNanos(it.validMillis()));
         }
         if (!held.isSettled()) {

@@ -2,7 +2,6 @@ package io.craton.hsm.actors.edge.operation;
 
 import io.craton.hsm.actors.edge.session.ActiveOperation;
 import io.craton.hsm.actors.edge.session.EdgeObject;
-import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.actors.protocol.EdgeMessage;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
@@ -235,14 +234,16 @@ public final class UsageBudget {
     private Outcome<Outcome.Unit> awaitBlock(
             Call call, SlotId slot, UsageAllowance allowance, EdgeObject key, long units) {
         while (key.isLive() && call.remainingNanos() > 0) {
-            Optional<CompletableFuture<TokenReply>> asked = allowance.askUnlessHeld(key, units);
+            Optional<CompletableFuture<Outcome<TokenReply.UsesReserved>>> asked = allowance.askUnlessHeld(key, units);
             if (asked.isEmpty()) {
                 return Outcome.OK;
             }
             try {
-                TokenReply reply = tokens.awaitWithMajority(slot, asked.get(), call.deadlineNanos());
-                Optional<Fault> refusal =
-                        reply instanceof TokenReply.UsesReserved it ? it.refusal() : Optional.of(Fault.DEVICE_ERROR);
+                Outcome<TokenReply.UsesReserved> reply =
+                        tokens.awaitWithMajority(slot, asked.get(), call.deadlineNanos());
+                Optional<Fault> refusal = reply instanceof Outcome.Done<TokenReply.UsesReserved>(var it)
+                        ? it.refusal()
+                        : Optional.of(Fault.DEVICE_ERROR);
                 if (refusal.isPresent()) {
                     return Outcome.refused(refusal.get());
                 }
@@ -260,8 +261,12 @@ public final class UsageBudget {
     }
 
     private String name(Call call, SlotId slot) {
-        TokenReply reply = tokens.ask(slot, call.deadlineNanos(), to -> new TokenMessage.View(Optional.empty(), to));
-        return Wording.token(reply instanceof TokenReply.Viewed it ? it.view().label() : "", slot.value());
+        Outcome<TokenReply.Viewed> reply = tokens.ask(call, slot, to -> new TokenMessage.View(Optional.empty(), to));
+        return Wording.token(
+                reply instanceof Outcome.Done<TokenReply.Viewed>(var it)
+                        ? it.view().label()
+                        : "",
+                slot.value());
     }
 
     /**
@@ -271,27 +276,20 @@ public final class UsageBudget {
      * @return KEY_EXHAUSTED after the last index, and for ever after a restore; STATEFUL_SIGNING_OFF
      */
     Outcome<Long> takeIndex(Call call, SlotId slot, ObjectHandle key) {
-        return switch (tokens.ask(slot, call.deadlineNanos(), replyTo -> new TokenMessage.TakeIndex(key, replyTo))) {
-            case TokenReply.IndexTaken(long index) -> Outcome.done(index);
-            case TokenReply.Refusal(Fault fault, var _) -> {
-                if (fault == Fault.STATEFUL_SIGNING_OFF && explained.add(slot)) {
-                    // An application sees only a return value.
-                    LOG.warn("{}: {}. {}", name(call, slot), StatefulSigning.OFF, StatefulSigning.NEXT_STEP);
-                    timer.accept(EXPLANATION_INTERVAL, () -> explained.remove(slot));
-                }
-                yield Outcome.refused(fault);
-            }
-            case TokenReply other -> throw SessionService.unexpected(other);
-        };
+        Outcome<TokenReply.IndexTaken> taken =
+                tokens.ask(call, slot, replyTo -> new TokenMessage.TakeIndex(key, replyTo));
+        if (taken.isRefused(Fault.STATEFUL_SIGNING_OFF) && explained.add(slot)) {
+            // An application sees only a return value.
+            LOG.warn("{}: {}. {}", name(call, slot), StatefulSigning.OFF, StatefulSigning.NEXT_STEP);
+            timer.accept(EXPLANATION_INTERVAL, () -> explained.remove(slot));
+        }
+        return taken.map(TokenReply.IndexTaken::index);
     }
 
     /** The current counters of a key with limits, from its token's leader. */
     public Outcome<LimitStatus> status(Call call, SlotId slot, ObjectHandle key) {
-        return switch (tokens.ask(slot, call.deadlineNanos(), replyTo -> new TokenMessage.ReadLimits(key, replyTo))) {
-            case TokenReply.Limits(LimitStatus status) -> Outcome.done(status);
-            case TokenReply.Refusal refusal -> refusal.outcome();
-            case TokenReply other -> throw SessionService.unexpected(other);
-        };
+        return tokens.ask(call, slot, replyTo -> new TokenMessage.ReadLimits(key, replyTo))
+                .map(TokenReply.Limits::status);
     }
 
     /** A request of this process also closes the block of an earlier process of this node, which then counts as used. */
@@ -319,7 +317,7 @@ public final class UsageBudget {
         }
 
         @Override
-        public CompletionStage<TokenReply> send(BlockRequest request) {
+        public CompletionStage<Outcome<TokenReply.UsesReserved>> send(BlockRequest request) {
             return tokens.askUntilAnswered(counted.slot(), replyTo -> new TokenMessage.ReserveUses(request, replyTo));
         }
 

@@ -2,6 +2,7 @@ package io.craton.hsm.actors.edge.session;
 
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,7 +13,7 @@ import java.util.function.Supplier;
  * the first caller waits. Thread-safe; taking one is a single atomic operation.
  */
 public final class EncryptionAllowance {
-    private final Supplier<CompletionStage<TokenReply>> reserve;
+    private final Supplier<CompletionStage<Outcome<TokenReply.Reservation>>> reserve;
     private final AtomicLong left = new AtomicLong();
 
     /** The level at which to request more. */
@@ -22,10 +23,11 @@ public final class EncryptionAllowance {
     private volatile boolean exhausted;
 
     /** The latest request. Guarded by this. */
-    private CompletableFuture<TokenReply> asked = CompletableFuture.completedFuture(new TokenReply.Reserved(0));
+    private CompletableFuture<Outcome<TokenReply.Reservation>> asked =
+            CompletableFuture.completedFuture(Outcome.done(new TokenReply.Reserved(0)));
 
     /** @param reserve asks the token for a block */
-    public EncryptionAllowance(Supplier<CompletionStage<TokenReply>> reserve) {
+    public EncryptionAllowance(Supplier<CompletionStage<Outcome<TokenReply.Reservation>>> reserve) {
         this.reserve = reserve;
     }
 
@@ -57,19 +59,19 @@ public final class EncryptionAllowance {
     }
 
     /** Requests another block, unless a request is pending. The block is available when the future completes. */
-    public synchronized CompletableFuture<TokenReply> more() {
+    public synchronized CompletableFuture<Outcome<TokenReply.Reservation>> more() {
         if (asked.isDone()) {
             asked = reserve.get().thenApply(this::accept).toCompletableFuture();
         }
         return asked;
     }
 
-    private TokenReply accept(TokenReply reply) {
-        if (reply instanceof TokenReply.Reserved(long count)) {
+    private Outcome<TokenReply.Reservation> accept(Outcome<TokenReply.Reservation> reply) {
+        if (reply instanceof Outcome.Done<?>(TokenReply.Reserved(long count))) {
             low = count / 2;
             left.addAndGet(count);
             answered = true;
-        } else if (reply.equals(new TokenReply.Refusal(Fault.KEY_EXHAUSTED))) {
+        } else if (reply.isRefused(Fault.KEY_EXHAUSTED)) {
             low = 0;
             exhausted = true;
             answered = true;

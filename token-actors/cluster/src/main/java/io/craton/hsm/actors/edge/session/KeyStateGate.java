@@ -142,11 +142,11 @@ public final class KeyStateGate {
         if (handle.isSessionObject() || !holdsKeyMaterial(key)) {
             return Outcome.OK;
         }
-        TokenReply reply = tokens.ask(
-                slot,
-                call.deadlineNanos(),
-                replyTo -> new TokenMessage.Change(new TokenCommand.Duplicate(handle, false), replyTo));
-        return reply instanceof TokenReply.Refusal refusal ? refusal.outcome() : Outcome.OK;
+        return tokens.ask(
+                        call,
+                        slot,
+                        replyTo -> new TokenMessage.Change(new TokenCommand.Duplicate(handle, false), replyTo))
+                .map(_ -> Outcome.Unit.UNIT);
     }
 
     private static boolean holdsKeyMaterial(Attributes object) {
@@ -205,16 +205,12 @@ public final class KeyStateGate {
                 return Outcome.refused(Fault.DEVICE_ERROR);
             }
             long asked = System.nanoTime();
-            switch (tokens.ask(
-                    slot,
-                    call.deadlineNanos(),
-                    replyTo -> new TokenMessage.LeaseKeyState(key, self, token.stamp(), replyTo))) {
-                case TokenReply.LeasedKeyState leased -> token.store(leased, asked);
-                case TokenReply.Refusal refusal -> {
-                    return refusal.outcome();
-                }
-                case TokenReply other -> throw SessionService.unexpected(other);
+            Outcome<TokenReply.LeasedKeyState> reply = tokens.ask(
+                    call, slot, replyTo -> new TokenMessage.LeaseKeyState(key, self, token.stamp(), replyTo));
+            if (!(reply instanceof Outcome.Done<TokenReply.LeasedKeyState>(var leased))) {
+                return reply.asRefusal();
             }
+            token.store(leased, asked);
         }
     }
 

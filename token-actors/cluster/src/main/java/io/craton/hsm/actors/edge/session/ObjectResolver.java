@@ -280,19 +280,15 @@ public final class ObjectResolver {
         SlotId slot = session.handle().slot();
         EdgeToken token = session.token();
         long asked = System.nanoTime();
-        TokenReply reply = tokens.ask(
+        Outcome<TokenReply.LeasedObject> reply = tokens.ask(
+                call,
                 slot,
-                call.deadlineNanos(),
                 replyTo -> new TokenMessage.LeaseObject(
                         call.application(), session.handle(), handle, self, needsLease, token.stamp(), replyTo));
-        return switch (reply) {
-            case TokenReply.LeasedObject leased -> {
-                token.store(call.application(), leased, asked);
-                yield Outcome.OK;
-            }
-            case TokenReply.Refusal refusal -> refusal.outcome();
-            case TokenReply other -> throw SessionService.unexpected(other);
-        };
+        return reply.map(leased -> {
+            token.store(call.application(), leased, asked);
+            return Outcome.Unit.UNIT;
+        });
     }
 
     /** An object that is not in the replica may be private or new, so it is not reported as missing. */

@@ -128,16 +128,12 @@ public final class PolicyGate {
                 return Outcome.refused(Fault.DEVICE_ERROR);
             }
             long asked = System.nanoTime();
-            switch (tokens.ask(
-                    slot,
-                    call.deadlineNanos(),
-                    replyTo -> new TokenMessage.RenewLease(self, incarnation, token.stamp(), replyTo))) {
-                case TokenReply.Renewed renewed -> token.renewed(renewed, asked);
-                case TokenReply.Refusal refusal -> {
-                    return refusal.outcome();
-                }
-                case TokenReply other -> throw SessionService.unexpected(other);
+            Outcome<TokenReply.Renewed> reply = tokens.ask(
+                    call, slot, replyTo -> new TokenMessage.RenewLease(self, incarnation, token.stamp(), replyTo));
+            if (!(reply instanceof Outcome.Done<TokenReply.Renewed>(var renewed))) {
+                return reply.asRefusal();
             }
+            token.renewed(renewed, asked);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.Background;
 import io.craton.hsm.core.device.DeviceEntry;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
@@ -319,10 +320,10 @@ public final class Residencies implements EdgeSession.Host {
     private void tell(ApplicationId application, Effect.OnToken notice) {
         switch (notice) {
             case Effect.Announce(SlotId slot, String name, long moves) -> {
-                CompletionStage<TokenReply> asked = tokens.askUntilAnswered(
+                CompletionStage<Outcome<TokenReply.Attached>> asked = tokens.askUntilAnswered(
                         slot, replyTo -> new TokenMessage.AttachApplication(application, name, replyTo));
                 var _ = asked.thenAccept(reply -> {
-                    Event event = reply instanceof TokenReply.Attached attached
+                    Event event = reply instanceof Outcome.Done<TokenReply.Attached>(var attached)
                             ? new Event.Listed(name, slot, moves, attached.sessions())
                             : new Event.Unanswered(name, slot);
                     happened(application, event);

@@ -1,7 +1,6 @@
 package io.craton.hsm.actors.edge.session;
 
 import io.craton.hsm.actors.protocol.TokenMessage;
-import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.Background;
 import io.craton.hsm.core.hsm.Call;
@@ -90,7 +89,7 @@ public final class SessionParking implements AutoCloseable {
     private void closeAtToken(CloseParkedSession command) {
         var _ = tokens.askUntilAnswered(command.session().slot(), replyTo -> new TokenMessage.Change(command, replyTo))
                 .thenAccept(reply -> {
-                    if (reply instanceof TokenReply.Answer) {
+                    if (reply.isDone()) {
                         residencies.happened(command.by().application(), new Event.Ended(command.session()));
                     }
                 });

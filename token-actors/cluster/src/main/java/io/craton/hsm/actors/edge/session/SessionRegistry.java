@@ -5,7 +5,6 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.actors.token.TokenClient;
-import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -178,21 +177,14 @@ public final class SessionRegistry {
                 .isPresent()) {
             return Outcome.OK;
         }
-        TokenReply reply = tokens.ask(
-                slot,
-                call.deadlineNanos(),
-                replyTo -> new TokenMessage.AttachApplication(application, residency, replyTo));
-        return switch (reply) {
-            case TokenReply.Attached(var _, List<SessionHandle> all, var _) -> {
-                residencies.happened(application, new Event.Listed(residency, slot, call.moves(), all));
-                yield Outcome.OK;
-            }
-            case TokenReply.Refusal(Fault fault, var _) -> {
-                residencies.happened(application, new Event.Unanswered(residency, slot));
-                yield Outcome.refused(fault);
-            }
-            case TokenReply other -> throw SessionService.unexpected(other);
-        };
+        Outcome<TokenReply.Attached> attached =
+                tokens.ask(call, slot, replyTo -> new TokenMessage.AttachApplication(application, residency, replyTo));
+        residencies.happened(
+                application,
+                attached instanceof Outcome.Done<TokenReply.Attached>(var it)
+                        ? new Event.Listed(residency, slot, call.moves(), it.sessions())
+                        : new Event.Unanswered(residency, slot));
+        return attached.map(_ -> Outcome.Unit.UNIT);
     }
 
     /**
@@ -314,30 +306,23 @@ public final class SessionRegistry {
                 .of(application)
                 .filter(known -> known.name().equals(residency) && known.knowsAll(handle.slot(), call.moves()))
                 .isEmpty();
-        TokenReply reply = tokens.ask(
+        Outcome<TokenReply.Attached> asked = tokens.ask(
+                call,
                 handle.slot(),
-                call.deadlineNanos(),
                 replyTo -> new TokenMessage.AttachSession(application, handle, residency, wantsAll, replyTo));
-        return switch (reply) {
-            case TokenReply.Attached(
-                    TokenReply.SessionFacts facts,
-                    List<SessionHandle> all,
-                    Optional<DeviceBinding> device) -> {
-                token(handle.slot()).noteDevice(handle, device);
-                token(handle.slot()).store(application, facts);
-                Event confirmed = new Event.Confirmed(residency, handle, facts.readWrite(), call.moves(), all);
-                yield residencies
-                        .happened(application, confirmed)
-                        .map(Outcome::done)
-                        .orElse(Outcome.refused(Fault.SESSION_HANDLE_INVALID)); // it was closed meanwhile
-            }
-            case TokenReply.Refusal(Fault fault, var _) -> {
-                boolean hasEnded = fault == Fault.SESSION_HANDLE_INVALID;
-                residencies.happened(application, new Event.Unconfirmed(residency, handle, hasEnded));
-                yield Outcome.refused(fault);
-            }
-            case TokenReply other -> throw SessionService.unexpected(other);
-        };
+        if (!(asked instanceof Outcome.Done<TokenReply.Attached>(var attached))) {
+            boolean hasEnded = asked.isRefused(Fault.SESSION_HANDLE_INVALID);
+            residencies.happened(application, new Event.Unconfirmed(residency, handle, hasEnded));
+            return asked.asRefusal();
+        }
+        token(handle.slot()).noteDevice(handle, attached.device());
+        token(handle.slot()).store(application, attached.facts());
+        Event confirmed =
+                new Event.Confirmed(residency, handle, attached.facts().readWrite(), call.moves(), attached.sessions());
+        return residencies
+                .happened(application, confirmed)
+                .map(Outcome::done)
+                .orElse(Outcome.refused(Fault.SESSION_HANDLE_INVALID)); // it was closed meanwhile
     }
 
     /** Waits until the session's objects are loaded and returns the copy that is current then. */

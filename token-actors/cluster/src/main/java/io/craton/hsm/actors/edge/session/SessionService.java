@@ -9,7 +9,6 @@ import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Right;
-import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -106,40 +105,32 @@ public final class SessionService {
             TokenSlots used,
             Stream<SlotId> wanted,
             long deadlineNanos,
-            Function<ActorRef<TokenReply>, TokenMessage> question) {
+            TokenMessage.Factory<TokenReply.Viewed> question) {
         if (!used.isComplete()) {
             return Outcome.refused(tokens.noAnswerFault(used.silent().getFirst()));
         }
-        List<CompletionStage<TokenReply>> asked = wanted.map(slot -> tokens.askLater(slot, deadlineNanos, question))
+        List<CompletionStage<Outcome<TokenReply.Viewed>>> asked = wanted.map(
+                        slot -> tokens.askLater(slot, deadlineNanos, question))
                 .toList();
         List<TokenView> views = new ArrayList<>();
-        for (CompletionStage<TokenReply> reply : asked) {
-            switch (view(tokens.answer(reply, deadlineNanos))) {
-                case Outcome.Done<TokenView>(TokenView view) -> views.add(view);
-                case Outcome.Refused<TokenView> refused -> {
-                    return refused.asRefusal();
-                }
+        for (CompletionStage<Outcome<TokenReply.Viewed>> reply : asked) {
+            Outcome<TokenReply.Viewed> answer = tokens.answer(reply, deadlineNanos);
+            if (!(answer instanceof Outcome.Done<TokenReply.Viewed>(var viewed))) {
+                return answer.asRefusal();
             }
+            views.add(newPins.withMinimum(viewed.view()));
         }
         return Outcome.done(List.copyOf(views));
     }
 
     public Outcome<TokenView> view(Call call, SlotId slot) {
         return registry.isKnownSlot(slot)
-                ? view(tokens.ask(slot, call.deadlineNanos(), question(call)))
+                ? tokens.ask(call, slot, question(call)).map(it -> newPins.withMinimum(it.view()))
                 : Outcome.refused(Fault.SLOT_ID_INVALID);
     }
 
-    private static Function<ActorRef<TokenReply>, TokenMessage> question(Call call) {
+    private static TokenMessage.Factory<TokenReply.Viewed> question(Call call) {
         return replyTo -> new TokenMessage.View(Optional.of(call.application()), replyTo);
-    }
-
-    private Outcome<TokenView> view(TokenReply reply) {
-        return switch (reply) {
-            case TokenReply.Viewed(TokenView view) -> Outcome.done(newPins.withMinimum(view));
-            case TokenReply.Refusal refusal -> refusal.outcome();
-            case TokenReply other -> throw unexpected(other);
-        };
     }
 
     public Outcome<Outcome.Unit> initToken(Call call, SlotId slot, Secret soPin, String label) {
@@ -207,12 +198,11 @@ public final class SessionService {
         ApplicationId application = call.application();
         String residency = residencies.asking(application, slot);
         TokenCommand open = new TokenCommand.OpenSession(cause(call), readWrite, residency);
-        TokenReply reply = tokens.ask(slot, call.deadlineNanos(), replyTo -> new TokenMessage.Change(open, replyTo));
-        return switch (result(call, reply instanceof TokenReply.InDevice it ? it.reply() : reply)) {
+        TokenClient.Reply<TokenReply.Answer> reply =
+                tokens.exchange(call, slot, replyTo -> new TokenMessage.Change(open, replyTo));
+        return switch (reply.outcome().map(TokenReply.Answer::result)) {
             case Outcome.Done<Result>(Result.Session(SessionHandle handle)) -> {
-                Optional<DeviceBinding> device =
-                        reply instanceof TokenReply.InDevice it ? Optional.of(it.device()) : Optional.empty();
-                registry.token(slot).noteDevice(handle, device);
+                registry.token(slot).noteDevice(handle, reply.device());
                 residencies.happened(
                         application, new Event.Opened(residency, handle, call.request(), readWrite, call.moves()));
                 yield Outcome.done(handle);
@@ -262,23 +252,16 @@ public final class SessionService {
         if (known.isPresent()) {
             return Outcome.done(known);
         }
-        TokenReply reply = tokens.ask(
-                session.handle().slot(),
-                call.deadlineNanos(),
-                replyTo -> new TokenMessage.ReadSession(call.application(), session.handle(), replyTo));
-        return switch (reply) {
-            case TokenReply.SessionFacts facts -> {
-                session.token().store(call.application(), facts);
-                yield Outcome.done(facts.login());
-            }
-            case TokenReply.Refusal refusal -> {
-                if (refusal.fault() == Fault.SESSION_HANDLE_INVALID) {
-                    residencies.happened(call.application(), new Event.Ended(session.handle()));
-                }
-                yield refusal.outcome();
-            }
-            case TokenReply other -> throw unexpected(other);
-        };
+        SessionHandle handle = session.handle();
+        Outcome<TokenReply.SessionFacts> read = tokens.ask(
+                call, handle.slot(), replyTo -> new TokenMessage.ReadSession(call.application(), handle, replyTo));
+        if (read.isRefused(Fault.SESSION_HANDLE_INVALID)) {
+            residencies.happened(call.application(), new Event.Ended(handle));
+        }
+        return read.map(facts -> {
+            session.token().store(call.application(), facts);
+            return facts.login();
+        });
     }
 
     public Outcome<Outcome.Unit> login(Call call, SessionHandle session, Role role, Secret pin) {
@@ -306,7 +289,7 @@ public final class SessionService {
             Call call,
             SessionHandle session,
             Secret pin,
-            BiFunction<Octets, ActorRef<TokenReply>, TokenMessage> message) {
+            BiFunction<Octets, ActorRef<TokenReply>, TokenMessage.Requested> message) {
         return inSlotOf(session, slot -> {
             if (pin.length() > TokenLimits.MAX_PIN_BYTES) {
                 return Outcome.refused(Fault.PIN_INCORRECT);
@@ -348,37 +331,15 @@ public final class SessionService {
         return new SessionRequest(call.sequence(), call.content());
     }
 
+    /** Sends a command to the token's leader, and marks {@code call} if it was a retry. */
     public Outcome<Result> ask(Call call, SlotId slot, TokenCommand command) {
-        return ask(call, slot, replyTo -> new TokenMessage.Change(command, replyTo));
+        return tokens.ask(call, slot, replyTo -> new TokenMessage.Change(command, replyTo))
+                .map(TokenReply.Answer::result);
     }
 
-    /** Sends a change to the token's leader, and marks {@code call} if it was a retry. */
-    public Outcome<Result> ask(Call call, SlotId slot, Function<ActorRef<TokenReply>, TokenMessage> message) {
-        return result(call, tokens.ask(slot, call.deadlineNanos(), message));
-    }
-
-    private static Outcome<Result> result(Call call, TokenReply reply) {
-        if (reply instanceof TokenReply.Repeated(TokenReply first)) {
-            call.retry().set();
-            return result(first);
-        }
-        return result(reply);
-    }
-
-    private Outcome<Outcome.Unit> change(Call call, SlotId slot, Function<ActorRef<TokenReply>, TokenMessage> message) {
-        return ask(call, slot, message).map(_ -> Outcome.Unit.UNIT);
-    }
-
-    private static Outcome<Result> result(TokenReply reply) {
-        return switch (reply) {
-            case TokenReply.Answer(Result result) -> Outcome.done(result);
-            case TokenReply.Refusal refusal -> refusal.outcome();
-            case TokenReply _ -> throw unexpected(reply);
-        };
-    }
-
-    public static IllegalStateException unexpected(TokenReply reply) {
-        return new IllegalStateException("unexpected reply: " + reply.getClass().getSimpleName());
+    /** The same for a change that has a message of its own, and no result. */
+    public Outcome<Outcome.Unit> change(Call call, SlotId slot, TokenMessage.Factory<TokenReply.Answer> message) {
+        return tokens.ask(call, slot, message).map(_ -> Outcome.Unit.UNIT);
     }
 
     /**

@@ -20,13 +20,15 @@ import io.craton.hsm.core.token.Requester;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /** Searches token objects, in this node's {@link SearchCache} if possible and otherwise at the leader. Thread-safe. */
 public final class TokenSearch {
+    /** Asks for one step of a search: at most {@code limit} matches after a position. */
+    public interface Steps {
+        Outcome<TokenReply.Matches> take(ObjectHandle after, int limit);
+    }
+
     private final TokenClient tokens;
     private final String self;
 
@@ -55,7 +57,7 @@ public final class TokenSearch {
         return inSteps(
                 after,
                 limit,
-                (last, size) -> tokens.ask(slot, call.deadlineNanos(), replyTo -> {
+                (last, size) -> tokens.ask(call, slot, replyTo -> {
                     var search = new TokenMessage.FindObjects(
                             call.application(), session.handle(), wanted, last, size, replyTo);
                     return new TokenMessage.FindGranted(search, grants, findsRetired(call));
@@ -66,8 +68,7 @@ public final class TokenSearch {
      * Looks at each object once, so that a rotation between two steps neither hides nor repeats one. The page on which
      * the current versions end must therefore go back for the other versions that earlier pages have passed.
      */
-    public static Outcome<List<ObjectHandle>> inSteps(
-            ObjectHandle after, int limit, BiFunction<ObjectHandle, Integer, TokenReply> steps) {
+    public static Outcome<List<ObjectHandle>> inSteps(ObjectHandle after, int limit, Steps steps) {
         Outcome<List<ObjectHandle>> page = pass(after, limit, steps);
         if (!(page instanceof Outcome.Done<List<ObjectHandle>>(List<ObjectHandle> found))
                 || after.equals(FoundObjects.START)
@@ -86,13 +87,12 @@ public final class TokenSearch {
                 });
     }
 
-    private static Outcome<List<ObjectHandle>> pass(
-            ObjectHandle after, int limit, BiFunction<ObjectHandle, Integer, TokenReply> steps) {
+    private static Outcome<List<ObjectHandle>> pass(ObjectHandle after, int limit, Steps steps) {
         boolean onlyOthers = FoundObjects.isOfOtherVersion(after);
         TreeSet<ObjectHandle> found = new TreeSet<>();
         int missing = limit;
-        TokenReply reply = steps.apply(after, missing);
-        while (reply instanceof TokenReply.FoundSoFar(List<ObjectHandle> more, ObjectHandle reached)) {
+        Outcome<TokenReply.Matches> step = steps.take(after, missing);
+        while (step instanceof Outcome.Done<TokenReply.Matches>(TokenReply.FoundSoFar(var more, var reached))) {
             for (ObjectHandle position : more) {
                 missing -= FoundObjects.isOfOtherVersion(position) == onlyOthers ? 1 : 0;
                 found.add(position);
@@ -100,25 +100,22 @@ public final class TokenSearch {
                     found.pollLast();
                 }
             }
-            reply = steps.apply(onlyOthers ? FoundObjects.ofOtherVersion(reached) : reached, missing);
+            step = steps.take(onlyOthers ? FoundObjects.ofOtherVersion(reached) : reached, missing);
         }
-        return switch (reply) {
-            case TokenReply.Found(List<ObjectHandle> last) -> {
-                found.addAll(last);
-                yield Outcome.done(FoundObjects.page(List.copyOf(found), limit));
-            }
-            case TokenReply.Refusal refusal -> refusal.outcome();
-            case TokenReply other -> throw SessionService.unexpected(other);
-        };
+        return step.map(last -> {
+            found.addAll(last.objects());
+            return FoundObjects.page(List.copyOf(found), limit);
+        });
     }
 
-    private TokenReply page(Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
+    private Outcome<TokenReply.Matches> page(
+            Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
         if (after.equals(FoundObjects.START)) {
             return new FirstPage(session, wanted, limit).read(call.deadlineNanos());
         }
         return tokens.ask(
+                call,
                 session.handle().slot(),
-                call.deadlineNanos(),
                 replyTo -> new TokenMessage.FindObjects(
                         call.application(), session.handle(), wanted, after, limit, replyTo));
     }
@@ -139,7 +136,7 @@ public final class TokenSearch {
             this.search = new SearchCache.Search(session.application(), Octets.wrap(AttributesCodec.encode(wanted)));
         }
 
-        TokenReply read(long deadlineNanos) {
+        Outcome<TokenReply.Matches> read(long deadlineNanos) {
             long now = System.nanoTime();
             Optional<List<ObjectHandle>> cached = cache.result(search, now);
             boolean needsLease = cache.needsLease(now);
@@ -147,12 +144,12 @@ public final class TokenSearch {
                 if (needsLease) {
                     renewInBackground();
                 }
-                return new TokenReply.Found(FoundObjects.page(cached.get(), limit));
+                return Outcome.done(new TokenReply.Found(FoundObjects.page(cached.get(), limit)));
             }
             boolean wantsToCache = cache.missed(search);
             return ask(needsLease, wantsToCache, deadlineNanos)
                     // No lease covers the first step of a long search, so it needs the leadership check.
-                    .filter(reply -> needsLease || !(reply instanceof TokenReply.FoundSoFar))
+                    .filter(reply -> needsLease || !(reply instanceof Outcome.Done<?>(TokenReply.FoundSoFar _)))
                     .or(() -> ask(true, wantsToCache, deadlineNanos))
                     .orElseThrow(() -> new IllegalStateException("the leader did not confirm its leadership"));
         }
@@ -165,24 +162,29 @@ public final class TokenSearch {
                     .thenApply(reply -> accept(reply, asked));
         }
 
-        private Optional<TokenReply> ask(boolean needsLease, boolean wantsToCache, long deadlineNanos) {
+        private Optional<Outcome<TokenReply.Matches>> ask(
+                boolean needsLease, boolean wantsToCache, long deadlineNanos) {
             long asked = System.nanoTime();
             return accept(tokens.ask(session.handle().slot(), deadlineNanos, request(needsLease, wantsToCache)), asked);
         }
 
-        private Function<ActorRef<TokenReply>, TokenMessage> request(boolean needsLease, boolean wantsToCache) {
+        private TokenMessage.Factory<TokenReply.SearchReply> request(boolean needsLease, boolean wantsToCache) {
             return replyTo -> new TokenMessage.LeaseSearch(
                     session.application(), session.handle(), wanted, limit, self, needsLease, wantsToCache, replyTo);
         }
 
         /** Empty if the reply came without a leadership check, and this node's lease does not cover it. */
-        private Optional<TokenReply> accept(TokenReply reply, long askedNanos) {
-            if (!(reply instanceof TokenReply.LeasedSearch(List<ObjectHandle> objects, SearchGrant grant))) {
-                return Optional.of(reply);
+        private Optional<Outcome<TokenReply.Matches>> accept(Outcome<TokenReply.SearchReply> reply, long askedNanos) {
+            if (!(reply instanceof Outcome.Done<TokenReply.SearchReply>(var answer))) {
+                return Optional.of(reply.asRefusal());
             }
-            return cache.answered(search, objects, grant, askedNanos)
-                    ? Optional.of(new TokenReply.Found(objects))
-                    : Optional.empty();
+            return switch (answer) {
+                case TokenReply.Matches matches -> Optional.of(Outcome.done(matches));
+                case TokenReply.LeasedSearch(List<ObjectHandle> objects, SearchGrant grant) ->
+                    cache.answered(search, objects, grant, askedNanos)
+                            ? Optional.of(Outcome.done(new TokenReply.Found(objects)))
+                            : Optional.empty();
+            };
         }
     }
 }

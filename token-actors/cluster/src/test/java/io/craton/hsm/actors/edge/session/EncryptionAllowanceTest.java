@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,11 +21,11 @@ final class EncryptionAllowanceTest {
 
     private final AtomicInteger asks = new AtomicInteger();
 
-    private CompletableFuture<TokenReply> answer() {
+    private CompletableFuture<Outcome<TokenReply.Reservation>> answer() {
         return CompletableFuture.completedFuture(
                 asks.incrementAndGet() <= BLOCKS
-                        ? new TokenReply.Reserved(BLOCK)
-                        : new TokenReply.Refusal(Fault.KEY_EXHAUSTED));
+                        ? Outcome.done(new TokenReply.Reserved(BLOCK))
+                        : Outcome.refused(Fault.KEY_EXHAUSTED));
     }
 
     private static long takeAll(EncryptionAllowance allowance) {
