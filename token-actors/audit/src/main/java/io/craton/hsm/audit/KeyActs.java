@@ -12,10 +12,8 @@ import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
-import io.craton.hsm.core.mechanism.Operation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** How the audit log names the changes of keys. A restore repeats revocations from these records. */
 final class KeyActs {
@@ -73,7 +71,7 @@ final class KeyActs {
                         it.isPlaced() ? "DisableKey" : "EnableKey",
                         detail("hold", it.hold().word()));
             case KeyChange.Edit it -> Act.of("EditKey").with(details(it.edits()));
-            case KeyChange.RepeatEdit it -> Act.of("RepeatKeyEdit", detailOf(it.edit()));
+            case KeyChange.RepeatEdit it -> Act.of("RepeatKeyEdit", EditDetail.of(it.edit()));
             case KeyChange.CancelDeletion it -> Act.of("CancelKeyDeletion", detail("disables", it.disables()));
             case KeyChange.Destroy it -> Act.of("DestroyKey", detail("all_versions", it.allVersions()));
             case KeyChange.DestroyIfDue _, KeyChange.Purge _ -> Act.of("DestroyKey", detail("all_versions", true));
@@ -81,33 +79,7 @@ final class KeyActs {
     }
 
     private static List<Detail> details(List<KeyEdit> edits) {
-        return edits.stream().limit(KeyEdit.MAX_AT_ONCE).map(KeyActs::detailOf).toList();
-    }
-
-    /** Free text is not recorded, because an application may have put anything into it. */
-    private static Detail detailOf(KeyEdit edit) {
-        return switch (edit) {
-            case KeyEdit.MinDecryptionVersion it -> EditDetail.MIN_DECRYPTION_VERSION.of(it.version());
-            case KeyEdit.MinEncryptionVersion it -> EditDetail.MIN_ENCRYPTION_VERSION.of(it.version());
-            case KeyEdit.DeletionProtection it -> EditDetail.DELETION_PROTECTION.of(it.isOn());
-            case KeyEdit.ImportOnly it -> EditDetail.IMPORT_ONLY.of(it.isOn());
-            case KeyEdit.PlaintextBackup it -> EditDetail.PLAINTEXT_BACKUP.of(it.isAllowed());
-            case KeyEdit.KeptVersions it -> EditDetail.KEPT_VERSIONS.of(it.count());
-            case KeyEdit.CheckAndSet it -> EditDetail.CHECK_AND_SET.of(it.isRequired());
-            case KeyEdit.VersionLifetime it -> EditDetail.VERSION_LIFETIME_MILLIS.of(it.millis());
-            case KeyEdit.NotBefore it -> EditDetail.NOT_BEFORE_MILLIS.of(it.millis());
-            case KeyEdit.Expires it -> EditDetail.EXPIRES_MILLIS.of(it.millis());
-            case KeyEdit.ProcessStart it -> EditDetail.PROCESS_START_MILLIS.of(it.millis());
-            case KeyEdit.PermittedOperations it ->
-                EditDetail.PERMITTED_OPERATIONS.of(
-                        it.operations().stream().map(Operation::name).collect(Collectors.joining(" ")));
-            case KeyEdit.SoftDeletion it -> EditDetail.DELETED.of(it.isDeleted());
-            case KeyEdit.SoftDeletionAt it -> EditDetail.DELETION_MILLIS.of(it.millis());
-            case KeyEdit.SetTags it -> EditDetail.TAGS_SET.of(it.tags().size());
-            case KeyEdit.RemoveTags it -> EditDetail.TAGS_REMOVED.of(it.names().size());
-            case KeyEdit.Description _ -> EditDetail.DESCRIPTION_CHANGED.of(true);
-            case KeyEdit.ContentType _ -> EditDetail.CONTENT_TYPE_CHANGED.of(true);
-        };
+        return edits.stream().limit(KeyEdit.MAX_AT_ONCE).map(EditDetail::of).toList();
     }
 
     private static Act limits(LimitChange change) {

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.node.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.audit.EditDetail;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.certificate.CertificateRevocation;
@@ -11,11 +12,9 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.formats.record.AuditRecord;
-import io.craton.hsm.audit.EditDetail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -200,30 +199,11 @@ sealed interface Revocation {
     private static List<Revocation> constraints(AuditRecord record) {
         List<Revocation> all = new ArrayList<>();
         record.details()
-                .forEachEntry((name, value) -> edit(name, value)
+                .forEachEntry((name, value) -> EditDetail.restriction(name, value)
                         .ifPresent(edit -> objects(record, edit instanceof KeyEdit.OfKey ? "objects" : "key")
                                 .limit(1)
                                 .forEach(main -> all.add(new OfConstraint(record.slot(), main, edit)))));
         return all;
-    }
-
-    private static Optional<KeyEdit> edit(String detail, JsonNode value) {
-        List<String> words = List.of(value.asText().split(" "));
-        return Optional.ofNullable(
-                switch (EditDetail.named(detail).orElse(null)) {
-                    case MIN_DECRYPTION_VERSION -> new KeyEdit.MinDecryptionVersion(value.asInt());
-                    case MIN_ENCRYPTION_VERSION -> new KeyEdit.MinEncryptionVersion(value.asInt());
-                    case DELETION_PROTECTION -> new KeyEdit.DeletionProtection(value.asBoolean());
-                    case NOT_BEFORE_MILLIS -> new KeyEdit.NotBefore(value.asLong());
-                    case EXPIRES_MILLIS -> new KeyEdit.Expires(value.asLong());
-                    case PROCESS_START_MILLIS -> new KeyEdit.ProcessStart(value.asLong());
-                    case DELETED -> new KeyEdit.SoftDeletion(value.asBoolean());
-                    case PERMITTED_OPERATIONS ->
-                        new KeyEdit.PermittedOperations(Stream.of(Operation.values())
-                                .filter(it -> words.contains(it.name()))
-                                .toList());
-                    case null, default -> null;
-                });
     }
 
     private static Optional<KeyHold> hold(AuditRecord record) {
