@@ -17,7 +17,6 @@ import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.crypto.backend.CryptoStartException;
 import io.craton.hsm.crypto.engine.Backends;
-import io.craton.hsm.crypto.engine.EncryptionLimit;
 import io.craton.hsm.crypto.engine.ExternalKey;
 import io.craton.hsm.crypto.engine.KeyLoader;
 import io.craton.hsm.crypto.engine.Operations;
@@ -86,7 +85,6 @@ public final class CryptoModule implements AutoCloseable {
             MechanismPolicy policy,
             FirstUseTests tests,
             SecretMemory secrets,
-            EncryptionLimit limit,
             int maxBufferedBytes,
             InstantSource clock) {
         this.gate = gate;
@@ -99,9 +97,9 @@ public final class CryptoModule implements AutoCloseable {
         this.tests = tests;
         this.secrets = secrets;
         this.keys = new KeyLoader(backends, secrets);
-        this.operations = new Operations(backends, policy, limit, maxBufferedBytes);
+        this.operations = new Operations(backends, policy, maxBufferedBytes);
         // The pairwise consistency test must run regardless of what the policy allows the keys to do.
-        Operations checking = new Operations(backends, MechanismPolicy.STANDARD, limit, maxBufferedBytes);
+        Operations checking = new Operations(backends, MechanismPolicy.STANDARD, maxBufferedBytes);
         PairwiseCheck pairCheck = new PairwiseCheck(backends, keys, checking, gate::fail);
         OctetKeyImport octetKeys = new OctetKeyImport(backends, secrets, pairCheck);
         this.generator = new KeyPairFactory(backends, secrets, pairCheck, octetKeys, keys.trees());
@@ -111,11 +109,6 @@ public final class CryptoModule implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Opens the module without an encryption limit. For cluster nodes, where the tokens count encryptions. */
-    public static CryptoModule open(CryptoSettings settings) {
-        return open(settings, EncryptionLimit.NONE);
-    }
-
     /**
      * Loads the backends and runs the known-answer tests on each. The module then serves only the node itself until
      * {@link #serveApplications} is called.
@@ -123,8 +116,8 @@ public final class CryptoModule implements AutoCloseable {
      * @throws CryptoStartException if memory cannot be locked, no backend can be loaded, or a loaded backend fails a
      *     known-answer test
      */
-    public static CryptoModule open(CryptoSettings settings, EncryptionLimit limit) {
-        return CryptoStart.open(settings, CryptoStart.Choices.standard(settings), limit);
+    public static CryptoModule open(CryptoSettings settings) {
+        return CryptoStart.open(settings, CryptoStart.Choices.standard(settings));
     }
 
     /** The store that holds the secrets of this process. */
@@ -385,7 +378,10 @@ public final class CryptoModule implements AutoCloseable {
         return tested(mechanism, () -> operations.verify(key, mechanism, parameters, data, offset, length, signature));
     }
 
-    /** Encrypts. AES-GCM returns the ciphertext followed by the tag. */
+    /**
+     * Encrypts. AES-GCM returns the ciphertext followed by the tag. The module does not count the encryptions with a key
+     * (SP 800-38D, section 8.3), because only the key's token knows those of all nodes.
+     */
     public Outcome<byte[]> encrypt(
             UsableKey key, Mechanism mechanism, MechanismParameters parameters, byte[] data, int offset, int length) {
         return tested(

@@ -4,7 +4,6 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.crypto.backend.Backend;
 import io.craton.hsm.crypto.backend.CryptoStartException;
 import io.craton.hsm.crypto.engine.Backends;
-import io.craton.hsm.crypto.engine.EncryptionLimit;
 import io.craton.hsm.crypto.engine.Operations;
 import io.craton.hsm.crypto.integrity.FileIntegrity;
 import io.craton.hsm.crypto.integrity.SigningKey;
@@ -80,10 +79,6 @@ public final class CryptoStart {
     private CryptoStart() {}
 
     public static CryptoModule open(CryptoSettings settings, Choices choices) {
-        return open(settings, choices, EncryptionLimit.NONE);
-    }
-
-    public static CryptoModule open(CryptoSettings settings, Choices choices, EncryptionLimit limit) {
         ModuleGate gate = new ModuleGate(ModuleRandom.generators());
         gate.enter(ModuleState.POWER_ON);
         SecretMemory secrets = secretMemory();
@@ -111,7 +106,6 @@ public final class CryptoStart {
                 settings.policy(),
                 tests,
                 secrets,
-                limit,
                 choices.maxBufferedBytes(),
                 InstantSource.system());
     }

@@ -3,7 +3,6 @@ package io.craton.hsm.crypto;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.crypto.backend.Backend;
 import io.craton.hsm.crypto.engine.Backends;
-import io.craton.hsm.crypto.engine.EncryptionLimit;
 import io.craton.hsm.crypto.engine.Operations;
 import io.craton.hsm.crypto.memory.SecretMemory;
 import io.craton.hsm.crypto.random.Generators;
@@ -52,7 +51,6 @@ public record BreakableModule(ModuleGate gate, CryptoModule module) {
                         policy,
                         tests,
                         secrets,
-                        EncryptionLimit.NONE,
                         Operations.MAX_BUFFERED_BYTES,
                         clock));
     }

@@ -8,7 +8,6 @@ import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.secret.Secret;
-import io.craton.hsm.core.token.EncryptionLedger;
 import io.craton.hsm.crypto.backend.OctetKey;
 import java.security.GeneralSecurityException;
 import java.security.InvalidParameterException;
@@ -30,15 +29,13 @@ public final class Operations {
 
     private final Backends backends;
     private final Admission admission;
-    private final EncryptionLimit limit;
     private final int maxBufferedBytes;
     private final ThreadLocal<Map<Hash, MessageDigest>> digests =
             ThreadLocal.withInitial(() -> new EnumMap<>(Hash.class));
 
-    public Operations(Backends backends, MechanismPolicy policy, EncryptionLimit limit, int maxBufferedBytes) {
+    public Operations(Backends backends, MechanismPolicy policy, int maxBufferedBytes) {
         this.backends = backends;
         this.admission = new Admission(policy);
-        this.limit = limit;
         this.maxBufferedBytes = maxBufferedBytes;
     }
 
@@ -184,10 +181,6 @@ public final class Operations {
             return Outcome.refused(refusal);
         }
         try {
-            Fault exhausted = countEncryption(key, mechanism, operation);
-            if (exhausted != null) {
-                return Outcome.refused(exhausted);
-            }
             IdleEngines.Entry taken = IdleEngines.take(backends, key, mechanism, operation);
             Outcome<T> outcome = use.of(kind.cast(taken.engine()));
             // Not after an exception, which leaves the engine in an unknown state.
@@ -205,12 +198,6 @@ public final class Operations {
         return backends.have(mechanism)
                 ? admission.refusal(key, mechanism, operation, parameters)
                 : Fault.MECHANISM_INVALID;
-    }
-
-    private @Nullable Fault countEncryption(UsableKey key, Mechanism mechanism, Operation operation) {
-        return EncryptionLedger.isCounted(operation, mechanism) && !key.isExternal()
-                ? key.allowance(limit).take()
-                : null;
     }
 
     public Outcome<byte[]> digest(Mechanism mechanism, byte[] data, int offset, int length) {
@@ -250,9 +237,6 @@ public final class Operations {
             }
             Objects.requireNonNull(key, "this operation needs a key");
             Fault refusal = admission.refusal(key, mechanism, operation, parameters);
-            if (refusal == null) {
-                refusal = countEncryption(key, mechanism, operation);
-            }
             return refusal == null
                     ? Outcome.done(new GuardedOperation(mechanism, key, stream(operation, mechanism, parameters, key)))
                     : Outcome.refused(refusal);

@@ -4,12 +4,10 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.crypto.backend.Backend;
 import io.craton.hsm.crypto.backend.OctetKey;
-import io.craton.hsm.crypto.memory.SecretBackedKey;
 import java.security.Key;
 import java.util.Set;
 import javax.security.auth.DestroyFailedException;
 import javax.security.auth.Destroyable;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,8 +24,6 @@ public final class UsableKey implements AutoCloseable {
     private final Key key;
     private final int bits;
     private final Set<UsableKey> open;
-
-    private volatile EncryptionLimit.@Nullable Allowance allowance;
 
     private volatile boolean closed;
 
@@ -84,16 +80,6 @@ public final class UsableKey implements AutoCloseable {
     /** {@link #bits}, rounded up to bytes. */
     public int bytes() {
         return (bits + 7) / 8;
-    }
-
-    /** The remaining AES-GCM encryptions of a secret key. */
-    EncryptionLimit.Allowance allowance(EncryptionLimit limit) {
-        EncryptionLimit.Allowance known = allowance;
-        if (known == null) {
-            known = limit.of(((SecretBackedKey) key).secret());
-            allowance = known;
-        }
-        return known;
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.crypto.backend.Backend;
 import io.craton.hsm.crypto.engine.Backends;
-import io.craton.hsm.crypto.engine.EncryptionLimit;
 import io.craton.hsm.crypto.engine.KeyLoader;
 import io.craton.hsm.crypto.engine.Operations;
 import io.craton.hsm.crypto.memory.SecretMemory;
@@ -54,8 +53,7 @@ public record KnownAnswer(
             return new Candidate(
                     alone,
                     new KeyLoader(alone, secrets),
-                    new Operations(
-                            alone, MechanismPolicy.STANDARD, EncryptionLimit.NONE, Operations.MAX_BUFFERED_BYTES),
+                    new Operations(alone, MechanismPolicy.STANDARD, Operations.MAX_BUFFERED_BYTES),
                     secrets);
         }
 
