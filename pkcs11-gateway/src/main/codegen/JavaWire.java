@@ -27,6 +27,7 @@ final class JavaWire {
                 // Generated from wire.schema. Do not edit.
                 package %s;
 
+                import io.craton.hsm.core.Slice;
                 import java.util.List;
 
                 """.formatted(WireGenerator.PACKAGE);
@@ -51,7 +52,8 @@ final class JavaWire {
                 .collect(Collectors.joining(", "));
         out.append("\n    /** Whether there is a message of that number. */\n");
         out.append("    public static boolean hasMessage(int type) {\n        return switch (type) {\n");
-        out.append("            case %s -> true;\n            default -> false;\n        };\n    }\n".formatted(numbers));
+        out.append(
+                "            case %s -> true;\n            default -> false;\n        };\n    }\n".formatted(numbers));
         for (Schema.Struct struct : schema.structs()) {
             out.append("\n").append(record(struct.name(), struct.fields(), "", null));
         }

@@ -2,6 +2,7 @@ package io.craton.hsm.gateway;
 
 import io.craton.hsm.auth.application.Admission;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.hsm.ApplicationTicket;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.ApplicationId;
@@ -10,7 +11,6 @@ import io.craton.hsm.gateway.wire.MalformedFrameException;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.ReplyHeader;
 import io.craton.hsm.gateway.wire.Request;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.util.function.LongFunction;
 

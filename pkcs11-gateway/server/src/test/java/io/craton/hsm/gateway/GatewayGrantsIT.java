@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.auth.application.AdmissionControl;
 import io.craton.hsm.auth.application.AllowList;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
@@ -19,7 +20,6 @@ import io.craton.hsm.gateway.wire.Cku;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.ReplyHeader;
 import io.craton.hsm.gateway.wire.Request;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.auth.application.AdmissionControl;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.core.time.TimeOfDay;
@@ -17,7 +18,6 @@ import io.craton.hsm.gateway.wire.Ckm;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.Request;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,6 +2,7 @@ package io.craton.hsm.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -23,7 +24,6 @@ import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Cku;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.Request;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import io.craton.hsm.gateway.wire.WireWriter;
 import java.io.IOException;

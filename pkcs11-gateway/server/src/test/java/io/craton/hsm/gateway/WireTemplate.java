@@ -1,6 +1,6 @@
 package io.craton.hsm.gateway;
 
-import io.craton.hsm.gateway.wire.Slice;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

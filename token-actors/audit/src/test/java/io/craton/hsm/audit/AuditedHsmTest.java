@@ -3,6 +3,7 @@ package io.craton.hsm.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.audit.Act;
@@ -23,7 +24,6 @@ import io.craton.hsm.core.hsm.CallNames;
 import io.craton.hsm.core.hsm.EncapsulatedKey;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
@@ -220,7 +220,7 @@ class AuditedHsmTest {
                 Map.entry(
                         MechanismParameters.Password.class,
                         new MechanismParameters.Password(Hash.SHA_256, Octets.EMPTY, 1)),
-                Map.entry(Input.class, Input.of(new byte[1])),
+                Map.entry(Slice.class, Slice.of(new byte[1])),
                 Map.entry(Call.class, CALL),
                 Map.entry(ApplicationId.class, APPLICATION),
                 Map.entry(ApplicationTicket.class, new ApplicationTicket(APPLICATION, Octets.EMPTY)),
@@ -482,7 +482,7 @@ class AuditedHsmTest {
     void omitsOnlyKeyUsesWhenConfigured() {
         keyUses = KeyUses.LEFT_OUT;
         OperationSpec use = new OperationSpec(Mechanism.ECDSA, MechanismParameters.None.NONE, KEY);
-        assertThat(audited().ask(CALL, new HsmRequest.Sign(SESSION, use, Input.of(new byte[1]))))
+        assertThat(audited().ask(CALL, new HsmRequest.Sign(SESSION, use, Slice.of(new byte[1]))))
                 .isEqualTo(next);
         assertThat(trail.entries).isEmpty();
         audited().ask(CALL, new HsmRequest.DestroyObject(SESSION, KEY));
@@ -525,7 +525,7 @@ class AuditedHsmTest {
         audited().ask(call, new HsmRequest.FinishOperation(SESSION, 1));
         call.indicator().note(false);
         next = Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED, ModeRefusal.KEY_NOT_OF_APPROVED_MODE);
-        audited().ask(call, new HsmRequest.Sign(SESSION, signing, Input.of(new byte[1])));
+        audited().ask(call, new HsmRequest.Sign(SESSION, signing, Slice.of(new byte[1])));
 
         assertThat(trail.entries).extracting(entry -> entry.act().approved()).containsExactly(true, false);
         assertThat(trail.entries.getLast().act().details()).contains(Act.detail("mode", "key-not-of-approved-mode"));

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
@@ -86,7 +86,7 @@ class RecordNamesTest {
 
     private AuditRecord sign(ObjectHandle key) {
         OperationSpec use = new OperationSpec(Mechanism.AES_CMAC, MechanismParameters.None.NONE, key);
-        var _ = ask(new HsmRequest.Sign(session, use, Input.of(new byte[16])));
+        var _ = ask(new HsmRequest.Sign(session, use, Slice.of(new byte[16])));
         return latest();
     }
 

@@ -1,13 +1,13 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.EncapsulatedKey;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -135,7 +135,7 @@ public final class KeyEstablishment {
         return operations.withChosen(name, version -> {
             VersionInUse key = operations.inUse(name, version, Operation.ENCRYPT, Purpose.DATA_WRAPPING);
             byte[] wrapped =
-                    key.ask(wrapping(key), (session, use) -> new HsmRequest.Encrypt(session, use, Input.of(value)));
+                    key.ask(wrapping(key), (session, use) -> new HsmRequest.Encrypt(session, use, Slice.of(value)));
             return new Result(key.number(), key.scheme().mechanism(), Octets.wrap(wrapped));
         });
     }
@@ -145,7 +145,7 @@ public final class KeyEstablishment {
         KeyOperations.checkLength("wrapped key", wrapped, MAX_DATA_KEY_BYTES + Long.BYTES);
         VersionInUse key =
                 operations.inUse(name, operations.version(name, version), Operation.DECRYPT, Purpose.DATA_WRAPPING);
-        return key.ask(wrapping(key), (session, use) -> new HsmRequest.Decrypt(session, use, Input.of(wrapped)));
+        return key.ask(wrapping(key), (session, use) -> new HsmRequest.Decrypt(session, use, Slice.of(wrapped)));
     }
 
     /**

@@ -2,12 +2,12 @@ package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -243,7 +243,7 @@ public final class KeyOperations {
                             : key.scheme()
                                     .parameters(
                                             Octets.wrap(new byte[key.scheme().ivBytes()]), aad),
-                    (session, use) -> new HsmRequest.Encrypt(session, use, Input.of(plaintext)));
+                    (session, use) -> new HsmRequest.Encrypt(session, use, Slice.of(plaintext)));
             return new Result(version.number(), key.scheme().mechanism(), Octets.wrap(ciphertext));
         });
     }
@@ -261,7 +261,7 @@ public final class KeyOperations {
         if (ciphertext.length < ivBytes) {
             throw VersionInUse.undecryptable();
         }
-        Input encrypted = Input.of(ciphertext, ivBytes, ciphertext.length - ivBytes);
+        Slice encrypted = Slice.of(ciphertext, ivBytes, ciphertext.length - ivBytes);
         return key.ask(
                 key.scheme().parameters(Octets.copyOf(ciphertext, 0, ivBytes), Octets.copyOf(associatedData)),
                 (session, use) -> new HsmRequest.Decrypt(session, use, encrypted));
@@ -288,7 +288,7 @@ public final class KeyOperations {
         Mechanism mechanism = Scheme.digestWith(hash)
                 .orElseThrow(() -> Refusal.of(
                         Fault.MECHANISM_INVALID, "The token has no digest with " + hash.standardName() + "."));
-        return keys.token().inSession(session -> new HsmRequest.Digest(session, mechanism, Input.of(data)));
+        return keys.token().inSession(session -> new HsmRequest.Digest(session, mechanism, Slice.of(data)));
     }
 
     /** Every 64 KiB count as one operation against the caller's rate. */

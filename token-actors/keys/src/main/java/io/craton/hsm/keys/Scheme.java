@@ -1,9 +1,9 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -196,9 +196,9 @@ public record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) 
      *
      * @throws Refusal if a digest does not have the length of the hash
      */
-    Input toBeSigned(byte[] data) {
+    Slice toBeSigned(byte[] data) {
         if (purpose != Purpose.DIGEST_SIGNATURE) {
-            return Input.of(data);
+            return Slice.of(data);
         }
         Hash applied = hash.orElseThrow();
         if (data.length != applied.bytes()) {
@@ -207,7 +207,7 @@ public record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) 
                     "A " + applied.standardName() + " digest has " + applied.bytes() + " bytes, but this one has "
                             + data.length + ". Name the hash that made it.");
         }
-        return Input.of(mechanism.algorithm() == Algorithm.RSA_PKCS1 ? digestInfo(applied, data) : data);
+        return Slice.of(mechanism.algorithm() == Algorithm.RSA_PKCS1 ? digestInfo(applied, data) : data);
     }
 
     /** RFC 8017, section 9.2. */

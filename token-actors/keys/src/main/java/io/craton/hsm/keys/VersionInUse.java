@@ -2,6 +2,7 @@ package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.MissingRight;
@@ -11,7 +12,6 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -124,7 +124,7 @@ public final class VersionInUse {
 
     public byte[] sign(byte[] data) {
         KeyOperations.checkLength("message", data, KeyOperations.MAX_DATA_BYTES);
-        Input input = scheme.toBeSigned(data);
+        Slice input = scheme.toBeSigned(data);
         SignatureFormat format = new SignatureFormat(scheme, attributes, choice);
         return format.encoded(ask(format.toSign(), (session, use) -> new HsmRequest.Sign(session, use, input)));
     }
@@ -133,7 +133,7 @@ public final class VersionInUse {
     public boolean verify(byte[] data, byte[] signature) {
         KeyOperations.checkLength("message", data, KeyOperations.MAX_DATA_BYTES);
         KeyOperations.checkLength("signature", signature, KeyOperations.MAX_DATA_BYTES);
-        Input input = scheme.toBeSigned(data);
+        Slice input = scheme.toBeSigned(data);
         SignatureFormat format = new SignatureFormat(scheme, attributes, choice);
         byte[] decoded = format.decoded(signature);
         try {

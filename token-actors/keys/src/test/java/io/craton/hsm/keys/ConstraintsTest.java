@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.actors.edge.FakeCluster;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
@@ -93,7 +93,7 @@ class ConstraintsTest {
     private byte[] encrypt(ObjectHandle key) {
         OperationSpec use =
                 new OperationSpec(Mechanism.AES_GCM, new MechanismParameters.GcmNewIv(Octets.copyOf(DATA), 128), key);
-        return other.token().inSession(session -> new HsmRequest.Encrypt(session, use, Input.of(DATA)));
+        return other.token().inSession(session -> new HsmRequest.Encrypt(session, use, Slice.of(DATA)));
     }
 
     private byte[] decrypt(byte[] ciphertext) {

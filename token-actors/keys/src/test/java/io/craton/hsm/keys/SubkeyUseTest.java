@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
@@ -14,7 +15,6 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -97,7 +97,7 @@ class SubkeyUseTest {
             OperationSpec direct = new OperationSpec(Mechanism.AES_GCM, GCM, handle);
             OperationSpec derivation =
                     new OperationSpec(Mechanism.SHA256_KEY_DERIVATION, MechanismParameters.None.NONE, handle);
-            assertNotPermitted(it -> new HsmRequest.Encrypt(it, direct, Input.of(MESSAGE)));
+            assertNotPermitted(it -> new HsmRequest.Encrypt(it, direct, Slice.of(MESSAGE)));
             assertNotPermitted(it -> new HsmRequest.DeriveKey(it, derivation, sessionObject()));
             keys.token().inSession(it -> new HsmRequest.BeginOperation(it, handle.value(), Operation.DIGEST, hashing));
             assertNotPermitted(it -> new HsmRequest.DigestKey(it, handle.value(), handle));
@@ -116,7 +116,7 @@ class SubkeyUseTest {
                 derived,
                 generate("rows", "aes", DERIVED).main().handle());
 
-        assertNotPermitted(it -> new HsmRequest.Encrypt(it, plain, Input.of(MESSAGE)));
+        assertNotPermitted(it -> new HsmRequest.Encrypt(it, plain, Slice.of(MESSAGE)));
         assertThatThrownBy(() ->
                         keys.token().inSession(it -> new HsmRequest.BeginOperation(it, 1, Operation.ENCRYPT, rows)))
                 .hasMessageContaining(Fault.MECHANISM_PARAM_INVALID.name());
@@ -187,7 +187,7 @@ class SubkeyUseTest {
 
         OperationSpec sha512 = new OperationSpec(Mechanism.SHA512, MechanismParameters.None.NONE, OperationSpec.NO_KEY);
         keys.token().inSession(it -> new HsmRequest.BeginOperation(it, 1, Operation.DIGEST, sha512));
-        keys.token().inSession(it -> new HsmRequest.UpdateOperation(it, 1, Input.of(label)));
+        keys.token().inSession(it -> new HsmRequest.UpdateOperation(it, 1, Slice.of(label)));
         assertThatThrownBy(() -> keys.token().inSession(it -> new HsmRequest.DigestKey(it, 1, key)))
                 .hasMessageContaining(Fault.KEY_SIZE_RANGE.name());
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.hsm;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Outcome.Unit;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
@@ -24,7 +25,7 @@ import java.util.Optional;
  * and {@link RequestDescription} has a row for it.
  *
  * <p>A request owns its secrets and templates, and {@link #close} wipes them. PINs and key material travel only as
- * {@link Secret} or inside a {@link Template}, and data as {@link Input}, so {@code toString} never prints them.
+ * {@link Secret} or inside a {@link Template}, and data as {@link Slice}, so {@code toString} never prints them.
  *
  * @param <R> the result of a successful request
  */
@@ -378,23 +379,23 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
 
     // Single-part operations
 
-    record Sign(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]>, WithKey {}
+    record Sign(SessionHandle session, OperationSpec use, Slice data) implements HsmRequest<byte[]>, WithKey {}
 
-    record Verify(SessionHandle session, OperationSpec use, Input data, byte[] signature)
+    record Verify(SessionHandle session, OperationSpec use, Slice data, byte[] signature)
             implements HsmRequest<Unit>, WithKey {}
 
     /** Returns a signature that contains the data. */
-    record SignRecover(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]>, WithKey {}
+    record SignRecover(SessionHandle session, OperationSpec use, Slice data) implements HsmRequest<byte[]>, WithKey {}
 
     /** Returns the data that a signature contains. */
-    record VerifyRecover(SessionHandle session, OperationSpec use, Input signature)
+    record VerifyRecover(SessionHandle session, OperationSpec use, Slice signature)
             implements HsmRequest<byte[]>, WithKey {}
 
-    record Encrypt(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]>, WithKey {}
+    record Encrypt(SessionHandle session, OperationSpec use, Slice data) implements HsmRequest<byte[]>, WithKey {}
 
-    record Decrypt(SessionHandle session, OperationSpec use, Input data) implements HsmRequest<byte[]>, WithKey {}
+    record Decrypt(SessionHandle session, OperationSpec use, Slice data) implements HsmRequest<byte[]>, WithKey {}
 
-    record Digest(SessionHandle session, Mechanism mechanism, Input data) implements HsmRequest<byte[]> {}
+    record Digest(SessionHandle session, Mechanism mechanism, Slice data) implements HsmRequest<byte[]> {}
 
     /** Returns {@code length} random bytes, at most 64 KiB. */
     record GenerateRandom(SessionHandle session, int length) implements HsmRequest<byte[]> {}
@@ -408,7 +409,7 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
     record BeginOperation(SessionHandle session, long operationNumber, Operation operation, OperationSpec use)
             implements HsmRequest<Unit>, WithKey {}
 
-    record UpdateOperation(SessionHandle session, long operationNumber, Input data)
+    record UpdateOperation(SessionHandle session, long operationNumber, Slice data)
             implements HsmRequest<byte[]>, Continuing {}
 
     /**

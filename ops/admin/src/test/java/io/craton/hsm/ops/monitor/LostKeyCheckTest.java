@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.SoftHsm;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.device.Arrangement;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -141,7 +141,7 @@ class LostKeyCheckTest {
     private boolean signs(String key) {
         OperationSpec use = new OperationSpec(
                 Mechanism.ECDSA, MechanismParameters.None.NONE, new ObjectHandle(Long.parseLong(key)));
-        return keys.ask(session -> new HsmRequest.Sign(session, use, Input.of(new byte[32])))
+        return keys.ask(session -> new HsmRequest.Sign(session, use, Slice.of(new byte[32])))
                 .isDone();
     }
 

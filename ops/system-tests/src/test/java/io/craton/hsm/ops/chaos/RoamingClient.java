@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.chaos;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.gateway.wire.Cka;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Cks;
 import io.craton.hsm.gateway.wire.Cku;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.Request;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import io.craton.hsm.ops.chaos.Observation.Act;
 import io.craton.hsm.ops.chaos.Observation.Result;

@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.cluster;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Frames;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.ReplyHeader;
 import io.craton.hsm.gateway.wire.Request;
 import io.craton.hsm.gateway.wire.RequestHeader;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import io.craton.hsm.gateway.wire.WireReader;
 import io.craton.hsm.gateway.wire.WireWriter;

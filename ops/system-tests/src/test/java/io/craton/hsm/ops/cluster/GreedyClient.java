@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.gateway.wire.Cka;
 import io.craton.hsm.gateway.wire.Ckm;
 import io.craton.hsm.gateway.wire.Cko;
@@ -12,7 +13,6 @@ import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.ReplyHeader;
 import io.craton.hsm.gateway.wire.Request;
 import io.craton.hsm.gateway.wire.RequestHeader;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import io.craton.hsm.gateway.wire.WireReader;
 import io.craton.hsm.gateway.wire.WireWriter;

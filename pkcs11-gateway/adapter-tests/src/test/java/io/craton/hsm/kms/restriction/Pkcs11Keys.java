@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.esotericsoftware.kryo.io.Output;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
@@ -67,13 +67,13 @@ record Pkcs11Keys(LoggedInSession session, OperatorKeys directory) implements Ke
         ObjectHandle key = handle(name, version);
         OperationSpec use =
                 new OperationSpec(Mechanism.AES_GCM, new MechanismParameters.GcmNewIv(Octets.EMPTY, TAG_BITS), key);
-        byte[] made = session.ask(it -> new HsmRequest.Encrypt(it, use, Input.of(DATA)));
+        byte[] made = session.ask(it -> new HsmRequest.Encrypt(it, use, Slice.of(DATA)));
         OperationSpec back = new OperationSpec(
                 Mechanism.AES_GCM,
                 new MechanismParameters.Gcm(Octets.copyOf(made, 0, IV_BYTES), Octets.EMPTY, TAG_BITS),
                 key);
         return _ -> {
-            Input ciphertext = Input.of(Arrays.copyOfRange(made, IV_BYTES, made.length));
+            Slice ciphertext = Slice.of(Arrays.copyOfRange(made, IV_BYTES, made.length));
             byte[] plaintext = session.ask(it -> new HsmRequest.Decrypt(it, back, ciphertext));
             assertThat(plaintext).isEqualTo(DATA);
         };
@@ -83,7 +83,7 @@ record Pkcs11Keys(LoggedInSession session, OperatorKeys directory) implements Ke
     public void encryptWithCbc(String name) {
         OperationSpec use = new OperationSpec(
                 Mechanism.AES_CBC, new MechanismParameters.Iv(Octets.wrap(new byte[16])), handle(name, CURRENT));
-        session.ask(it -> new HsmRequest.Encrypt(it, use, Input.of(DATA)));
+        session.ask(it -> new HsmRequest.Encrypt(it, use, Slice.of(DATA)));
     }
 
     @Override
@@ -91,8 +91,8 @@ record Pkcs11Keys(LoggedInSession session, OperatorKeys directory) implements Ke
         Key.Version pair = directory.version(name, CURRENT);
         ObjectHandle publicKey =
                 pair.first(ObjectClass.PUBLIC_KEY).orElseThrow().handle();
-        byte[] signature = session.ask(it -> new HsmRequest.Sign(it, ecdsa(pair.handle()), Input.of(DATA)));
-        return _ -> session.ask(it -> new HsmRequest.Verify(it, ecdsa(publicKey), Input.of(DATA), signature));
+        byte[] signature = session.ask(it -> new HsmRequest.Sign(it, ecdsa(pair.handle()), Slice.of(DATA)));
+        return _ -> session.ask(it -> new HsmRequest.Verify(it, ecdsa(publicKey), Slice.of(DATA), signature));
     }
 
     private static OperationSpec ecdsa(ObjectHandle key) {

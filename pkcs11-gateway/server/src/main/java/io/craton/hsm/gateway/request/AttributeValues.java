@@ -1,6 +1,7 @@
 package io.craton.hsm.gateway.request;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -13,7 +14,6 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.gateway.wire.Ck;
 import io.craton.hsm.gateway.wire.Cka;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

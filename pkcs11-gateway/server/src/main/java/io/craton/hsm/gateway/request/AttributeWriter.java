@@ -1,10 +1,10 @@
 package io.craton.hsm.gateway.request;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.secret.Secret;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package io.craton.hsm.gateway.request;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -17,7 +18,6 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.gateway.wire.Cko;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.Request;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 
 /** Key management requests (PKCS#11 3.2, section 5.18). Thread-safe. */

@@ -1,5 +1,6 @@
 package io.craton.hsm.gateway.request;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.object.AttributeType;
@@ -7,7 +8,6 @@ import io.craton.hsm.core.object.AttributeType.Kind;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.gateway.wire.MalformedFrameException;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import io.craton.hsm.gateway.wire.WireReader;
 import io.craton.hsm.gateway.wire.WireWriter;

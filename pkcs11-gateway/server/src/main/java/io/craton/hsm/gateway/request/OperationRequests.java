@@ -1,11 +1,11 @@
 package io.craton.hsm.gateway.request;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -14,7 +14,6 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.Request;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +33,8 @@ final class OperationRequests {
 
     Outcome<Reply> sign(Call call, Request.Sign request) {
         return use(request.mechanism(), request.key(), request.use())
-                .flatMap(use -> hsm.ask(
-                        call, new HsmRequest.Sign(new SessionHandle(request.session()), use, input(request.data()))))
+                .flatMap(use ->
+                        hsm.ask(call, new HsmRequest.Sign(new SessionHandle(request.session()), use, request.data())))
                 .map(signature -> new Reply.Sign(Slice.of(signature)));
     }
 
@@ -46,7 +45,7 @@ final class OperationRequests {
                         new HsmRequest.Verify(
                                 new SessionHandle(request.session()),
                                 use,
-                                input(request.data()),
+                                request.data(),
                                 request.signature().copy())))
                 .map(_ -> new Reply.Verify());
     }
@@ -54,8 +53,7 @@ final class OperationRequests {
     Outcome<Reply> signRecoverably(Call call, Request.SignRecover request) {
         return use(request.mechanism(), request.key(), request.use())
                 .flatMap(use -> hsm.ask(
-                        call,
-                        new HsmRequest.SignRecover(new SessionHandle(request.session()), use, input(request.data()))))
+                        call, new HsmRequest.SignRecover(new SessionHandle(request.session()), use, request.data())))
                 .map(signature -> new Reply.SignRecover(Slice.of(signature)));
     }
 
@@ -63,22 +61,21 @@ final class OperationRequests {
         return use(request.mechanism(), request.key())
                 .flatMap(use -> hsm.ask(
                         call,
-                        new HsmRequest.VerifyRecover(
-                                new SessionHandle(request.session()), use, input(request.signature()))))
+                        new HsmRequest.VerifyRecover(new SessionHandle(request.session()), use, request.signature())))
                 .map(data -> new Reply.VerifyRecover(Slice.of(data)));
     }
 
     Outcome<Reply> encrypt(Call call, Request.Encrypt request) {
         return use(request.mechanism(), request.key())
                 .flatMap(use -> hsm.ask(
-                        call, new HsmRequest.Encrypt(new SessionHandle(request.session()), use, input(request.data()))))
+                        call, new HsmRequest.Encrypt(new SessionHandle(request.session()), use, request.data())))
                 .map(encrypted -> new Reply.Encrypt(Slice.of(encrypted)));
     }
 
     Outcome<Reply> decrypt(Call call, Request.Decrypt request) {
         return use(request.mechanism(), request.key(), request.use())
                 .flatMap(use -> hsm.ask(
-                        call, new HsmRequest.Decrypt(new SessionHandle(request.session()), use, input(request.data()))))
+                        call, new HsmRequest.Decrypt(new SessionHandle(request.session()), use, request.data())))
                 .map(plain -> new Reply.Decrypt(Slice.of(plain)));
     }
 
@@ -86,8 +83,7 @@ final class OperationRequests {
         return MechanismReader.read(request.mechanism())
                 .flatMap(use -> hsm.ask(
                         call,
-                        new HsmRequest.Digest(
-                                new SessionHandle(request.session()), use.mechanism(), input(request.data()))))
+                        new HsmRequest.Digest(new SessionHandle(request.session()), use.mechanism(), request.data())))
                 .map(digest -> new Reply.Digest(Slice.of(digest)));
     }
 
@@ -136,10 +132,6 @@ final class OperationRequests {
                 .map(read -> new OperationSpec(read.mechanism(), read.parameters(), new ObjectHandle(key), given));
     }
 
-    private static Input input(Slice data) {
-        return Input.of(data.array(), data.offset(), data.length());
-    }
-
     private static @Nullable Operation operation(int kind) {
         return switch (kind) {
             case Wire.OPERATION_ENCRYPT -> Operation.ENCRYPT;
@@ -155,7 +147,7 @@ final class OperationRequests {
         return hsm.ask(
                         call,
                         new HsmRequest.UpdateOperation(
-                                new SessionHandle(request.session()), request.operation(), input(request.data())))
+                                new SessionHandle(request.session()), request.operation(), request.data()))
                 .map(output -> new Reply.OperationUpdate(Slice.of(output)));
     }
 

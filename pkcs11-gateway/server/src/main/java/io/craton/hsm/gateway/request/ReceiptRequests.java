@@ -1,5 +1,6 @@
 package io.craton.hsm.gateway.request;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
@@ -10,7 +11,6 @@ import io.craton.hsm.core.session.Receipt;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.Request;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.util.List;
 import java.util.Optional;

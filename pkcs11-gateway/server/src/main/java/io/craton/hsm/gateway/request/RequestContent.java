@@ -2,10 +2,10 @@ package io.craton.hsm.gateway.request;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.gateway.wire.Ckm;
 import io.craton.hsm.gateway.wire.Request;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

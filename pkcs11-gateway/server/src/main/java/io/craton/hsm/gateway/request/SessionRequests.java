@@ -1,5 +1,6 @@
 package io.craton.hsm.gateway.request;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -15,7 +16,6 @@ import io.craton.hsm.gateway.wire.Cks;
 import io.craton.hsm.gateway.wire.Cku;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.Request;
-import io.craton.hsm.gateway.wire.Slice;
 
 /** Requests about sessions, logins and PINs (PKCS#11 3.2, sections 5.5.7 to 5.6). Thread-safe. */
 final class SessionRequests {

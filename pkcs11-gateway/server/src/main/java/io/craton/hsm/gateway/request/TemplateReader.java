@@ -1,5 +1,6 @@
 package io.craton.hsm.gateway.request;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.mechanism.ParameterSet;
@@ -12,7 +13,6 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.gateway.wire.Cka;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.util.Arrays;
 import java.util.EnumMap;

@@ -1,5 +1,6 @@
 package io.craton.hsm.gateway.wire;
 
+import io.craton.hsm.core.Slice;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;

@@ -3,6 +3,7 @@ package io.craton.hsm.gateway.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.mechanism.Hash;
@@ -14,7 +15,6 @@ import io.craton.hsm.gateway.wire.Ckf;
 import io.craton.hsm.gateway.wire.Ckg;
 import io.craton.hsm.gateway.wire.Ckh;
 import io.craton.hsm.gateway.wire.Ckm;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import io.craton.hsm.gateway.wire.WireWriter;
 import java.util.Arrays;

@@ -2,11 +2,11 @@ package io.craton.hsm.gateway.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.gateway.wire.Cka;
 import io.craton.hsm.gateway.wire.Ckm;
 import io.craton.hsm.gateway.wire.Cku;
 import io.craton.hsm.gateway.wire.Request;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

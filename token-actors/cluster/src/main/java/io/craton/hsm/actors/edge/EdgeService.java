@@ -19,6 +19,7 @@ import io.craton.hsm.actors.edge.session.SessionParking;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.DeviceHealth;
 import io.craton.hsm.core.fault.Fault;
@@ -27,7 +28,6 @@ import io.craton.hsm.core.hsm.ApplicationTicket;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
@@ -295,7 +295,7 @@ final class EdgeService implements HsmService {
                 : Outcome.refused(Fault.ATTRIBUTE_READ_ONLY);
     }
 
-    private Outcome<byte[]> sign(Call call, SessionHandle session, OperationSpec use, Input data) {
+    private Outcome<byte[]> sign(Call call, SessionHandle session, OperationSpec use, Slice data) {
         return this.data.withKey(
                 call,
                 session,
@@ -306,7 +306,7 @@ final class EdgeService implements HsmService {
     }
 
     private Outcome<Outcome.Unit> verify(
-            Call call, SessionHandle session, OperationSpec use, Input data, byte[] signature) {
+            Call call, SessionHandle session, OperationSpec use, Slice data, byte[] signature) {
         return this.data.withKey(
                 call,
                 session,
@@ -316,7 +316,7 @@ final class EdgeService implements HsmService {
                         key.verify(use.mechanism(), parameters, data.array(), data.offset(), data.length(), signature));
     }
 
-    private Outcome<byte[]> signRecover(Call call, SessionHandle session, OperationSpec use, Input data) {
+    private Outcome<byte[]> signRecover(Call call, SessionHandle session, OperationSpec use, Slice data) {
         return this.data.withKey(
                 call,
                 session,
@@ -327,7 +327,7 @@ final class EdgeService implements HsmService {
                         key.signRecoverably(use.mechanism(), parameters, data.array(), data.offset(), data.length()));
     }
 
-    private Outcome<byte[]> verifyRecover(Call call, SessionHandle session, OperationSpec use, Input signature) {
+    private Outcome<byte[]> verifyRecover(Call call, SessionHandle session, OperationSpec use, Slice signature) {
         return this.data.withKey(
                 call,
                 session,
@@ -337,7 +337,7 @@ final class EdgeService implements HsmService {
                         use.mechanism(), use.parameters(), signature.array(), signature.offset(), signature.length()));
     }
 
-    private Outcome<byte[]> encrypt(Call call, SessionHandle session, OperationSpec use, Input data) {
+    private Outcome<byte[]> encrypt(Call call, SessionHandle session, OperationSpec use, Slice data) {
         return this.data.protecting(
                 call,
                 session,
@@ -348,7 +348,7 @@ final class EdgeService implements HsmService {
                         key.encrypt(use.mechanism(), parameters, data.array(), data.offset(), data.length()));
     }
 
-    private Outcome<byte[]> decrypt(Call call, SessionHandle session, OperationSpec use, Input data) {
+    private Outcome<byte[]> decrypt(Call call, SessionHandle session, OperationSpec use, Slice data) {
         return this.data.withKey(
                 call,
                 session,

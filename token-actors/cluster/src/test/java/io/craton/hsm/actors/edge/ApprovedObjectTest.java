@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Reason;
@@ -16,7 +17,6 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.IndicatorMark;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
@@ -152,7 +152,7 @@ class ApprovedObjectTest {
         OperationSpec encrypting = new OperationSpec(
                 Mechanism.AES_CBC_PAD, new MechanismParameters.Iv(Octets.wrap(new byte[16])), foreign);
         assertRefused(
-                hsm.ask(call, new HsmRequest.Encrypt(session, encrypting, Input.of(new byte[16]))),
+                hsm.ask(call, new HsmRequest.Encrypt(session, encrypting, Slice.of(new byte[16]))),
                 Fault.KEY_FUNCTION_NOT_PERMITTED);
         assertRefused(
                 hsm.ask(call, new HsmRequest.BeginOperation(session, 1, Operation.ENCRYPT, encrypting)),
@@ -177,7 +177,7 @@ class ApprovedObjectTest {
                         .at()
                         .ask(
                                 application.call(),
-                                new HsmRequest.Verify(session, verifying, Input.of(data), new byte[64])),
+                                new HsmRequest.Verify(session, verifying, Slice.of(data), new byte[64])),
                 Fault.SIGNATURE_INVALID);
     }
 
@@ -263,7 +263,7 @@ class ApprovedObjectTest {
         ObjectHandle key = generate(
                 Attributes.builder().put(AttributeType.SENSITIVE, false).put(AttributeType.EXTRACTABLE, true));
         ObjectHandle foreign = fromOutside(Attributes.builder());
-        Input data = Input.of(new byte[16]);
+        Slice data = Slice.of(new byte[16]);
         OperationSpec ownIv = new OperationSpec(
                 Mechanism.AES_GCM, new MechanismParameters.Gcm(Octets.wrap(new byte[12]), Octets.EMPTY, 128), key);
         OperationSpec cbc =
@@ -280,14 +280,14 @@ class ApprovedObjectTest {
         assertIndicator(true, new HsmRequest.UpdateOperation(session, 7, data));
         assertIndicator(false, new HsmRequest.FinishOperation(session, 8));
         assertIndicator(true, new HsmRequest.FinishOperation(session, 7));
-        assertIndicator(false, new HsmRequest.Encrypt(session, cbc, Input.of(new byte[1])));
+        assertIndicator(false, new HsmRequest.Encrypt(session, cbc, Slice.of(new byte[1])));
         assertIndicator(true, new HsmRequest.DestroyObject(session, key));
     }
 
     @Test
     void blamesTheModeOnlyForItsOwnRefusals() {
         ObjectHandle key = generate(Attributes.builder());
-        Input data = Input.of(new byte[16]);
+        Slice data = Slice.of(new byte[16]);
         assertThat(reasonOf(
                         new HsmRequest.Encrypt(session, new OperationSpec(Mechanism.AES_ECB, None.NONE, key), data)))
                 .contains(ModeRefusal.NOT_IN_APPROVED_MODE);
@@ -309,7 +309,7 @@ class ApprovedObjectTest {
                                 new HsmRequest.Encrypt(
                                         outside,
                                         new OperationSpec(Mechanism.AES_ECB, None.NONE, key),
-                                        Input.of(new byte[16]))))
+                                        Slice.of(new byte[16]))))
                 .isEqualTo(Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED, ModeRefusal.KEY_ONLY_FOR_APPROVED_MODE));
         assertThat(done(outsider.at()
                         .ask(

@@ -14,6 +14,7 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.Background;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.SoftHsm;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
@@ -28,7 +29,6 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
@@ -554,7 +554,7 @@ final class DeviceTokenTest {
         ObjectHandle key = user.ecPair(session, true).privateKey();
         stop = new Stop(0, Victim.ALL_CALLS);
         HsmRequest.Sign sign = new HsmRequest.Sign(
-                session, new OperationSpec(Mechanism.ECDSA, MechanismParameters.None.NONE, key), Input.of(DIGEST));
+                session, new OperationSpec(Mechanism.ECDSA, MechanismParameters.None.NONE, key), Slice.of(DIGEST));
         int permits = Devices.NONE.permits(DEVICE);
         List<CompletableFuture<Outcome<byte[]>>> hanging = Stream.generate(user::call)
                 .limit(permits + 1)
@@ -629,7 +629,7 @@ final class DeviceTokenTest {
                     new HsmRequest.Sign(
                             there,
                             new OperationSpec(Mechanism.ECDSA_SHA256, MechanismParameters.None.NONE, key),
-                            Input.of(DIGEST)),
+                            Slice.of(DIGEST)),
                     new HsmRequest.CreateObject(there, withValue(aes(false))),
                     new KeyRequest.Rotate(there, key, 1, 0, Staging.NEVER),
                     new KeyRequest.Change(KeyScope.of(there), key, new KeyChange.Destroy(true)))) {

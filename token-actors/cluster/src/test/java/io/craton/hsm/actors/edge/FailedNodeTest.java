@@ -4,12 +4,12 @@ import static io.craton.hsm.actors.edge.TestApplication.assertRefused;
 import static io.craton.hsm.actors.edge.TestApplication.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.TokenView.PinStanding;
@@ -121,6 +121,6 @@ class FailedNodeTest {
     private static Outcome<byte[]> feed(TestApplication application, SessionHandle session) {
         return application
                 .at()
-                .ask(application.call(), new HsmRequest.UpdateOperation(session, DIGEST, Input.of(DATA)));
+                .ask(application.call(), new HsmRequest.UpdateOperation(session, DIGEST, Slice.of(DATA)));
     }
 }

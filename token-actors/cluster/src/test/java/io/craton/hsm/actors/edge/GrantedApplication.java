@@ -4,6 +4,7 @@ import static io.craton.hsm.actors.edge.TestApplication.done;
 import static io.craton.hsm.actors.edge.TestApplication.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Grant;
@@ -12,7 +13,6 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -33,7 +33,7 @@ import java.util.UUID;
  * grants, {@code @} stands for a prefix that no other test uses.
  */
 final class GrantedApplication {
-    static final Input DATA = Input.of(new byte[32]);
+    static final Slice DATA = Slice.of(new byte[32]);
 
     final String name = UUID.randomUUID().toString();
     final SlotId slot;

@@ -9,13 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.access.ApplicationCounts;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Principal;
@@ -70,7 +70,7 @@ class GrantedRightsTest {
                         new HsmRequest.Decrypt(
                                 session,
                                 gcm(Octets.copyOf(sealed, 0, 12), cipher),
-                                Input.of(sealed, 12, sealed.length - 12)),
+                                Slice.of(sealed, 12, sealed.length - 12)),
                 Right.SIGN, app.mac(key),
                 Right.VERIFY, new HsmRequest.Verify(session, use(Mechanism.AES_CMAC, key), DATA, mac),
                 Right.DERIVE, hash(key(onlyFor(AttributeType.DERIVE))),
@@ -128,7 +128,7 @@ class GrantedRightsTest {
                         Template.of(privateKey.build()))))
                 .privateKey();
         IntFunction<HsmRequest.Sign> sign =
-                bytes -> new HsmRequest.Sign(session, use(Mechanism.RSA_PKCS, key), Input.of(new byte[bytes]));
+                bytes -> new HsmRequest.Sign(session, use(Mechanism.RSA_PKCS, key), Slice.of(new byte[bytes]));
         done(app.ask(sign.apply(84)));
 
         grantAllBut(Right.DECRYPT);

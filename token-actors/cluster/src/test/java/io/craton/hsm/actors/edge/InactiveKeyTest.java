@@ -7,11 +7,11 @@ import static io.craton.hsm.actors.edge.TestApplication.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -172,12 +172,12 @@ class InactiveKeyTest {
 
     private Outcome<?> verify(ObjectHandle key, byte[] mac, int bytes) {
         return keys.ask(
-                new HsmRequest.Verify(keys.session, truncated(key, bytes), Input.of(DATA), Arrays.copyOf(mac, bytes)));
+                new HsmRequest.Verify(keys.session, truncated(key, bytes), Slice.of(DATA), Arrays.copyOf(mac, bytes)));
     }
 
     private Outcome<?> decryptInCounterMode(ObjectHandle key) {
         MechanismParameters counter = new MechanismParameters.Counter(32, Octets.wrap(new byte[16]));
         return keys.ask(new HsmRequest.Decrypt(
-                keys.session, new OperationSpec(Mechanism.AES_CTR, counter, key), Input.of(DATA)));
+                keys.session, new OperationSpec(Mechanism.AES_CTR, counter, key), Slice.of(DATA)));
     }
 }

@@ -7,11 +7,11 @@ import static io.craton.hsm.actors.edge.TestApplication.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -226,7 +226,7 @@ class KeyDisclosureTest {
             all = all.flatMap(_ -> keys.ask(new HsmRequest.DigestKey(keys.session, 1, key)));
         }
         return all.flatMap(
-                        _ -> keys.ask(new HsmRequest.UpdateOperation(keys.session, 1, Input.of(new byte[dataBytes]))))
+                        _ -> keys.ask(new HsmRequest.UpdateOperation(keys.session, 1, Slice.of(new byte[dataBytes]))))
                 .flatMap(_ -> keys.ask(new HsmRequest.FinishOperation(keys.session, 1)));
     }
 

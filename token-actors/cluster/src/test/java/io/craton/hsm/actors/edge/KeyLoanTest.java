@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.TokenView.PinStanding;
@@ -82,16 +82,16 @@ class KeyLoanTest {
                 .ask(application.again(login), new HsmRequest.LoginForUse(session, key, 7, application.pin(USER_PIN))));
 
         Call signing = application.call();
-        done(application.at().ask(signing, new HsmRequest.Sign(session, use(key, 7), Input.of(DATA))));
+        done(application.at().ask(signing, new HsmRequest.Sign(session, use(key, 7), Slice.of(DATA))));
         cluster.leadElsewhereThan(cluster.consensus().leader());
         application.moveTo("n1");
         done(application
                 .at()
-                .ask(application.again(signing), new HsmRequest.Sign(session, use(key, 7), Input.of(DATA))));
+                .ask(application.again(signing), new HsmRequest.Sign(session, use(key, 7), Slice.of(DATA))));
         assertRefused(
                 application
                         .at()
-                        .ask(application.again(signing), new HsmRequest.Sign(session, use(key, 7), Input.of(OTHER))),
+                        .ask(application.again(signing), new HsmRequest.Sign(session, use(key, 7), Slice.of(OTHER))),
                 Fault.USER_NOT_LOGGED_IN);
         done(application
                 .at()
@@ -125,11 +125,11 @@ class KeyLoanTest {
         byte[] garbage = new byte[256];
         garbage[255] = 1;
         assertRefused(
-                application.at().ask(application.call(), new HsmRequest.Decrypt(session, use, Input.of(garbage))),
+                application.at().ask(application.call(), new HsmRequest.Decrypt(session, use, Slice.of(garbage))),
                 Fault.ENCRYPTED_DATA_INVALID);
         garbage[255] = 2;
         assertRefused(
-                application.at().ask(application.call(), new HsmRequest.Decrypt(session, use, Input.of(garbage))),
+                application.at().ask(application.call(), new HsmRequest.Decrypt(session, use, Slice.of(garbage))),
                 Fault.USER_NOT_LOGGED_IN);
     }
 
@@ -243,7 +243,7 @@ class KeyLoanTest {
     }
 
     private Outcome<byte[]> sign(ObjectHandle key, long use, byte[] data) {
-        return application.at().ask(application.call(), new HsmRequest.Sign(session, use(key, use), Input.of(data)));
+        return application.at().ask(application.call(), new HsmRequest.Sign(session, use(key, use), Slice.of(data)));
     }
 
     private Outcome<Outcome.Unit> begin(ObjectHandle key, long number, long use) {
@@ -256,12 +256,12 @@ class KeyLoanTest {
         return begin(key, number, use)
                 .flatMap(_ -> application
                         .at()
-                        .ask(application.call(), new HsmRequest.UpdateOperation(session, number, Input.of(data, 0, 4))))
+                        .ask(application.call(), new HsmRequest.UpdateOperation(session, number, Slice.of(data, 0, 4))))
                 .flatMap(_ -> application
                         .at()
                         .ask(
                                 application.call(),
-                                new HsmRequest.UpdateOperation(session, number, Input.of(data, 4, data.length - 4))))
+                                new HsmRequest.UpdateOperation(session, number, Slice.of(data, 4, data.length - 4))))
                 .flatMap(
                         _ -> application.at().ask(application.call(), new HsmRequest.FinishOperation(session, number)));
     }

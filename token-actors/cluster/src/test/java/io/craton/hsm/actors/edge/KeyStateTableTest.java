@@ -7,11 +7,11 @@ import static io.craton.hsm.actors.edge.TestApplication.assertRefused;
 import static io.craton.hsm.actors.edge.TestApplication.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.EncapsulatedKey;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -111,9 +111,9 @@ class KeyStateTableTest {
         OperationSpec cipher = use(Mechanism.AES_ECB, key);
         byte[] tag = done(keys.mac(key));
         uses.put("sign", () -> keys.mac(key));
-        uses.put("verify", () -> keys.ask(new HsmRequest.Verify(session, mac, Input.of(DATA), tag)));
-        uses.put("encrypt", () -> keys.ask(new HsmRequest.Encrypt(session, cipher, Input.of(DATA))));
-        uses.put("decrypt", () -> keys.ask(new HsmRequest.Decrypt(session, cipher, Input.of(DATA))));
+        uses.put("verify", () -> keys.ask(new HsmRequest.Verify(session, mac, Slice.of(DATA), tag)));
+        uses.put("encrypt", () -> keys.ask(new HsmRequest.Encrypt(session, cipher, Slice.of(DATA))));
+        uses.put("decrypt", () -> keys.ask(new HsmRequest.Decrypt(session, cipher, Slice.of(DATA))));
         uses.put(
                 "sign in parts",
                 () -> begin(Operation.SIGN, mac)
@@ -131,7 +131,7 @@ class KeyStateTableTest {
 
     private Outcome<byte[]> begin(Operation operation, OperationSpec use) {
         return keys.ask(new HsmRequest.BeginOperation(session, ++operations, operation, use))
-                .flatMap(_ -> keys.ask(new HsmRequest.UpdateOperation(session, operations, Input.of(DATA))));
+                .flatMap(_ -> keys.ask(new HsmRequest.UpdateOperation(session, operations, Slice.of(DATA))));
     }
 
     private void addTransportUses() {
@@ -168,17 +168,17 @@ class KeyStateTableTest {
                 flags(AttributeType.VERIFY_RECOVER).put(AttributeType.MODULUS_BITS, 2048),
                 flags(AttributeType.SIGN_RECOVER, AttributeType.DECRYPT));
         HsmRequest.SignRecover sign =
-                new HsmRequest.SignRecover(session, use(Mechanism.RSA_PKCS, rsa.privateKey()), Input.of(DATA));
+                new HsmRequest.SignRecover(session, use(Mechanism.RSA_PKCS, rsa.privateKey()), Slice.of(DATA));
         byte[] signature = done(keys.ask(sign));
         uses.put("sign with recovery", () -> keys.ask(sign));
         uses.put(
                 "verify with recovery",
                 () -> keys.ask(new HsmRequest.VerifyRecover(
-                        session, use(Mechanism.RSA_PKCS, rsa.publicKey()), Input.of(signature))));
+                        session, use(Mechanism.RSA_PKCS, rsa.publicKey()), Slice.of(signature))));
         uses.put(
                 "decrypt with raw RSA",
                 () -> keys.ask(new HsmRequest.Decrypt(
-                        session, use(Mechanism.RSA_X_509, rsa.privateKey()), Input.of(signature))));
+                        session, use(Mechanism.RSA_X_509, rsa.privateKey()), Slice.of(signature))));
 
         KeyPairHandles kem = pair(
                 Mechanism.ML_KEM_KEY_PAIR_GEN,

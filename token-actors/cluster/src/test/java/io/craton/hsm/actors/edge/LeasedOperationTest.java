@@ -5,11 +5,11 @@ import static io.craton.hsm.actors.edge.TestApplication.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.Waiting;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -81,7 +81,7 @@ class LeasedOperationTest {
         destroy(aes);
         byte[] blocks = new byte[64];
         assertRefused(
-                here.at().ask(here.call(BRIEFLY), new HsmRequest.UpdateOperation(session, 1, Input.of(blocks))),
+                here.at().ask(here.call(BRIEFLY), new HsmRequest.UpdateOperation(session, 1, Slice.of(blocks))),
                 Fault.DEVICE_ERROR);
         assertRefused(
                 here.at().ask(here.call(BRIEFLY), new HsmRequest.FinishOperation(session, 1)),
@@ -93,7 +93,7 @@ class LeasedOperationTest {
         begin(1);
         cluster.cut("n2");
         awaitEndOfLease();
-        done(here.at().ask(here.call(BRIEFLY), new HsmRequest.UpdateOperation(session, 1, Input.of(PART))));
+        done(here.at().ask(here.call(BRIEFLY), new HsmRequest.UpdateOperation(session, 1, Slice.of(PART))));
         cluster.heal("n2");
         byte[] signature = done(here.at().ask(here.call(), new HsmRequest.FinishOperation(session, 1)));
         assertThat(signature).isEqualTo(done(here.sign(session, Mechanism.SHA256_HMAC, key, twice(PART))));
@@ -139,7 +139,7 @@ class LeasedOperationTest {
                                 number,
                                 Operation.SIGN,
                                 new OperationSpec(Mechanism.SHA256_HMAC, None.NONE, key))));
-        done(here.at().ask(here.call(), new HsmRequest.UpdateOperation(session, number, Input.of(PART))));
+        done(here.at().ask(here.call(), new HsmRequest.UpdateOperation(session, number, Slice.of(PART))));
     }
 
     private void destroy(ObjectHandle object) {
@@ -152,7 +152,7 @@ class LeasedOperationTest {
                     .ask(
                             here.call(BRIEFLY),
                             new HsmRequest.Sign(
-                                    session, new OperationSpec(Mechanism.SHA256_HMAC, None.NONE, key), Input.of(PART)));
+                                    session, new OperationSpec(Mechanism.SHA256_HMAC, None.NONE, key), Slice.of(PART)));
             return signed.equals(Outcome.refused(Fault.DEVICE_ERROR));
         });
     }

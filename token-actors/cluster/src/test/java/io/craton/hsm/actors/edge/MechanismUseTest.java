@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.edge.operation.DataPlane;
 import io.craton.hsm.actors.edge.session.EdgeSession;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -204,13 +204,13 @@ class MechanismUseTest {
                 .at()
                 .ask(
                         application.call(),
-                        new HsmRequest.Verify(session, use(mechanism, key), Input.of(data), signature));
+                        new HsmRequest.Verify(session, use(mechanism, key), Slice.of(data), signature));
     }
 
     private void signs(Mechanism mechanism, Keys keys) {
         byte[] signature = done(application
                 .at()
-                .ask(application.call(), new HsmRequest.Sign(session, use(mechanism, keys.secret()), Input.of(DATA))));
+                .ask(application.call(), new HsmRequest.Sign(session, use(mechanism, keys.secret()), Slice.of(DATA))));
         done(verify(mechanism, keys.open(), DATA, signature));
         byte[] other = DATA.clone();
         other[3] ^= 1;
@@ -222,7 +222,7 @@ class MechanismUseTest {
                             .at()
                             .ask(
                                     application.call(),
-                                    new HsmRequest.Sign(session, use(mechanism, keys.open()), Input.of(DATA))),
+                                    new HsmRequest.Sign(session, use(mechanism, keys.open()), Slice.of(DATA))),
                     Fault.KEY_FUNCTION_NOT_PERMITTED);
         }
         if (mechanism.isMultiPart()) {
@@ -237,16 +237,16 @@ class MechanismUseTest {
     private void signsRecoverably(Mechanism mechanism, Keys keys) {
         OperationSpec secret = use(mechanism, keys.secret());
         byte[] signature = done(
-                application.at().ask(application.call(), new HsmRequest.SignRecover(session, secret, Input.of(DATA))));
+                application.at().ask(application.call(), new HsmRequest.SignRecover(session, secret, Slice.of(DATA))));
         OperationSpec open = use(mechanism, keys.open());
         assertThat(lastOf(done(application
                         .at()
-                        .ask(application.call(), new HsmRequest.VerifyRecover(session, open, Input.of(signature))))))
+                        .ask(application.call(), new HsmRequest.VerifyRecover(session, open, Slice.of(signature))))))
                 .isEqualTo(DATA);
         assertRefused(
                 application
                         .at()
-                        .ask(application.call(), new HsmRequest.VerifyRecover(session, secret, Input.of(signature))),
+                        .ask(application.call(), new HsmRequest.VerifyRecover(session, secret, Slice.of(signature))),
                 Fault.KEY_FUNCTION_NOT_PERMITTED);
     }
 
@@ -259,12 +259,12 @@ class MechanismUseTest {
         done(begin(Operation.VERIFY, use));
         done(application
                 .at()
-                .ask(application.call(), new HsmRequest.UpdateOperation(session, operations, Input.of(DATA, 0, 10))));
+                .ask(application.call(), new HsmRequest.UpdateOperation(session, operations, Slice.of(DATA, 0, 10))));
         done(application
                 .at()
                 .ask(
                         application.call(),
-                        new HsmRequest.UpdateOperation(session, operations, Input.of(DATA, 10, DATA.length - 10))));
+                        new HsmRequest.UpdateOperation(session, operations, Slice.of(DATA, 10, DATA.length - 10))));
         done(application.at().ask(application.call(), new HsmRequest.FinishVerify(session, operations, signature)));
         done(begin(Operation.VERIFY, use));
         assertRefused(
@@ -276,9 +276,9 @@ class MechanismUseTest {
         OperationSpec open = use(mechanism, keys.open());
         OperationSpec secret = use(mechanism, keys.secret());
         byte[] sealed =
-                done(application.at().ask(application.call(), new HsmRequest.Encrypt(session, open, Input.of(DATA))));
+                done(application.at().ask(application.call(), new HsmRequest.Encrypt(session, open, Slice.of(DATA))));
         byte[] plain = done(
-                application.at().ask(application.call(), new HsmRequest.Decrypt(session, secret, Input.of(sealed))));
+                application.at().ask(application.call(), new HsmRequest.Decrypt(session, secret, Slice.of(sealed))));
         assertThat(lastOf(plain)).isEqualTo(DATA);
         if (mechanism.isMultiPart()) {
             assertThat(inParts(Operation.ENCRYPT, open, DATA)).isEqualTo(sealed);
@@ -292,7 +292,7 @@ class MechanismUseTest {
                             .at()
                             .ask(
                                     application.call(),
-                                    new HsmRequest.Decrypt(session, secret, Input.of(Arrays.copyOf(sealed, 3)))),
+                                    new HsmRequest.Decrypt(session, secret, Slice.of(Arrays.copyOf(sealed, 3)))),
                     Fault.ENCRYPTED_DATA_LEN_RANGE);
         }
     }
@@ -301,7 +301,7 @@ class MechanismUseTest {
         byte[] expected = digest(mechanism.hash().orElseThrow());
         assertThat(done(application
                         .at()
-                        .ask(application.call(), new HsmRequest.Digest(session, mechanism, Input.of(DATA)))))
+                        .ask(application.call(), new HsmRequest.Digest(session, mechanism, Slice.of(DATA)))))
                 .isEqualTo(expected);
         assertThat(inParts(Operation.DIGEST, new OperationSpec(mechanism, None.NONE, OperationSpec.NO_KEY), DATA))
                 .isEqualTo(expected);
@@ -331,7 +331,7 @@ class MechanismUseTest {
                     .ask(
                             application.call(),
                             new HsmRequest.UpdateOperation(
-                                    session, operations, Input.of(data, offset, Math.min(7, data.length - offset))))));
+                                    session, operations, Slice.of(data, offset, Math.min(7, data.length - offset))))));
         }
         out.writeBytes(
                 done(application.at().ask(application.call(), new HsmRequest.FinishOperation(session, operations))));
@@ -359,7 +359,7 @@ class MechanismUseTest {
                 .at()
                 .ask(
                         application.call(),
-                        new HsmRequest.UpdateOperation(session, operations, Input.of(DATA, 20, DATA.length - 20))));
+                        new HsmRequest.UpdateOperation(session, operations, Slice.of(DATA, 20, DATA.length - 20))));
         assertThat(done(application.at().ask(application.call(), new HsmRequest.FinishOperation(session, operations))))
                 .isEqualTo(digest(Hash.SHA_256));
     }

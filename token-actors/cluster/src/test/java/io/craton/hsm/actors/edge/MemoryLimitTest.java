@@ -12,13 +12,13 @@ import io.craton.hsm.actors.memory.NodeMemory.Budget;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.codec.TokenEventCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
@@ -363,7 +363,7 @@ class MemoryLimitTest {
                 isGcm ? new MechanismParameters.Gcm(iv, Octets.EMPTY, 128) : new MechanismParameters.Iv(iv),
                 key);
         Operation operation = isGcm ? Operation.DECRYPT : Operation.SIGN;
-        Input part = Input.of(new byte[LARGE_BYTES]);
+        Slice part = Slice.of(new byte[LARGE_BYTES]);
         long before = use("n2", Budget.SESSIONS).usedBytes();
 
         done(greedy.at().ask(greedy.call(), new HsmRequest.BeginOperation(session, 1, operation, use)));

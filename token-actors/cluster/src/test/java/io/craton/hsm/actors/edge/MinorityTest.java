@@ -7,13 +7,13 @@ import static io.craton.hsm.actors.edge.TestApplication.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.Waiting;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -104,7 +104,7 @@ class MinorityTest {
         digest[0] = 1;
         assertRefused(
                 here.verify(session, Mechanism.ECDSA, pair.publicKey(), digest, signature), Fault.SIGNATURE_INVALID);
-        done(here.at().ask(here.call(), new HsmRequest.Digest(session, Mechanism.SHA256, Input.of(DATA))));
+        done(here.at().ask(here.call(), new HsmRequest.Digest(session, Mechanism.SHA256, Slice.of(DATA))));
         done(here.at().ask(here.call(), new HsmRequest.GenerateRandom(session, 16)));
         assertRefused(here.sign(session, Mechanism.SHA256_HMAC, ofSession, DATA), Fault.NO_MAJORITY);
         assertRefused(

@@ -4,10 +4,10 @@ import static io.craton.hsm.actors.edge.TestApplication.assertRefused;
 import static io.craton.hsm.actors.edge.TestApplication.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -104,7 +104,7 @@ class PolicyGateTest {
                         .at()
                         .ask(
                                 application.call(Duration.ofMillis(100)),
-                                new HsmRequest.Sign(session, use, Input.of(SHA1_HASH))),
+                                new HsmRequest.Sign(session, use, Slice.of(SHA1_HASH))),
                 Fault.DEVICE_ERROR);
         // What every policy allows needs no lease.
         done(application.sign(session, Mechanism.ECDSA_SHA256, key, SHA1_HASH));

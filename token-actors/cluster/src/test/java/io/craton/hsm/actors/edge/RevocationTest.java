@@ -5,12 +5,12 @@ import static io.craton.hsm.actors.edge.TestApplication.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.Waiting;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -77,7 +77,7 @@ class RevocationTest {
         cluster.consensus().lost().add("n3");
         Duration second = Duration.ofSeconds(1);
         await().until(() -> !holder.at()
-                .ask(holder.call(second), new HsmRequest.Sign(holding, hmac(), Input.of(DATA, 0, 3)))
+                .ask(holder.call(second), new HsmRequest.Sign(holding, hmac(), Slice.of(DATA, 0, 3)))
                 .isDone());
         done(sign(owner, owning));
 
@@ -147,7 +147,7 @@ class RevocationTest {
         assertThat(took).isGreaterThan(LeaseTerms.DURATION.minus(LeaseTerms.RENEWAL.multipliedBy(2)));
         Duration soon = Duration.ofMillis(300);
         assertRefused(
-                holder.at().ask(holder.call(soon), new HsmRequest.Sign(holding, hmac(), Input.of(DATA, 0, 3))),
+                holder.at().ask(holder.call(soon), new HsmRequest.Sign(holding, hmac(), Slice.of(DATA, 0, 3))),
                 Fault.DEVICE_ERROR);
         assertThat(finish(holder, holding, holder.call(soon)).isDone()).isFalse();
         cluster.heal("n3");
@@ -231,7 +231,7 @@ class RevocationTest {
 
     private boolean signsAtOnce() {
         return holder.at()
-                .ask(holder.call(Duration.ofMillis(100)), new HsmRequest.Sign(holding, hmac(), Input.of(DATA)))
+                .ask(holder.call(Duration.ofMillis(100)), new HsmRequest.Sign(holding, hmac(), Slice.of(DATA)))
                 .isDone();
     }
 
@@ -270,7 +270,7 @@ class RevocationTest {
         done(owner.at().ask(owner.call(), new HsmRequest.DestroyObject(owning, key)));
         Call call = onOldLeader.call(Duration.ofSeconds(1));
         assertRefused(
-                onOldLeader.at().ask(call, new HsmRequest.Sign(session, hmac(), Input.of(DATA, 0, 3))),
+                onOldLeader.at().ask(call, new HsmRequest.Sign(session, hmac(), Slice.of(DATA, 0, 3))),
                 Fault.DEVICE_ERROR);
         cluster.consensus().wakeUp("n1");
         assertRefused(sign(onOldLeader, session), Fault.KEY_HANDLE_INVALID);
@@ -304,7 +304,7 @@ class RevocationTest {
 
     private void begin(TestApplication who, SessionHandle session) {
         done(who.at().ask(who.call(), new HsmRequest.BeginOperation(session, OPERATION, Operation.SIGN, hmac())));
-        done(who.at().ask(who.call(), new HsmRequest.UpdateOperation(session, OPERATION, Input.of(DATA, 0, 3))));
+        done(who.at().ask(who.call(), new HsmRequest.UpdateOperation(session, OPERATION, Slice.of(DATA, 0, 3))));
     }
 
     private static Outcome<byte[]> finish(TestApplication who, SessionHandle session, Call call) {

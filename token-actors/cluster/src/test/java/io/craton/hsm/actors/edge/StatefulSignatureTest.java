@@ -6,12 +6,12 @@ import static io.craton.hsm.actors.edge.TestApplication.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.SessionHandle;
@@ -121,10 +121,10 @@ final class StatefulSignatureTest {
         OperationSpec use = new OperationSpec(Mechanism.HSS, MechanismParameters.None.NONE, pair.privateKey());
         Call call = application.call();
 
-        int first = leaf(application.at().ask(call, new HsmRequest.Sign(session, use, Input.of(DATA))));
+        int first = leaf(application.at().ask(call, new HsmRequest.Sign(session, use, Slice.of(DATA))));
         int repeated = leaf(application
                 .at()
-                .ask(application.again(call), new HsmRequest.Sign(session, use, Input.of(new byte[1]))));
+                .ask(application.again(call), new HsmRequest.Sign(session, use, Slice.of(new byte[1]))));
         done(ask(new HsmRequest.BeginOperation(session, 1, Operation.SIGN, use)));
         done(ask(new HsmRequest.CancelOperation(session, 1)));
         done(ask(new HsmRequest.BeginOperation(session, 2, Operation.SIGN, use)));
@@ -142,7 +142,7 @@ final class StatefulSignatureTest {
         KeyPairHandles pair = pair();
         OperationSpec chosen = new OperationSpec(Mechanism.HSS, new MechanismParameters.Leaf(0), pair.privateKey());
 
-        assertRefused(ask(new HsmRequest.Sign(session, chosen, Input.of(DATA))), Fault.MECHANISM_PARAM_INVALID);
+        assertRefused(ask(new HsmRequest.Sign(session, chosen, Slice.of(DATA))), Fault.MECHANISM_PARAM_INVALID);
         assertRefused(application.sign(session, Mechanism.XMSS, pair.privateKey(), DATA), Fault.KEY_TYPE_INCONSISTENT);
         assertRemaining(pair, LEAVES);
     }
@@ -170,11 +170,11 @@ final class StatefulSignatureTest {
                 pair.privateKey(),
                 Optional.of(new OperationSpec.Login(1, Octets.EMPTY)));
 
-        assertRefused(ask(new HsmRequest.Sign(session, use, Input.of(DATA))), Fault.USER_NOT_LOGGED_IN);
+        assertRefused(ask(new HsmRequest.Sign(session, use, Slice.of(DATA))), Fault.USER_NOT_LOGGED_IN);
         assertRemaining(pair, LEAVES);
         done(ask(new HsmRequest.LoginForUse(session, pair.privateKey(), 1, application.pin(TestApplication.USER_PIN))));
 
-        done(ask(new HsmRequest.Sign(session, use, Input.of(DATA))));
+        done(ask(new HsmRequest.Sign(session, use, Slice.of(DATA))));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.craton.hsm.actors.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -10,7 +11,6 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
@@ -267,7 +267,7 @@ public final class TestApplication {
     public Outcome<byte[]> sign(SessionHandle session, Mechanism mechanism, ObjectHandle key, byte[] data) {
         return at().ask(
                         call(),
-                        new HsmRequest.Sign(session, new OperationSpec(mechanism, None.NONE, key), Input.of(data)));
+                        new HsmRequest.Sign(session, new OperationSpec(mechanism, None.NONE, key), Slice.of(data)));
     }
 
     public Outcome<Outcome.Unit> verify(
@@ -275,21 +275,21 @@ public final class TestApplication {
         return at().ask(
                         call(),
                         new HsmRequest.Verify(
-                                session, new OperationSpec(mechanism, None.NONE, key), Input.of(data), signature));
+                                session, new OperationSpec(mechanism, None.NONE, key), Slice.of(data), signature));
     }
 
     public Outcome<byte[]> encrypt(
             SessionHandle session, Mechanism mechanism, MechanismParameters parameters, ObjectHandle key, byte[] data) {
         return at().ask(
                         call(),
-                        new HsmRequest.Encrypt(session, new OperationSpec(mechanism, parameters, key), Input.of(data)));
+                        new HsmRequest.Encrypt(session, new OperationSpec(mechanism, parameters, key), Slice.of(data)));
     }
 
     public Outcome<byte[]> decrypt(
             SessionHandle session, Mechanism mechanism, MechanismParameters parameters, ObjectHandle key, byte[] data) {
         return at().ask(
                         call(),
-                        new HsmRequest.Decrypt(session, new OperationSpec(mechanism, parameters, key), Input.of(data)));
+                        new HsmRequest.Decrypt(session, new OperationSpec(mechanism, parameters, key), Slice.of(data)));
     }
 
     static Octets text(String text) {

@@ -9,12 +9,12 @@ import io.craton.hsm.actors.edge.session.EdgeSession;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
@@ -98,13 +98,13 @@ final class UsageLimitTest {
                 Mechanism.AES_GCM, new MechanismParameters.Gcm(Octets.wrap(new byte[12]), Octets.EMPTY, 128), key);
         OperationSpec tokenIv =
                 new OperationSpec(Mechanism.AES_GCM, new MechanismParameters.GcmNewIv(Octets.EMPTY, 128), key);
-        done(ask(new HsmRequest.Decrypt(session, ecb, Input.of(DATA))));
+        done(ask(new HsmRequest.Decrypt(session, ecb, Slice.of(DATA))));
 
         for (OperationSpec use : List.of(ecb, ownIv)) {
-            assertRefused(ask(new HsmRequest.Encrypt(session, use, Input.of(DATA))), Fault.KEY_EXHAUSTED);
+            assertRefused(ask(new HsmRequest.Encrypt(session, use, Slice.of(DATA))), Fault.KEY_EXHAUSTED);
             assertRefused(ask(new HsmRequest.BeginOperation(session, 1, Operation.ENCRYPT, use)), Fault.KEY_EXHAUSTED);
         }
-        done(ask(new HsmRequest.Encrypt(session, tokenIv, Input.of(DATA))));
+        done(ask(new HsmRequest.Encrypt(session, tokenIv, Slice.of(DATA))));
         assertRefused(set(key, Attributes.builder().put(AttributeType.DECRYPT, false)), Fault.ATTRIBUTE_READ_ONLY);
     }
 
@@ -164,7 +164,7 @@ final class UsageLimitTest {
 
         cluster.whileBusy("n2", () -> {
             for (HsmRequest<?> request : List.of(
-                    new HsmRequest.Sign(session, use, Input.of(DATA)),
+                    new HsmRequest.Sign(session, use, Slice.of(DATA)),
                     new HsmRequest.BeginOperation(session, 1, Operation.SIGN, use))) {
                 assertThat(application
                                 .at()
@@ -281,7 +281,7 @@ final class UsageLimitTest {
         done(ask(new HsmRequest.BeginOperation(session, 1, Operation.SIGN, use)));
 
         assertRefused(sign(key), Fault.KEY_EXHAUSTED);
-        done(ask(new HsmRequest.UpdateOperation(session, 1, Input.of(DATA))));
+        done(ask(new HsmRequest.UpdateOperation(session, 1, Slice.of(DATA))));
         done(ask(new HsmRequest.FinishOperation(session, 1)));
         assertRefused(ask(new HsmRequest.BeginOperation(session, 2, Operation.SIGN, use)), Fault.KEY_EXHAUSTED);
     }
@@ -306,10 +306,10 @@ final class UsageLimitTest {
         ObjectHandle key = key("protect-bytes=64");
         OperationSpec use = new OperationSpec(Mechanism.SHA256_HMAC, MechanismParameters.None.NONE, key);
         done(ask(new HsmRequest.BeginOperation(session, 1, Operation.SIGN, use)));
-        done(ask(new HsmRequest.UpdateOperation(session, 1, Input.of(DATA))));
-        done(ask(new HsmRequest.UpdateOperation(session, 1, Input.of(DATA))));
+        done(ask(new HsmRequest.UpdateOperation(session, 1, Slice.of(DATA))));
+        done(ask(new HsmRequest.UpdateOperation(session, 1, Slice.of(DATA))));
 
-        assertRefused(ask(new HsmRequest.UpdateOperation(session, 1, Input.of(new byte[1]))), Fault.KEY_EXHAUSTED);
+        assertRefused(ask(new HsmRequest.UpdateOperation(session, 1, Slice.of(new byte[1]))), Fault.KEY_EXHAUSTED);
         assertRefused(ask(new HsmRequest.FinishOperation(session, 1)), Fault.OPERATION_NOT_INITIALIZED);
     }
 
@@ -414,7 +414,7 @@ final class UsageLimitTest {
         byte[] block = new byte[256];
         block[1] = 1;
         HsmRequest.Decrypt forgery =
-                new HsmRequest.Decrypt(session, StateFixture.use(Mechanism.RSA_X_509, key), Input.of(block));
+                new HsmRequest.Decrypt(session, StateFixture.use(Mechanism.RSA_X_509, key), Slice.of(block));
 
         done(ask(forgery));
         done(application.sign(session, Mechanism.SHA256_RSA_PKCS, key, DATA));

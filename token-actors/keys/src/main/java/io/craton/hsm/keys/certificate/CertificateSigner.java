@@ -1,10 +1,10 @@
 package io.craton.hsm.keys.certificate;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
@@ -135,6 +135,6 @@ public final class CertificateSigner {
         }
         OperationSpec use = new OperationSpec(scheme.mechanism(), scheme.parameters(), key.handle());
         return scheme.signed(
-                toBeSigned, keys.token().inSession(session -> new HsmRequest.Sign(session, use, Input.of(toBeSigned))));
+                toBeSigned, keys.token().inSession(session -> new HsmRequest.Sign(session, use, Slice.of(toBeSigned))));
     }
 }

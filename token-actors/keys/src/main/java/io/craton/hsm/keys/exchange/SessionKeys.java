@@ -1,9 +1,9 @@
 package io.craton.hsm.keys.exchange;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyProperties;
@@ -84,8 +84,8 @@ public record SessionKeys(KeyService keys) {
                 key -> {
                     OperationSpec use = new OperationSpec(Mechanism.AES_GCM, TEST_GCM, key);
                     byte[] encrypted =
-                            token.inSession(session -> new HsmRequest.Encrypt(session, use, Input.of(new byte[1])));
-                    return token.inSession(session -> new HsmRequest.Decrypt(session, use, Input.of(encrypted)));
+                            token.inSession(session -> new HsmRequest.Encrypt(session, use, Slice.of(new byte[1])));
+                    return token.inSession(session -> new HsmRequest.Decrypt(session, use, Slice.of(encrypted)));
                 });
     }
 

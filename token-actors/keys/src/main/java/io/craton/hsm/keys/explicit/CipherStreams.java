@@ -1,11 +1,11 @@
 package io.craton.hsm.keys.explicit;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.mechanism.Operation;
@@ -103,7 +103,7 @@ public final class CipherStreams {
                 throw VersionInUse.undecryptable();
             }
             Octets known = stream.tag.updateAndGet(it -> tag.isEmpty() ? it : tag);
-            Input input = Input.of(isLast ? CipherChoice.withTag(data, known, stream.tagBytes) : data);
+            Slice input = Slice.of(isLast ? CipherChoice.withTag(data, known, stream.tagBytes) : data);
             outputs.add(token.inSession(session -> new HsmRequest.UpdateOperation(session, stream.number, input)));
             if (isLast) {
                 outputs.add(token.inSession(session -> new HsmRequest.FinishOperation(session, stream.number)));

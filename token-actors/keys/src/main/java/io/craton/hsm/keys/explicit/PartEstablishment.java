@@ -1,13 +1,13 @@
 package io.craton.hsm.keys.explicit;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.IndicatorMark;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -93,7 +93,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
                 value.length,
                 AttributeType.ENCRYPT,
                 cipher,
-                (session, use) -> new HsmRequest.Encrypt(session, use, Input.of(value)));
+                (session, use) -> new HsmRequest.Encrypt(session, use, Slice.of(value)));
     }
 
     public byte[] unwrapValue(CipherChoice cipher, byte[] wrapped) {
@@ -103,7 +103,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
                 wrapped.length,
                 AttributeType.DECRYPT,
                 cipher,
-                (session, use) -> new HsmRequest.Decrypt(session, use, Input.of(wrapped)));
+                (session, use) -> new HsmRequest.Decrypt(session, use, Slice.of(wrapped)));
     }
 
     /** Stores a wrapped key as a sensitive one, and a private key without its public key. */
@@ -189,7 +189,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
         // HMAC is approved as a MAC, but not as a key derivation function.
         IndicatorMark.noteUnapprovedPart();
         OperationSpec use = new OperationSpec(mechanism, MechanismParameters.None.NONE, key);
-        byte[] mac = keys.token().inSession(session -> new HsmRequest.Sign(session, use, Input.of(data.toByteArray())));
+        byte[] mac = keys.token().inSession(session -> new HsmRequest.Sign(session, use, Slice.of(data.toByteArray())));
         byte[] start = Arrays.copyOf(mac, bytes);
         Arrays.fill(mac, (byte) 0);
         return start;

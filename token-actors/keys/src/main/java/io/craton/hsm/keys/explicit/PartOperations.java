@@ -1,7 +1,7 @@
 package io.craton.hsm.keys.explicit;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.KeyOperations;
@@ -52,7 +52,7 @@ public record PartOperations(KeyService keys, Key key) {
         try {
             return use.ask(
                     cipher.parametersFor(padded.length),
-                    (session, spec) -> new HsmRequest.Encrypt(session, spec, Input.of(padded)));
+                    (session, spec) -> new HsmRequest.Encrypt(session, spec, Slice.of(padded)));
         } finally {
             Arrays.fill(padded, (byte) 0);
         }
@@ -64,7 +64,7 @@ public record PartOperations(KeyService keys, Key key) {
         byte[] padded = inUse(Operation.DECRYPT, cipher)
                 .ask(
                         cipher.parametersFor(ciphertext.length - cipher.tagBytes()),
-                        (session, spec) -> new HsmRequest.Decrypt(session, spec, Input.of(ciphertext)));
+                        (session, spec) -> new HsmRequest.Decrypt(session, spec, Slice.of(ciphertext)));
         return cipher.padding().removed(padded);
     }
 

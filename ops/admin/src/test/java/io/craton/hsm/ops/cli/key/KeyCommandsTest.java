@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.audit.MemoryTrail;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
@@ -25,13 +26,12 @@ import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
-import io.craton.hsm.audit.MemoryTrail;
+import io.craton.hsm.listener.ListenerSettings;
 import io.craton.hsm.ops.cli.AdminCli;
 import io.craton.hsm.ops.cli.TrainingCertificates;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
 import io.craton.hsm.ops.http.ApiListener;
 import io.craton.hsm.ops.http.CallerGate.Decision;
-import io.craton.hsm.listener.ListenerSettings;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.io.PrintWriter;
@@ -144,7 +144,7 @@ class KeyCommandsTest {
     void warnsOnceBeforeRotatingAKeyThatApplicationsDecryptWith() {
         ObjectHandle data = new ObjectHandle(Long.parseLong(keys.generate("aes", "data")));
         OperationSpec use = new OperationSpec(Mechanism.AES_ECB, MechanismParameters.None.NONE, data);
-        keys.as("orders", 1, session -> new HsmRequest.Encrypt(session, use, Input.of(new byte[16])));
+        keys.as("orders", 1, session -> new HsmRequest.Encrypt(session, use, Slice.of(new byte[16])));
 
         assertThat(key("rotate data --yes")).containsOnlyOnce("Warning:").contains("is now current");
     }

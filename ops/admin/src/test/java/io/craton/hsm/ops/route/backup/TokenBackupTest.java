@@ -9,12 +9,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.actors.token.WholeTokens;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.fault.Fault;
@@ -22,7 +24,6 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
@@ -58,7 +59,6 @@ import io.craton.hsm.core.token.EncryptionLedger;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenPart;
 import io.craton.hsm.core.token.TokenState;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.backup.RunningBackups;
 import io.craton.hsm.ops.backup.TokenBackupFiles;
 import io.craton.hsm.ops.backup.TokenBackupKey;
@@ -260,7 +260,7 @@ class TokenBackupTest {
 
         Outcome<byte[]> sign(String label) {
             OperationSpec use = new OperationSpec(Mechanism.EDDSA, MechanismParameters.None.NONE, key(label));
-            return ask(new HsmRequest.Sign(session, use, Input.of(new byte[32])));
+            return ask(new HsmRequest.Sign(session, use, Slice.of(new byte[32])));
         }
 
         List<VersionRecord> versions() {

@@ -5,9 +5,9 @@ import static io.craton.hsm.ops.route.KeyFixture.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeySpec;
@@ -194,7 +194,7 @@ class KeyNamesTest {
         assertThat(warning("data")).isEmpty();
 
         OperationSpec use = new OperationSpec(Mechanism.AES_ECB, MechanismParameters.None.NONE, data);
-        keys.as("orders", 1, session -> new HsmRequest.Encrypt(session, use, Input.of(new byte[16])));
+        keys.as("orders", 1, session -> new HsmRequest.Encrypt(session, use, Slice.of(new byte[16])));
 
         assertThat(warning("signing")).isEmpty();
         assertThat(warning("data")).contains("\"orders\"", "cannot decrypt", "\"data.v1\"");

@@ -4,7 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.audit.AuditedHsm;
+import io.craton.hsm.audit.KeyUses;
+import io.craton.hsm.audit.MemoryTrail;
+import io.craton.hsm.audit.RecordNames;
+import io.craton.hsm.audit.Recorder;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.fault.Fault;
@@ -14,7 +20,6 @@ import io.craton.hsm.core.hsm.ForwardingHsm;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
@@ -40,11 +45,6 @@ import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.RotationScheduler;
-import io.craton.hsm.audit.AuditedHsm;
-import io.craton.hsm.audit.KeyUses;
-import io.craton.hsm.audit.MemoryTrail;
-import io.craton.hsm.audit.RecordNames;
-import io.craton.hsm.audit.Recorder;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -120,7 +120,7 @@ class RotationTest {
 
         keys.logIn();
         assertThat(mac(first)).isEqualTo(Outcome.refused(KeyRule.KEY_DEACTIVATED));
-        assertThat(keys.ask(session -> new HsmRequest.Verify(session, hmac(first), Input.of(new byte[8]), mac))
+        assertThat(keys.ask(session -> new HsmRequest.Verify(session, hmac(first), Slice.of(new byte[8]), mac))
                         .isDone())
                 .isTrue();
         assertThat(mac(second).isDone()).isTrue();
@@ -425,7 +425,7 @@ class RotationTest {
         assertThat(KeyLimits.of(attributes(KeyWords.handle(second))).oneTimeKeys())
                 .isEqualTo(32);
         OperationSpec use = new OperationSpec(Mechanism.HSS, MechanismParameters.None.NONE, second);
-        assertThat(keys.ask(session -> new HsmRequest.Sign(session, use, Input.of(new byte[8])))
+        assertThat(keys.ask(session -> new HsmRequest.Sign(session, use, Slice.of(new byte[8])))
                         .isDone())
                 .isTrue();
     }
@@ -489,7 +489,7 @@ class RotationTest {
 
         assertThat(column(first, "label")).containsExactly("mac", "mac.v2");
         assertThat(column(first, "state")).containsExactly("active", "deactivated");
-        assertThat(keys.ask(session -> new HsmRequest.Verify(session, hmac(second), Input.of(new byte[8]), mac))
+        assertThat(keys.ask(session -> new HsmRequest.Verify(session, hmac(second), Slice.of(new byte[8]), mac))
                         .isDone())
                 .isTrue();
         assertThat(refusal(AdminOperation.KEY_ROTATION_UNDO, "mac", Map.of())).contains("can be undone only");
@@ -713,7 +713,7 @@ class RotationTest {
     }
 
     private Outcome<byte[]> mac(String key) {
-        return keys.ask(session -> new HsmRequest.Sign(session, hmac(key), Input.of(new byte[8])));
+        return keys.ask(session -> new HsmRequest.Sign(session, hmac(key), Slice.of(new byte[8])));
     }
 
     private static OperationSpec hmac(String key) {

@@ -2,10 +2,11 @@ package io.craton.hsm.ops.console.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
@@ -25,7 +26,6 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.token.DeviceApi;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.ConsoleSession;
@@ -438,7 +438,7 @@ class KeyPagesTest {
                                 Mechanism.AES_ECB,
                                 MechanismParameters.None.NONE,
                                 new ObjectHandle(Long.parseLong(key))),
-                        Input.of(new byte[16])));
+                        Slice.of(new byte[16])));
         String warning = Change.read(
                         KeyApi.VERSIONS, KeyFixture.done(keys.call(KeyApi.VERSIONS.operation(), key, Map.of())))
                 .rotationWarning();

@@ -2,12 +2,12 @@ package io.craton.hsm.ops.cluster.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.gateway.wire.Cka;
 import io.craton.hsm.gateway.wire.Ckm;
 import io.craton.hsm.gateway.wire.Cko;
 import io.craton.hsm.gateway.wire.Request;
 import io.craton.hsm.gateway.wire.RequestHeader;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import io.craton.hsm.ops.cluster.Bystander;
 import io.craton.hsm.ops.cluster.GatewayConnection;

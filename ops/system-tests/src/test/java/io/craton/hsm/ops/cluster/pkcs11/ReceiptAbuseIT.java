@@ -3,9 +3,9 @@ package io.craton.hsm.ops.cluster.pkcs11;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.Request;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import io.craton.hsm.gateway.wire.Wire.Receipt;
 import io.craton.hsm.ops.cluster.GatewayConnection.RefusedException;

@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.cluster.pkcs11;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.gateway.wire.Cka;
 import io.craton.hsm.gateway.wire.Cku;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.Request;
-import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import io.craton.hsm.ops.cluster.GatewayConnection;
 import io.craton.hsm.ops.cluster.GatewayConnection.Identity;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
@@ -148,9 +148,9 @@ class TransitKeysTest {
                 key().current().handle());
         TokenAccess token = fixture.keys().token();
         ThrowingCallable encrypt =
-                () -> token.inSession(it -> new HsmRequest.Encrypt(it, first, Input.of(new byte[16])));
-        byte[] ciphertext = token.inSession(it -> new HsmRequest.Encrypt(it, first, Input.of(new byte[16])));
-        ThrowingCallable decrypt = () -> token.inSession(it -> new HsmRequest.Decrypt(it, first, Input.of(ciphertext)));
+                () -> token.inSession(it -> new HsmRequest.Encrypt(it, first, Slice.of(new byte[16])));
+        byte[] ciphertext = token.inSession(it -> new HsmRequest.Encrypt(it, first, Slice.of(new byte[16])));
+        ThrowingCallable decrypt = () -> token.inSession(it -> new HsmRequest.Decrypt(it, first, Slice.of(ciphertext)));
         vault.post("transit/keys/k/rotate", "{}").data();
 
         configure("{'min_encryption_version':2}");

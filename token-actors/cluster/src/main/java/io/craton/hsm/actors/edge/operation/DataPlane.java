@@ -5,10 +5,10 @@ import io.craton.hsm.actors.edge.session.Custodians;
 import io.craton.hsm.actors.edge.session.EdgeObject;
 import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -128,7 +128,7 @@ public final class DataPlane {
             SessionHandle session,
             Operation operation,
             OperationSpec use,
-            Input input,
+            Slice input,
             Computation<T> work) {
         return metered(use(call, session, operation, use, input.length()), Optional.of(input), Check.NONE, work);
     }
@@ -138,7 +138,7 @@ public final class DataPlane {
                 call, session, operation, spec, limits.charge(call, session.slot(), spec.key(), operation, bytes));
     }
 
-    private <T> Outcome<T> metered(Use use, Optional<Input> input, Check check, Computation<T> work) {
+    private <T> Outcome<T> metered(Use use, Optional<Slice> input, Check check, Computation<T> work) {
         long from = System.nanoTime();
         int inputBytes = input.isPresent() ? input.get().length() : 0;
         Outcome<T> result = withGrant(use, inputBytes, key -> compute(use, key.object(), input, check, work));
@@ -147,7 +147,7 @@ public final class DataPlane {
     }
 
     private <T> Outcome<T> compute(
-            Use use, EdgeObject object, Optional<Input> input, Check check, Computation<T> work) {
+            Use use, EdgeObject object, Optional<Slice> input, Check check, Computation<T> work) {
         OperationSpec spec = use.spec();
         if (input.isPresent() && (use.operation() == Operation.SIGN || use.operation() == Operation.SIGN_RECOVER)) {
             Outcome<Outcome.Unit> allowed = access.policies().maySign(use.call(), use.slot(), spec, input.get());
@@ -263,7 +263,7 @@ public final class DataPlane {
         return ObjectRules.usable(resolved.object().attributes(), operation, use.mechanism(), use.parameters());
     }
 
-    public Outcome<byte[]> digest(Call call, SessionHandle session, Mechanism mechanism, Input data) {
+    public Outcome<byte[]> digest(Call call, SessionHandle session, Mechanism mechanism, Slice data) {
         if (!mechanism.does(Operation.DIGEST)) {
             return Outcome.refused(Fault.MECHANISM_INVALID);
         }

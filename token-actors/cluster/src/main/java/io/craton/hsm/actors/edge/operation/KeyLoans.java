@@ -7,11 +7,11 @@ import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -90,7 +90,7 @@ public final class KeyLoans {
             Operation operation,
             OperationSpec use,
             EdgeObject known,
-            Input input,
+            Slice input,
             Function<OpenKey, Outcome<T>> work) {
         return borrow(call, session, use, known).flatMap(loan -> {
             try (loan) {

@@ -6,11 +6,11 @@ import io.craton.hsm.actors.edge.session.EdgeObject;
 import io.craton.hsm.actors.edge.session.EdgeSession;
 import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -105,12 +105,12 @@ public final class MultiPartOperations {
     }
 
     /** Processes one part. A refusal ends the operation. */
-    public Outcome<byte[]> update(Call call, SessionHandle handle, long number, Input data) {
+    public Outcome<byte[]> update(Call call, SessionHandle handle, long number, Slice data) {
         return registry.session(call, handle)
                 .flatMap(session -> step(session, number, () -> update(call, session, number, data)));
     }
 
-    private Outcome<byte[]> update(Call call, EdgeSession session, long number, Input data) {
+    private Outcome<byte[]> update(Call call, EdgeSession session, long number, Slice data) {
         Optional<ActiveOperation> operation = session.operation(number);
         if (operation.isEmpty()) {
             return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);

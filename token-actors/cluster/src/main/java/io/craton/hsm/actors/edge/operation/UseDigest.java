@@ -1,8 +1,8 @@
 package io.craton.hsm.actors.edge.operation;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters.None;
@@ -35,7 +35,7 @@ final class UseDigest implements AutoCloseable {
         });
     }
 
-    static Outcome<Octets> of(CryptoModule crypto, Operation operation, OperationSpec use, Input input) {
+    static Outcome<Octets> of(CryptoModule crypto, Operation operation, OperationSpec use, Slice input) {
         return begin(crypto, operation, use).flatMap(digest -> {
             try (digest) {
                 return digest.add(input.array(), input.offset(), input.length()).flatMap(_ -> digest.finish());

@@ -3,10 +3,10 @@ package io.craton.hsm.actors.edge.session;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -57,7 +57,7 @@ public final class PolicyGate {
     }
 
     /** Checks the input of a signature. Approved mode signs no SHA-1 hash under any policy, and says so itself. */
-    public Outcome<Outcome.Unit> maySign(Call call, SlotId slot, OperationSpec use, Input data) {
+    public Outcome<Outcome.Unit> maySign(Call call, SlotId slot, OperationSpec use, Slice data) {
         if (isInApprovedMode) {
             return Outcome.OK;
         }

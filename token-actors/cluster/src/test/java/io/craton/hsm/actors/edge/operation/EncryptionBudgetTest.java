@@ -10,10 +10,10 @@ import io.craton.hsm.actors.edge.TestApplication;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -109,7 +109,7 @@ final class EncryptionBudgetTest {
                         .ask(
                                 application.call(),
                                 new HsmRequest.Sign(
-                                        session, new OperationSpec(Mechanism.AES_GMAC, GMAC, key), Input.of(DATA))),
+                                        session, new OperationSpec(Mechanism.AES_GMAC, GMAC, key), Slice.of(DATA))),
                 Fault.KEY_EXHAUSTED);
         assertRefused(
                 application
@@ -133,7 +133,7 @@ final class EncryptionBudgetTest {
         done(encrypt(key, 0));
         useUp(9);
         var request =
-                new HsmRequest.Encrypt(session, new OperationSpec(Mechanism.AES_GCM, gcm(1), key), Input.of(DATA));
+                new HsmRequest.Encrypt(session, new OperationSpec(Mechanism.AES_GCM, gcm(1), key), Slice.of(DATA));
 
         cluster.whileBusy("n2", () -> {
             for (int i = 0; i < 512; i++) {

@@ -13,10 +13,10 @@ import io.craton.hsm.actors.edge.FakeCluster;
 import io.craton.hsm.actors.edge.StateFixture;
 import io.craton.hsm.actors.edge.TestApplication;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -153,7 +153,7 @@ class KeyStateGateTest {
         done(keys.change(key, KeyState.SUSPENDED, 0));
 
         for (ObjectHandle each : all) {
-            HsmRequest.Sign sign = new HsmRequest.Sign(keys.session, use(Mechanism.AES_CMAC, each), Input.of(DATA));
+            HsmRequest.Sign sign = new HsmRequest.Sign(keys.session, use(Mechanism.AES_CMAC, each), Slice.of(DATA));
             assertThat(keys.app
                             .at()
                             .ask(keys.app.call(Duration.ofMillis(200)), sign)
@@ -182,7 +182,7 @@ class KeyStateGateTest {
 
         OperationSpec use = new OperationSpec(
                 Mechanism.ECDSA, None.NONE, key, Optional.of(new OperationSpec.Login(1, Octets.EMPTY)));
-        assertRefused(keys.ask(new HsmRequest.Sign(keys.session, use, Input.of(DATA))), REFUSED);
+        assertRefused(keys.ask(new HsmRequest.Sign(keys.session, use, Slice.of(DATA))), REFUSED);
     }
 
     @Test
@@ -214,7 +214,7 @@ class KeyStateGateTest {
     void reportsTheStateOfAKeyThatVerifies() {
         ObjectHandle key = keys.macKey(true, Attributes.NONE);
         HsmRequest.Verify verify =
-                new HsmRequest.Verify(keys.session, use(Mechanism.AES_CMAC, key), Input.of(DATA), done(keys.mac(key)));
+                new HsmRequest.Verify(keys.session, use(Mechanism.AES_CMAC, key), Slice.of(DATA), done(keys.mac(key)));
         done(keys.change(key, KeyState.COMPROMISED));
         Call call = keys.app.call();
 

@@ -1,4 +1,4 @@
-package io.craton.hsm.gateway.wire;
+package io.craton.hsm.core;
 
 import java.util.Arrays;
 import java.util.Objects;
