@@ -28,6 +28,12 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <!-- Only for IncludeRefusal, whose users have this dependency themselves. -->
+      <groupId>com.typesafe</groupId>
+      <artifactId>config</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

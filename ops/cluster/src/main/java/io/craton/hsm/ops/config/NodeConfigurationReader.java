@@ -9,6 +9,7 @@ import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.TokenLimits;
+import io.craton.hsm.formats.file.IncludeRefusal;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;
 import io.craton.hsm.ops.config.NodeConfiguration.Cluster;
 import io.craton.hsm.ops.config.NodeConfiguration.Gateway;

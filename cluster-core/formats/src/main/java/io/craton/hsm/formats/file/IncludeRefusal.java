@@ -1,4 +1,4 @@
-package io.craton.hsm.ops.config;
+package io.craton.hsm.formats.file;
 
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigIncludeContext;
@@ -12,9 +12,10 @@ import java.net.URL;
 
 /**
  * Rejects HOCON {@code include} directives, so that a node's whole configuration is visible in one file and nothing is
- * fetched over the network.
+ * fetched over the network. The setup program needs the same, because root reads files from other machines with it.
  */
-final class IncludeRefusal implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
+public final class IncludeRefusal
+        implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
     @Override
     public ConfigIncluder withFallback(ConfigIncluder fallback) {
         return this;
