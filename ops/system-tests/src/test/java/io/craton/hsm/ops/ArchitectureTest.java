@@ -195,7 +195,8 @@ class ArchitectureTest {
     void keepsFrameworksAndProvidersOutOfTheCore() {
         noClasses()
                 .that(resideInAPackage(ROOT + "core..")
-                        .and(not(resideInAnyPackage(ROOT + "core.tls..", ROOT + "core.outbound.."))))
+                        .and(not(resideInAnyPackage(
+                                ROOT + "core.tls..", ROOT + "core.outbound..", ROOT + "core.file.."))))
                 // Only benchmarks make it write its file.
                 .and(not(equivalentTo(StageClock.class)))
                 .should()

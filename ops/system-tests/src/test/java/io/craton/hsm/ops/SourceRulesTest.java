@@ -50,6 +50,16 @@ class SourceRulesTest {
         assertThat(matching(accepting, _ -> true)).isEmpty();
     }
 
+    @Test
+    void movesFilesAtomicallyInOneClass() throws IOException {
+        assertThat(matching(Pattern.compile("ATOMIC_MOVE"), _ -> true)).containsExactly("AtomicFiles.java");
+    }
+
+    @Test
+    void rejectsUnexpectedRepliesOfActorsInOneClass() throws IOException {
+        assertThat(matching(Pattern.compile("\"unexpected reply"), _ -> true)).containsExactly("Asks.java");
+    }
+
     private static List<String> matching(Pattern forbidden, Predicate<Path> isCovered) throws IOException {
         List<String> found = new ArrayList<>();
         int covered = 0;

@@ -1,5 +1,6 @@
 package io.craton.hsm.raft.storage;
 
+import io.craton.hsm.core.file.AtomicFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
@@ -7,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
@@ -83,7 +83,7 @@ public final class Disk {
         try {
             Files.write(draft, content);
             sync(draft);
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.moveWithoutSync(draft, file);
         } finally {
             Files.deleteIfExists(draft);
         }

@@ -1,6 +1,7 @@
 package io.craton.hsm.formats.file;
 
 import io.craton.hsm.core.codec.Checksummed;
+import io.craton.hsm.core.file.AtomicFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ public record CheckedFile(Path path) {
     /** @param aside a sibling of the file or directory, whose name ends with {@link #DAMAGED_SUFFIX} */
     public static void setAside(Path file, Path aside) throws IOException {
         LoggerFactory.getLogger(CheckedFile.class).warn("{} is damaged; it is kept as {} and replaced", file, aside);
-        Directories.move(file, aside);
+        AtomicFiles.move(file, aside);
         Files.setLastModifiedTime(aside, FileTime.from(Instant.now()));
     }
 }

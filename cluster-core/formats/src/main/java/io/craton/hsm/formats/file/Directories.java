@@ -1,11 +1,8 @@
 package io.craton.hsm.formats.file;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,14 +22,6 @@ public final class Directories {
         }
         for (Path each : deepestFirst) {
             Files.delete(each);
-        }
-    }
-
-    /** Renames a file or directory within its parent, atomically and durably. Replaces an existing file. */
-    public static void move(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel parent = FileChannel.open(to.resolveSibling(".").normalize(), StandardOpenOption.READ)) {
-            parent.force(true);
         }
     }
 }

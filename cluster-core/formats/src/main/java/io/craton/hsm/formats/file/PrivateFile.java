@@ -1,5 +1,6 @@
 package io.craton.hsm.formats.file;
 
+import io.craton.hsm.core.file.AtomicFiles;
 import java.io.BufferedOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -44,7 +45,7 @@ public final class PrivateFile {
                 out.flush();
                 channel.force(true);
             }
-            Directories.move(written, absolute);
+            AtomicFiles.move(written, absolute);
         } finally {
             Files.deleteIfExists(written);
         }

@@ -1,5 +1,6 @@
 package io.craton.hsm.crypto.integrity;
 
+import io.craton.hsm.core.file.AtomicFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -83,10 +84,7 @@ public final class SignedFile implements Closeable {
             append(copy, metadata, mac);
             Files.setPosixFilePermissions(copy, rights);
             Files.setLastModifiedTime(copy, modified);
-            Files.move(copy, original, StandardCopyOption.ATOMIC_MOVE);
-            try (FileChannel parent = FileChannel.open(directory, StandardOpenOption.READ)) {
-                parent.force(true);
-            }
+            AtomicFiles.move(copy, original);
         } finally {
             Files.deleteIfExists(copy);
         }

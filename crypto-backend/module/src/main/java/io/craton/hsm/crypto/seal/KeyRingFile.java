@@ -1,6 +1,7 @@
 package io.craton.hsm.crypto.seal;
 
 import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.core.file.AtomicFiles;
 import io.craton.hsm.core.keyring.KeyProtection;
 import io.craton.hsm.crypto.memory.Secrets;
 import java.io.IOException;
@@ -208,7 +209,7 @@ final class KeyRingFile {
                 ? encode(ring)
                 : ProtectedKeyFile.of(ring, protection, devices).bytes();
         try {
-            AtomicFile.replace(file, content);
+            AtomicFiles.replace(file, content);
         } finally {
             Secrets.wipe(content);
         }
@@ -242,7 +243,7 @@ final class KeyRingFile {
     <R> R locked(Change<R> change) throws IOException {
         Path lock = file.resolveSibling(file.getFileName() + ".lock");
         try (FileChannel channel = FileChannel.open(
-                        lock, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), AtomicFile.OWNER_ONLY);
+                        lock, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), AtomicFiles.OWNER_ONLY);
                 FileLock held = channel.lock()) {
             if (!held.isValid()) {
                 throw new IOException(lock + " cannot be locked");

@@ -2,6 +2,7 @@ package io.craton.hsm.crypto.seal;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.file.AtomicFiles;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.memory.SecretMemory;
 import io.craton.hsm.crypto.memory.Secrets;
@@ -129,7 +130,7 @@ public final class LoginSecrets implements AutoCloseable {
             byte[] content = secret.get().withBytes(byte[]::clone);
             try (Secret _ = secret.get()) {
                 Files.createDirectories(directory.orElseThrow());
-                AtomicFile.replace(missing.orElseThrow(), content);
+                AtomicFiles.replace(missing.orElseThrow(), content);
             } finally {
                 Secrets.wipe(content);
             }

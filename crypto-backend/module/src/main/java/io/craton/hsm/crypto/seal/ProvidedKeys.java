@@ -1,6 +1,7 @@
 package io.craton.hsm.crypto.seal;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.file.AtomicFiles;
 import io.craton.hsm.crypto.memory.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
@@ -104,7 +105,7 @@ final class ProvidedKeys {
             ring.retiredMacKeys().forEach(key -> key.writeTo(retired));
             byte[] sealed =
                     ring.active().sealer(Purpose.RING).seal(plain, CONTEXT).toByteArray();
-            AtomicFile.replace(
+            AtomicFiles.replace(
                     state,
                     ByteBuffer.allocate(KeyId.BYTES + sealed.length)
                             .put(ring.active().id().value().toByteArray())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.core.file.AtomicFiles;
 import io.craton.hsm.core.keyring.KeyLock;
 import io.craton.hsm.core.keyring.KeyProtection;
 import io.craton.hsm.core.keyring.ProtectionMethod;
@@ -53,7 +54,7 @@ class ProtectedKeyFileTest {
     @BeforeEach
     void writePlainFile() throws IOException {
         file = directory.resolve("cluster.key");
-        AtomicFile.replace(file, KEY);
+        AtomicFiles.replace(file, KEY);
     }
 
     private static Secret secret(String text) {
@@ -101,7 +102,7 @@ class ProtectedKeyFileTest {
                     GOLDEN, HexFormat.of().formatHex(Files.readAllBytes(file)).replaceAll(".{100}", "$0\n") + "\n");
         }
         byte[] stored = HexFormat.of().parseHex(Files.readString(GOLDEN).replace("\n", ""));
-        AtomicFile.replace(file, stored);
+        AtomicFiles.replace(file, stored);
 
         assertThat(read().bytes()).isEqualTo(stored);
         try (ClusterKey key = unsealed(KeyDevice.Finder.NONE)) {
@@ -180,7 +181,7 @@ class ProtectedKeyFileTest {
     void takesNoKeyFromAPlainFileThatReplacedAProtectedOne() throws IOException {
         protectWithPassphrase();
         try (ClusterKey key = unsealed(KeyDevice.Finder.NONE)) {
-            AtomicFile.replace(file, StorageCrypto.random(ClusterKey.BYTES));
+            AtomicFiles.replace(file, StorageCrypto.random(ClusterKey.BYTES));
 
             assertThatThrownBy(() -> key.add(key.seal(StorageCrypto.random(ClusterKey.BYTES))))
                     .hasMessageContaining("no longer protected");

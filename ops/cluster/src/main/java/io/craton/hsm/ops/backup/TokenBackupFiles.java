@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.backup;
 
 import io.craton.hsm.core.Sha256;
-import io.craton.hsm.formats.file.Directories;
+import io.craton.hsm.core.file.AtomicFiles;
 import io.craton.hsm.formats.file.FileDigest;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.config.BackupSettings;
@@ -75,7 +75,7 @@ public final class TokenBackupFiles {
             check.read(draft);
             // The check may have taken longer than the lifetime of a file.
             Files.setLastModifiedTime(draft, FileTime.from(Instant.now()));
-            Directories.move(draft, file(operator, digest));
+            AtomicFiles.move(draft, file(operator, digest));
             return digest;
         } catch (IOException e) {
             throw BackupException.of("cannot write the backup", e);

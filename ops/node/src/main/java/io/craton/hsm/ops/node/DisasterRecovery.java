@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.core.file.AtomicFiles;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.formats.file.Directories;
@@ -81,9 +82,9 @@ public final class DisasterRecovery {
             if (apply) {
                 new MemberFile(configuration.node().dataDirectory()).delete();
                 if (source.equals(raft)) {
-                    Directories.move(raft, previousData);
+                    AtomicFiles.move(raft, previousData);
                 }
-                Directories.move(draft, raft);
+                AtomicFiles.move(draft, raft);
             } else {
                 Directories.delete(draft);
             }
@@ -150,7 +151,7 @@ public final class DisasterRecovery {
             restored.changes().saveTo(draft);
             new MemberFile(configuration.node().dataDirectory()).delete();
             Directories.delete(raft);
-            Directories.move(draft, raft);
+            AtomicFiles.move(draft, raft);
             Directories.delete(unpacked);
             return restored;
         } catch (IOException e) {

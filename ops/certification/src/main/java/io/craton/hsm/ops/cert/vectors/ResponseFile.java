@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cert.vectors;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.file.AtomicFiles;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
@@ -149,7 +149,7 @@ final class ResponseFile implements Closeable {
             line("]");
         }
         channel.force(true);
-        Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.moveWithoutSync(part, target);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cli.audit;
 
 import io.craton.hsm.core.audit.Anchor;
-import io.craton.hsm.formats.file.Directories;
+import io.craton.hsm.core.file.AtomicFiles;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.formats.log.AuditFiles;
 import io.craton.hsm.formats.log.Lines;
@@ -136,7 +136,7 @@ final class CopiedFile {
                     throw diverged(earlier, "has other records in this file");
                 }
             }
-            Directories.move(draft, copy);
+            AtomicFiles.move(draft, copy);
             Files.deleteIfExists(plain(copy));
             return size;
         } finally {

@@ -3,18 +3,15 @@ package io.craton.hsm.ops.setup.files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.craton.hsm.core.file.AtomicFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -65,31 +62,21 @@ public final class SafeFiles {
 
     /** Creates or replaces a file. Only one process at a time may write the same file. */
     public static void write(Path file, byte[] content, Access access) {
-        Path draft = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.deleteIfExists(draft);
-            try (FileChannel channel = FileChannel.open(
-                    draft,
-                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                    PosixFilePermissions.asFileAttribute(access.ofFile()))) {
-                ByteBuffer rest = ByteBuffer.wrap(content);
-                while (rest.hasRemaining()) {
-                    channel.write(rest);
-                }
-                apply(draft, access, access.ofFile());
-                channel.force(true);
-            }
+            AtomicFiles.replace(
+                    file,
+                    content,
+                    PosixFilePermissions.asFileAttribute(access.ofFile()),
+                    draft -> apply(draft, access, access.ofFile()));
         } catch (IOException e) {
             throw failure("write", file, e);
         }
-        move(draft, file);
     }
 
     /** Renames a file or directory, replacing a file of that name. */
     public static void move(Path from, Path to) {
         try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-            syncParent(to);
+            AtomicFiles.move(from, to);
         } catch (IOException e) {
             throw failure("write", to, e);
         }
@@ -103,7 +90,7 @@ public final class SafeFiles {
                     directory(parent(directory), Access.PUBLIC);
                 }
                 Files.createDirectory(directory, PosixFilePermissions.asFileAttribute(access.ofDirectory()));
-                syncParent(directory);
+                AtomicFiles.syncParent(directory);
             }
             apply(directory, access, access.ofDirectory());
         } catch (IOException e) {
@@ -131,7 +118,7 @@ public final class SafeFiles {
             for (Path each : tree.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(each);
             }
-            syncParent(path);
+            AtomicFiles.syncParent(path);
         } catch (IOException e) {
             throw failure("delete", path, e);
         }
@@ -148,12 +135,6 @@ public final class SafeFiles {
         }
         if (access.owner() != null) {
             view.setOwner(access.owner());
-        }
-    }
-
-    private static void syncParent(Path path) throws IOException {
-        try (FileChannel directory = FileChannel.open(parent(path))) {
-            directory.force(true);
         }
     }
 
