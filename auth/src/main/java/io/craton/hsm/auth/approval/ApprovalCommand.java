@@ -30,4 +30,20 @@ public sealed interface ApprovalCommand {
 
     /** Sent periodically. Marks expired requests and deletes old ones. */
     record Sweep(long atMillis) implements ApprovalCommand {}
+
+    /** Why a command is refused. */
+    enum Fault {
+        /** The request does not exist or was deleted. */
+        UNKNOWN,
+        /** The request was denied, has expired, or is being or has been executed. */
+        ENDED,
+        /** Operators cannot approve their own requests. */
+        OWN_REQUEST,
+        /** The request does not have enough approvals. */
+        NOT_APPROVED,
+        /** The id was used before. */
+        DUPLICATE,
+        /** The operator or the cluster has reached the limit of open requests. */
+        FULL
+    }
 }

@@ -1,6 +1,7 @@
 package io.craton.hsm.auth.approval;
 
-import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
+import io.craton.hsm.auth.CommandResult;
+import io.craton.hsm.auth.approval.ApprovalCommand.Fault;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
@@ -20,7 +21,7 @@ public final class ApprovalMachine {
     private ApprovalMachine() {}
 
     /** Decides {@code command}. The state changes only through the returned events. */
-    public static ApprovalDecision decide(ChangeRequests state, ApprovalCommand command) {
+    public static CommandResult<ApprovalEvent, Fault> decide(ChangeRequests state, ApprovalCommand command) {
         return switch (command) {
             case ApprovalCommand.Ask it -> ask(state, it);
             case ApprovalCommand.Approve it -> open(state, it.id(), it.atMillis(), request -> approve(request, it));
@@ -33,7 +34,7 @@ public final class ApprovalMachine {
                         it.atMillis(),
                         request -> request.isApproved()
                                 ? to(it.id(), new Progress.Begun(it.run(), it.atMillis()))
-                                : ApprovalDecision.refused(Fault.NOT_APPROVED));
+                                : CommandResult.refused(Fault.NOT_APPROVED));
             case ApprovalCommand.Finish it -> finish(state, it);
             case ApprovalCommand.Disown it -> disown(state, it.token());
             case ApprovalCommand.Sweep it -> sweep(state, it.atMillis());
@@ -58,37 +59,41 @@ public final class ApprovalMachine {
                 .orElse(state);
     }
 
-    private static ApprovalDecision to(String id, Progress progress) {
-        return ApprovalDecision.accepted(new ApprovalEvent.Progressed(id, progress));
+    private static CommandResult<ApprovalEvent, Fault> to(String id, Progress progress) {
+        return CommandResult.accepted(new ApprovalEvent.Progressed(id, progress));
     }
 
-    private static ApprovalDecision open(
-            ChangeRequests state, String id, long atMillis, Function<ChangeRequest, ApprovalDecision> next) {
+    private static CommandResult<ApprovalEvent, Fault> open(
+            ChangeRequests state,
+            String id,
+            long atMillis,
+            Function<ChangeRequest, CommandResult<ApprovalEvent, Fault>> next) {
         Optional<ChangeRequest> request = state.find(id);
         if (request.isEmpty()) {
-            return ApprovalDecision.refused(Fault.UNKNOWN);
+            return CommandResult.refused(Fault.UNKNOWN);
         }
-        return request.get().isOpen(atMillis) ? next.apply(request.get()) : ApprovalDecision.refused(Fault.ENDED);
+        return request.get().isOpen(atMillis) ? next.apply(request.get()) : CommandResult.refused(Fault.ENDED);
     }
 
-    private static ApprovalDecision ask(ChangeRequests state, ApprovalCommand.Ask it) {
+    private static CommandResult<ApprovalEvent, Fault> ask(ChangeRequests state, ApprovalCommand.Ask it) {
         if (state.find(it.id()).isPresent()) {
-            return ApprovalDecision.refused(Fault.DUPLICATE);
+            return CommandResult.refused(Fault.DUPLICATE);
         }
         long own = state.all().values().stream()
                 .filter(request -> request.requester().equals(it.request().requester())
                         && request.isOpen(it.request().askedMillis()))
                 .count();
         if (own >= ApprovalLimits.MAX_OPEN_PER_OPERATOR) {
-            return ApprovalDecision.refused(Fault.FULL);
+            return CommandResult.refused(Fault.FULL);
         }
         ApprovalEvent asked = new ApprovalEvent.ApprovalRequested(it.id(), it.request());
         if (state.all().size() < ApprovalLimits.MAX_REQUESTS) {
-            return ApprovalDecision.accepted(asked);
+            return CommandResult.accepted(asked);
         }
         return oldestEnded(state)
-                .map(ended -> ApprovalDecision.accepted(new ApprovalEvent.Forgotten(List.of(ended)), asked))
-                .orElseGet(() -> ApprovalDecision.refused(Fault.FULL));
+                .<CommandResult<ApprovalEvent, Fault>>map(
+                        ended -> CommandResult.accepted(new ApprovalEvent.Forgotten(List.of(ended)), asked))
+                .orElseGet(() -> CommandResult.refused(Fault.FULL));
     }
 
     /** A request that is being executed has not ended: its executor still has to report the result. */
@@ -103,27 +108,27 @@ public final class ApprovalMachine {
     }
 
     /** A repeated approval, or an approval beyond the required number, changes nothing. */
-    private static ApprovalDecision approve(ChangeRequest request, ApprovalCommand.Approve it) {
+    private static CommandResult<ApprovalEvent, Fault> approve(ChangeRequest request, ApprovalCommand.Approve it) {
         if (request.isRequestedBy(it.by())) {
-            return ApprovalDecision.refused(Fault.OWN_REQUEST);
+            return CommandResult.refused(Fault.OWN_REQUEST);
         }
         return request.isApproved() || request.isApprovedBy(it.by())
-                ? ApprovalDecision.accepted()
-                : ApprovalDecision.accepted(new ApprovalEvent.Approved(it.id(), it.by(), it.atMillis()));
+                ? CommandResult.accepted()
+                : CommandResult.accepted(new ApprovalEvent.Approved(it.id(), it.by(), it.atMillis()));
     }
 
-    private static ApprovalDecision finish(ChangeRequests state, ApprovalCommand.Finish it) {
+    private static CommandResult<ApprovalEvent, Fault> finish(ChangeRequests state, ApprovalCommand.Finish it) {
         boolean isItsOwn = state.find(it.id())
                 .filter(request -> request.progress() instanceof Progress.Begun begun
                         && begun.run().equals(it.run()))
                 .isPresent();
         if (!isItsOwn) {
-            return ApprovalDecision.accepted();
+            return CommandResult.accepted();
         }
         return to(it.id(), it.done() ? new Progress.CarriedOut(it.run(), it.atMillis()) : Progress.Open.OPEN);
     }
 
-    private static ApprovalDecision disown(ChangeRequests state, SlotId token) {
+    private static CommandResult<ApprovalEvent, Fault> disown(ChangeRequests state, SlotId token) {
         List<ApprovalEvent> events = new ArrayList<>();
         state.all().forEach((id, request) -> {
             ChangeText text = ChangeText.parse(request.text());
@@ -132,10 +137,10 @@ public final class ApprovalMachine {
                 events.add(new ApprovalEvent.ApprovalRequested(id, request.with(wider)));
             }
         });
-        return new ApprovalDecision.Accepted(events);
+        return new CommandResult.Accepted<>(events);
     }
 
-    private static ApprovalDecision sweep(ChangeRequests state, long atMillis) {
+    private static CommandResult<ApprovalEvent, Fault> sweep(ChangeRequests state, long atMillis) {
         List<ApprovalEvent> events = new ArrayList<>();
         List<String> forgotten = new ArrayList<>();
         state.all().forEach((id, request) -> {
@@ -148,6 +153,6 @@ public final class ApprovalMachine {
         if (!forgotten.isEmpty()) {
             events.add(new ApprovalEvent.Forgotten(forgotten));
         }
-        return new ApprovalDecision.Accepted(events);
+        return new CommandResult.Accepted<>(events);
     }
 }

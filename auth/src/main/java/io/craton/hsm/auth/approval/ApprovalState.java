@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.approval;
 
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 
 /** Access to the replicated approval state. Calls block and have a timeout. Thread-safe. */
@@ -10,7 +11,7 @@ public interface ApprovalState {
      * @throws OperatorStateUnavailableException if no majority answered in time; the command may or may not have taken
      *     effect
      */
-    ApprovalDecision submit(ApprovalCommand command);
+    CommandResult<ApprovalEvent, ApprovalCommand.Fault> submit(ApprovalCommand command);
 
     /**
      * The state, including every change that any node acknowledged before this call.

@@ -1,6 +1,7 @@
 package io.craton.hsm.auth.signin;
 
 import io.craton.hsm.auth.Authenticator.Identification;
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.OperatorId;
@@ -11,7 +12,6 @@ import io.craton.hsm.auth.UserDirectory;
 import io.craton.hsm.auth.settings.AccessRules;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.auth.state.SignInCommand;
-import io.craton.hsm.auth.state.SignInDecision;
 import io.craton.hsm.auth.state.SignInLimits;
 import io.craton.hsm.auth.state.SignInSession;
 import io.craton.hsm.auth.state.SignInState;
@@ -134,8 +134,8 @@ public final class DirectorySessions {
     /** Returns false if another node was faster. */
     private boolean submit(SignInCommand command) {
         return switch (state.submit(command)) {
-            case SignInDecision.Accepted(var events) -> !events.isEmpty();
-            case SignInDecision.Refused(var fault) ->
+            case CommandResult.Accepted(var events) -> !events.isEmpty();
+            case CommandResult.Refused(var fault) ->
                 throw new IllegalStateException("the answer of a directory is never refused: " + fault);
         };
     }

@@ -1,12 +1,12 @@
 package io.craton.hsm.auth.signin;
 
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.settings.AccessRules;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.auth.state.SignInCommand;
-import io.craton.hsm.auth.state.SignInDecision;
-import io.craton.hsm.auth.state.SignInDecision.Fault;
+import io.craton.hsm.auth.state.SignInCommand.Fault;
 import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.auth.state.SignInSession;
 import io.craton.hsm.auth.state.SignInState;
@@ -149,7 +149,7 @@ public final class OperatorRegister {
     /** Creates the break-glass account, unless it has ever existed. Returns whether it did so. */
     public boolean createBreakGlass(PasswordVerifier verifier) {
         return state.submit(new SignInCommand.CreateBreakGlass(clock.millis(), verifier))
-                instanceof SignInDecision.Accepted;
+                instanceof CommandResult.Accepted<?, ?>;
     }
 
     /** Replaces the break-glass password, enables the account and ends its sessions. */
@@ -162,10 +162,10 @@ public final class OperatorRegister {
         return done(state.submit(new SignInCommand.DisableBreakGlass(clock.millis())));
     }
 
-    private static boolean done(SignInDecision decision) {
+    private static boolean done(CommandResult<SignInEvent, Fault> decision) {
         return switch (decision) {
-            case SignInDecision.Accepted(List<SignInEvent> events) -> !events.isEmpty();
-            case SignInDecision.Refused(Fault fault) ->
+            case CommandResult.Accepted(List<SignInEvent> events) -> !events.isEmpty();
+            case CommandResult.Refused(Fault fault) ->
                 throw new IllegalStateException("unexpected refusal to revoke access: " + fault);
         };
     }

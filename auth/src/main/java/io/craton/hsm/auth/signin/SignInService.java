@@ -2,6 +2,7 @@ package io.craton.hsm.auth.signin;
 
 import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Authenticator.Identification;
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.Credentials;
 import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.Identity;
@@ -24,8 +25,8 @@ import io.craton.hsm.auth.state.PendingSignIn;
 import io.craton.hsm.auth.state.SecondFactor;
 import io.craton.hsm.auth.state.SessionTerms;
 import io.craton.hsm.auth.state.SignInCommand;
-import io.craton.hsm.auth.state.SignInDecision;
-import io.craton.hsm.auth.state.SignInDecision.Fault;
+import io.craton.hsm.auth.state.SignInCommand.Fault;
+import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.auth.state.SignInSession;
 import io.craton.hsm.auth.state.SignInState;
 import io.craton.hsm.auth.totp.Totp;
@@ -145,9 +146,9 @@ public final class SignInService {
         Operator operator = new Operator(
                 identity.id(), roles, exempt ? SecondFactorUse.EXEMPT : SecondFactorUse.NOT_REQUIRED, groups);
         SessionToken token = SessionToken.random(random);
-        SignInDecision decision = state.submit(new SignInCommand.OpenSession(
+        CommandResult<SignInEvent, Fault> decision = state.submit(new SignInCommand.OpenSession(
                 clock.millis(), token.hash(), operator, source.text(), identity.session(), terms.sessions()));
-        return decision instanceof SignInDecision.Refused(Fault fault)
+        return decision instanceof CommandResult.Refused(Fault fault)
                 ? SignIn.refused(reasonOf(fault), operator.id() + ": " + fault)
                 : new SignIn.Accepted(operator, token);
     }
@@ -155,9 +156,9 @@ public final class SignInService {
     private SignIn askForCode(
             Identity identity, Set<Role> roles, Membership groups, boolean enrolled, SourceAddress source) {
         SessionToken pending = SessionToken.random(random);
-        SignInDecision decision = state.submit(new SignInCommand.StartSignIn(
+        CommandResult<SignInEvent, Fault> decision = state.submit(new SignInCommand.StartSignIn(
                 clock.millis(), pending.hash(), identity.id(), roles, source.text(), identity.session(), groups));
-        if (decision instanceof SignInDecision.Refused(Fault fault)) {
+        if (decision instanceof CommandResult.Refused(Fault fault)) {
             return SignIn.refused(reasonOf(fault), identity.id() + ": " + fault);
         }
         return enrolled ? new SignIn.SecondFactorNeeded(pending) : new SignIn.EnrolmentNeeded(pending);
@@ -176,9 +177,9 @@ public final class SignInService {
         OperatorId operator = signIn.get().operator();
         byte[] secret = Totp.newSecret(random);
         try {
-            SignInDecision decision = state.submit(
+            CommandResult<SignInEvent, Fault> decision = state.submit(
                     new SignInCommand.PrepareEnrolment(clock.millis(), hash, secrets.seal(operator, secret)));
-            return decision instanceof SignInDecision.Accepted
+            return decision instanceof CommandResult.Accepted<?, ?>
                     ? Optional.of(TotpEnrolment.of(terms.cluster(), operator, secret))
                     : Optional.empty();
         } finally {
@@ -206,7 +207,7 @@ public final class SignInService {
         Optional<OperatorId> name = signIn.map(PendingSignIn::operator);
         if (state.submit(
                         new SignInCommand.CountCode(clock.millis(), signIn.get().operator(), source.text()))
-                instanceof SignInDecision.Refused) {
+                instanceof CommandResult.Refused<?, ?>) {
             return lockedOut(name, source);
         }
         OptionalLong step = stepOf(signIn.get(), code);
@@ -214,9 +215,9 @@ public final class SignInService {
             return SignIn.refused(Reason.WRONG_CODE, signIn.get().operator() + ": wrong or used code");
         }
         SessionToken session = SessionToken.random(random);
-        SignInDecision decision = state.submit(new SignInCommand.FinishSignIn(
+        CommandResult<SignInEvent, Fault> decision = state.submit(new SignInCommand.FinishSignIn(
                 clock.millis(), hash, step.getAsLong(), session.hash(), terms.sessions()));
-        if (decision instanceof SignInDecision.Refused(Fault fault)) {
+        if (decision instanceof CommandResult.Refused(Fault fault)) {
             return SignIn.refused(reasonOf(fault), signIn.get().operator() + ": " + fault);
         }
         return new SignIn.Accepted(signIn.get().completed(), session);
@@ -246,7 +247,7 @@ public final class SignInService {
         // The session is checked first, because using it would hide that it has exceeded a shortened idle limit.
         return peek(token)
                 .filter(_ -> state.submit(new SignInCommand.UseSession(clock.millis(), token.hash()))
-                        instanceof SignInDecision.Accepted);
+                        instanceof CommandResult.Accepted<?, ?>);
     }
 
     /** Like {@link #operator}, but does not reset the idle timer. */
@@ -272,34 +273,34 @@ public final class SignInService {
 
     /** Ends the sessions that a provider has logged out, on all nodes. */
     public void end(SignInCommand.EndProviderSessions ended) {
-        if (state.submit(ended) instanceof SignInDecision.Refused(Fault fault)) {
+        if (state.submit(ended) instanceof CommandResult.Refused(Fault fault)) {
             throw new IllegalStateException("ending sessions is never refused: " + fault);
         }
     }
 
     /** Deletes expired sessions and pending sign-ins. */
     public void sweep() {
-        if (state.submit(new SignInCommand.Sweep(clock.millis())) instanceof SignInDecision.Refused(Fault fault)) {
+        if (state.submit(new SignInCommand.Sweep(clock.millis())) instanceof CommandResult.Refused(Fault fault)) {
             throw new IllegalStateException("a sweep is never refused: " + fault);
         }
     }
 
     public void signOut(SessionToken token) {
-        SignInDecision decision = state.submit(new SignInCommand.EndSession(token.hash()));
-        if (decision instanceof SignInDecision.Refused(Fault fault)) {
+        CommandResult<SignInEvent, Fault> decision = state.submit(new SignInCommand.EndSession(token.hash()));
+        if (decision instanceof CommandResult.Refused(Fault fault)) {
             throw new IllegalStateException("ending a session is never refused: " + fault);
         }
     }
 
     private boolean isLockedOut(Optional<OperatorId> name, SourceAddress source) {
         return state.submit(new SignInCommand.CountAttempt(clock.millis(), name, source.text()))
-                instanceof SignInDecision.Refused;
+                instanceof CommandResult.Refused<?, ?>;
     }
 
     /** Polling is normal in the device flow and must not count as a failure. */
     private void returnAttempt(SourceAddress source) {
         if (state.submit(new SignInCommand.ReturnAttempt(source.text()))
-                instanceof SignInDecision.Refused(Fault fault)) {
+                instanceof CommandResult.Refused(Fault fault)) {
             throw new IllegalStateException("returning an attempt is never refused: " + fault);
         }
     }

@@ -1,5 +1,7 @@
 package io.craton.hsm.auth.state;
 
+import io.craton.hsm.auth.CommandResult;
+
 /** Access to the replicated state of operators. Calls block and have a timeout. Thread-safe. */
 public interface OperatorState {
     /**
@@ -8,7 +10,7 @@ public interface OperatorState {
      * @throws OperatorStateUnavailableException if no majority answered in time; the command may or may not have taken
      *     effect
      */
-    SignInDecision submit(SignInCommand command);
+    CommandResult<SignInEvent, SignInCommand.Fault> submit(SignInCommand command);
 
     /**
      * The state, including every change that any node acknowledged before this call.

@@ -97,4 +97,26 @@ public sealed interface SignInCommand {
 
     /** Ends the account's sessions too. */
     record DisableBreakGlass(long atMillis) implements SignInCommand {}
+
+    /** Why a command is refused. */
+    enum Fault {
+        /** The name or the source has to wait. */
+        LOCKED_OUT,
+        /** The session or pending sign-in does not exist or has expired. */
+        UNKNOWN,
+        /** The token was used before. */
+        DUPLICATE,
+        /** A limit in {@link SignInLimits} is reached. */
+        FULL,
+        /** A code of this step or a later one was accepted before. */
+        REPLAYED,
+        /** This operator must enter a code. */
+        SECOND_FACTOR_NEEDED,
+        /** A second factor is already enrolled and must be reset first. */
+        ENROLLED,
+        /** This operator has no second factor, and no secret was generated for this sign-in. */
+        NOT_ENROLLED,
+        /** The break-glass account already exists, or is not enabled. */
+        BREAK_GLASS
+    }
 }

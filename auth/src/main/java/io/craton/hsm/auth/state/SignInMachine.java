@@ -1,9 +1,10 @@
 package io.craton.hsm.auth.state;
 
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.Identity.ProviderSession;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.state.SignInDecision.Fault;
+import io.craton.hsm.auth.state.SignInCommand.Fault;
 import io.craton.hsm.auth.state.SignInEvent.End;
 import io.craton.hsm.core.Octets;
 import java.util.ArrayList;
@@ -22,12 +23,11 @@ public final class SignInMachine {
     private SignInMachine() {}
 
     /** Decides {@code command}. The state changes only through the returned events. */
-    public static SignInDecision decide(SignInState state, SignInCommand command) {
+    public static CommandResult<SignInEvent, Fault> decide(SignInState state, SignInCommand command) {
         return switch (command) {
             case SignInCommand.CountAttempt it -> countAttempt(state, it);
             case SignInCommand.CountCode it -> countCode(state, it);
-            case SignInCommand.ReturnAttempt it ->
-                SignInDecision.accepted(new SignInEvent.AttemptReturned(it.source()));
+            case SignInCommand.ReturnAttempt it -> CommandResult.accepted(new SignInEvent.AttemptReturned(it.source()));
             case SignInCommand.StartSignIn it -> startSignIn(state, it);
             case SignInCommand.PrepareEnrolment it -> prepareEnrolment(state, it);
             case SignInCommand.FinishSignIn it -> finishSignIn(state, it);
@@ -41,30 +41,30 @@ public final class SignInMachine {
             case SignInCommand.Sweep it -> sweep(state, it.atMillis());
             case SignInCommand.UnlockName it ->
                 state.names().containsKey(it.name().folded())
-                        ? SignInDecision.accepted(
+                        ? CommandResult.accepted(
                                 new SignInEvent.NameUnlocked(it.name().folded()))
-                        : SignInDecision.accepted();
+                        : CommandResult.accepted();
             case SignInCommand.ResetSecondFactor it -> resetSecondFactor(state, it.operator());
             case SignInCommand.CreateBreakGlass it ->
                 state.breakGlass().isPresent()
-                        ? SignInDecision.refused(Fault.BREAK_GLASS)
-                        : SignInDecision.accepted(new SignInEvent.BreakGlassCreated(it.atMillis(), it.verifier()));
+                        ? CommandResult.refused(Fault.BREAK_GLASS)
+                        : CommandResult.accepted(new SignInEvent.BreakGlassCreated(it.atMillis(), it.verifier()));
             case SignInCommand.RotateBreakGlass it ->
                 changeBreakGlass(state, new SignInEvent.BreakGlassCreated(it.atMillis(), it.verifier()));
             case SignInCommand.DisableBreakGlass it ->
                 state.breakGlass()
                                 .filter(account -> account.verifier().isEmpty())
                                 .isPresent()
-                        ? SignInDecision.accepted()
+                        ? CommandResult.accepted()
                         : changeBreakGlass(state, new SignInEvent.BreakGlassDisabled(it.atMillis()));
         };
     }
 
-    private static SignInDecision changeBreakGlass(SignInState state, SignInEvent change) {
+    private static CommandResult<SignInEvent, Fault> changeBreakGlass(SignInState state, SignInEvent change) {
         List<SignInEvent> events = new ArrayList<>(List.of(change));
         events.addAll(
                 endings(state, session -> session.operator().id().equals(BreakGlass.ID), _ -> false, End.OFFICER));
-        return new SignInDecision.Accepted(events);
+        return new CommandResult.Accepted<>(events);
     }
 
     /** The state after {@code event}. */
@@ -77,9 +77,9 @@ public final class SignInMachine {
      * break-glass account is never locked, even if its source is; otherwise anyone at the same address could keep it
      * locked. Its password is too strong to guess, and cheap to check.
      */
-    private static SignInDecision countAttempt(SignInState state, SignInCommand.CountAttempt it) {
+    private static CommandResult<SignInEvent, Fault> countAttempt(SignInState state, SignInCommand.CountAttempt it) {
         if (it.name().filter(BreakGlass.ID::equals).isPresent() && isSourceLocked(state, it.source(), it.atMillis())) {
-            return SignInDecision.accepted();
+            return CommandResult.accepted();
         }
         long nameOpens = it.name()
                 .filter(name -> !name.equals(BreakGlass.ID))
@@ -87,15 +87,15 @@ public final class SignInMachine {
                 .map(attempts -> attempts.openAgainMillis(SignInLimits.MAX_NAME_FAILURES))
                 .orElse(Long.MIN_VALUE);
         return it.atMillis() < nameOpens || isSourceLocked(state, it.source(), it.atMillis())
-                ? SignInDecision.refused(Fault.LOCKED_OUT)
+                ? CommandResult.refused(Fault.LOCKED_OUT)
                 : counted(it.atMillis(), it.name(), it.source());
     }
 
-    private static SignInDecision countCode(SignInState state, SignInCommand.CountCode it) {
+    private static CommandResult<SignInEvent, Fault> countCode(SignInState state, SignInCommand.CountCode it) {
         Attempts ofName = state.names().getOrDefault(it.name().folded(), Attempts.NONE);
         return isLocked(ofName, SignInLimits.MAX_NAME_FAILURES, it.atMillis())
                         || isSourceLocked(state, it.source(), it.atMillis())
-                ? SignInDecision.refused(Fault.LOCKED_OUT)
+                ? CommandResult.refused(Fault.LOCKED_OUT)
                 : counted(it.atMillis(), Optional.of(it.name()), it.source());
     }
 
@@ -108,13 +108,13 @@ public final class SignInMachine {
         return attempts.count() >= limit && atMillis < attempts.openAgainMillis(limit);
     }
 
-    private static SignInDecision counted(long atMillis, Optional<OperatorId> name, String source) {
-        return SignInDecision.accepted(new SignInEvent.AttemptCounted(atMillis, name.map(OperatorId::folded), source));
+    private static CommandResult<SignInEvent, Fault> counted(long atMillis, Optional<OperatorId> name, String source) {
+        return CommandResult.accepted(new SignInEvent.AttemptCounted(atMillis, name.map(OperatorId::folded), source));
     }
 
-    private static SignInDecision startSignIn(SignInState state, SignInCommand.StartSignIn it) {
+    private static CommandResult<SignInEvent, Fault> startSignIn(SignInState state, SignInCommand.StartSignIn it) {
         if (state.pending().containsKey(it.pending()) || state.sessions().containsKey(it.pending())) {
-            return SignInDecision.refused(Fault.DUPLICATE);
+            return CommandResult.refused(Fault.DUPLICATE);
         }
         List<SignInEvent> events = new ArrayList<>();
         if (state.pending().size() >= SignInLimits.MAX_PENDING) {
@@ -131,18 +131,19 @@ public final class SignInMachine {
                         it.atMillis(),
                         Optional.empty(),
                         it.groups())));
-        return new SignInDecision.Accepted(events);
+        return new CommandResult.Accepted<>(events);
     }
 
-    private static SignInDecision prepareEnrolment(SignInState state, SignInCommand.PrepareEnrolment it) {
+    private static CommandResult<SignInEvent, Fault> prepareEnrolment(
+            SignInState state, SignInCommand.PrepareEnrolment it) {
         Optional<PendingSignIn> pending = state.pending(it.pending(), it.atMillis());
         if (pending.isEmpty()) {
-            return SignInDecision.refused(Fault.UNKNOWN);
+            return CommandResult.refused(Fault.UNKNOWN);
         }
         Optional<Fault> fault = mayEnrol(state, pending.get().operator());
         return fault.isPresent()
-                ? SignInDecision.refused(fault.get())
-                : SignInDecision.accepted(new SignInEvent.EnrolmentPrepared(it.pending(), it.sealedSecret()));
+                ? CommandResult.refused(fault.get())
+                : CommandResult.accepted(new SignInEvent.EnrolmentPrepared(it.pending(), it.sealedSecret()));
     }
 
     private static Optional<Fault> mayEnrol(SignInState state, OperatorId operator) {
@@ -152,10 +153,10 @@ public final class SignInMachine {
         return state.secondFactors().size() >= SignInLimits.MAX_OPERATORS ? Optional.of(Fault.FULL) : Optional.empty();
     }
 
-    private static SignInDecision finishSignIn(SignInState state, SignInCommand.FinishSignIn it) {
+    private static CommandResult<SignInEvent, Fault> finishSignIn(SignInState state, SignInCommand.FinishSignIn it) {
         Optional<PendingSignIn> found = state.pending(it.pending(), it.atMillis());
         if (found.isEmpty()) {
-            return SignInDecision.refused(Fault.UNKNOWN);
+            return CommandResult.refused(Fault.UNKNOWN);
         }
         PendingSignIn pending = found.get();
         Optional<SecondFactor> enrolled = state.secondFactor(pending.operator());
@@ -163,13 +164,13 @@ public final class SignInMachine {
         // A sign-in that is enrolling has shown a code of its own secret, which proves nothing about another one.
         if (enrolled.isPresent() && pending.enrolment().isEmpty()) {
             if (it.step() <= enrolled.get().lastStep()) {
-                return SignInDecision.refused(Fault.REPLAYED);
+                return CommandResult.refused(Fault.REPLAYED);
             }
             factor = new SignInEvent.SecondFactorShown(pending.operator(), it.step());
         } else {
             Optional<Fault> fault = mayEnrol(state, pending.operator());
             if (fault.isPresent() || pending.enrolment().isEmpty()) {
-                return SignInDecision.refused(fault.orElse(Fault.NOT_ENROLLED));
+                return CommandResult.refused(fault.orElse(Fault.NOT_ENROLLED));
             }
             factor = new SignInEvent.SecondFactorEnrolled(
                     pending.operator(), pending.enrolment().get(), it.step());
@@ -185,15 +186,15 @@ public final class SignInMachine {
         return open(state, it.session(), session, Optional.of(it.pending()), List.of(factor));
     }
 
-    private static SignInDecision openSession(SignInState state, SignInCommand.OpenSession it) {
+    private static CommandResult<SignInEvent, Fault> openSession(SignInState state, SignInCommand.OpenSession it) {
         boolean breakGlass = it.operator().id().equals(BreakGlass.ID);
         if (breakGlass && state.breakGlass().flatMap(BreakGlass::verifier).isEmpty()) {
-            return SignInDecision.refused(Fault.BREAK_GLASS);
+            return CommandResult.refused(Fault.BREAK_GLASS);
         }
         if (!breakGlass
                 && (it.operator().secondFactor() != SecondFactorUse.NOT_REQUIRED
                         || state.secondFactor(it.operator().id()).isPresent())) {
-            return SignInDecision.refused(Fault.SECOND_FACTOR_NEEDED);
+            return CommandResult.refused(Fault.SECOND_FACTOR_NEEDED);
         }
         SignInSession session =
                 new SignInSession(it.operator(), it.source(), it.provider(), it.terms(), it.atMillis(), it.atMillis());
@@ -202,14 +203,14 @@ public final class SignInMachine {
         return open(state, it.session(), session, Optional.empty(), before);
     }
 
-    private static SignInDecision open(
+    private static CommandResult<SignInEvent, Fault> open(
             SignInState state,
             Octets token,
             SignInSession session,
             Optional<Octets> finished,
             List<SignInEvent> before) {
         if (state.sessions().containsKey(token) || state.pending().containsKey(token)) {
-            return SignInDecision.refused(Fault.DUPLICATE);
+            return CommandResult.refused(Fault.DUPLICATE);
         }
         List<SignInEvent> events = new ArrayList<>(before);
         List<Map.Entry<Octets, SignInSession>> own = state.sessions().entrySet().stream()
@@ -224,32 +225,32 @@ public final class SignInMachine {
                     .ifPresent(
                             entry -> events.add(new SignInEvent.SessionsEnded(List.of(entry.getKey()), End.TOO_MANY)));
         } else if (state.sessions().size() >= SignInLimits.MAX_SESSIONS) {
-            return SignInDecision.refused(Fault.FULL);
+            return CommandResult.refused(Fault.FULL);
         }
         events.add(new SignInEvent.SessionOpened(
                 token, session, session.operator().id().folded(), finished));
-        return new SignInDecision.Accepted(events);
+        return new CommandResult.Accepted<>(events);
     }
 
-    private static SignInDecision useSession(SignInState state, SignInCommand.UseSession it) {
+    private static CommandResult<SignInEvent, Fault> useSession(SignInState state, SignInCommand.UseSession it) {
         Optional<SignInSession> session = state.session(it.session(), it.atMillis());
         if (session.isEmpty()) {
-            return SignInDecision.refused(Fault.UNKNOWN);
+            return CommandResult.refused(Fault.UNKNOWN);
         }
         return it.atMillis() - session.get().seenMillis() < SignInLimits.SEEN_GRAIN_MILLIS
-                ? SignInDecision.accepted()
-                : SignInDecision.accepted(new SignInEvent.SessionSeen(it.session(), it.atMillis()));
+                ? CommandResult.accepted()
+                : CommandResult.accepted(new SignInEvent.SessionSeen(it.session(), it.atMillis()));
     }
 
-    private static SignInDecision endSessions(SignInState state, Predicate<Octets> which, End end) {
+    private static CommandResult<SignInEvent, Fault> endSessions(SignInState state, Predicate<Octets> which, End end) {
         List<Octets> ended = state.sessions().keySet().stream().filter(which).toList();
         return ended.isEmpty()
-                ? SignInDecision.accepted()
-                : SignInDecision.accepted(new SignInEvent.SessionsEnded(ended, end));
+                ? CommandResult.accepted()
+                : CommandResult.accepted(new SignInEvent.SessionsEnded(ended, end));
     }
 
-    private static SignInDecision endAllOf(SignInState state, OperatorId operator) {
-        return new SignInDecision.Accepted(endings(
+    private static CommandResult<SignInEvent, Fault> endAllOf(SignInState state, OperatorId operator) {
+        return new CommandResult.Accepted<>(endings(
                 state,
                 session -> session.operator().id().equals(operator),
                 pending -> pending.operator().equals(operator),
@@ -257,9 +258,10 @@ public final class SignInMachine {
     }
 
     /** The subject and the session id must each match if they are given. A command with neither ends nothing. */
-    private static SignInDecision endProviderSessions(SignInState state, SignInCommand.EndProviderSessions it) {
+    private static CommandResult<SignInEvent, Fault> endProviderSessions(
+            SignInState state, SignInCommand.EndProviderSessions it) {
         if (it.subject().isEmpty() && it.sessionId().isEmpty()) {
-            return SignInDecision.accepted();
+            return CommandResult.accepted();
         }
         Predicate<Optional<ProviderSession>> named = provider -> provider.filter(session -> session.issuer()
                                 .equals(it.issuer())
@@ -269,26 +271,26 @@ public final class SignInMachine {
                                         session.sessionId().filter(id::equals).isPresent())
                                 .orElse(true))
                 .isPresent();
-        return new SignInDecision.Accepted(endings(
+        return new CommandResult.Accepted<>(endings(
                 state,
                 session -> named.test(session.provider()),
                 pending -> named.test(pending.provider()),
                 End.PROVIDER));
     }
 
-    private static SignInDecision sweep(SignInState state, long atMillis) {
-        return new SignInDecision.Accepted(
+    private static CommandResult<SignInEvent, Fault> sweep(SignInState state, long atMillis) {
+        return new CommandResult.Accepted<>(
                 endings(state, session -> session.isOver(atMillis), pending -> pending.isOver(atMillis), End.EXPIRED));
     }
 
     /** Several nodes may ask the directory. An answer never replaces that to a later question. */
-    private static SignInDecision confirmGroups(SignInState state, SignInCommand.ConfirmGroups it) {
+    private static CommandResult<SignInEvent, Fault> confirmGroups(SignInState state, SignInCommand.ConfirmGroups it) {
         List<Octets> older = tokens(state.sessions(), session -> session.confirmedMillis() < it.atMillis()).stream()
                 .filter(it.sessions()::contains)
                 .toList();
         return older.isEmpty()
-                ? SignInDecision.accepted()
-                : SignInDecision.accepted(new SignInEvent.GroupsConfirmed(older, it.atMillis(), it.groups()));
+                ? CommandResult.accepted()
+                : CommandResult.accepted(new SignInEvent.GroupsConfirmed(older, it.atMillis(), it.groups()));
     }
 
     private static List<SignInEvent> endings(
@@ -318,14 +320,12 @@ public final class SignInMachine {
                 .map(Map.Entry::getKey);
     }
 
-    private static SignInDecision resetSecondFactor(SignInState state, OperatorId operator) {
+    private static CommandResult<SignInEvent, Fault> resetSecondFactor(SignInState state, OperatorId operator) {
         List<SignInEvent> events = new ArrayList<>();
         if (state.secondFactor(operator).isPresent()) {
             events.add(new SignInEvent.SecondFactorReset(operator));
         }
-        if (endAllOf(state, operator) instanceof SignInDecision.Accepted(List<SignInEvent> endings)) {
-            events.addAll(endings);
-        }
-        return new SignInDecision.Accepted(events);
+        events.addAll(endAllOf(state, operator).events());
+        return new CommandResult.Accepted<>(events);
     }
 }

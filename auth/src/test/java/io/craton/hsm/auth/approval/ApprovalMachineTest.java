@@ -7,8 +7,9 @@ import static io.craton.hsm.auth.approval.ApprovalSamples.T0;
 import static io.craton.hsm.auth.approval.ApprovalSamples.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
+import io.craton.hsm.auth.approval.ApprovalCommand.Fault;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
@@ -136,8 +137,8 @@ final class ApprovalMachineTest {
         ask(ID, ALICE, 1);
         now = T0 + ApprovalLimits.OPEN_MILLIS;
         assertThat(state.submit(new ApprovalCommand.Sweep(now)))
-                .isEqualTo(ApprovalDecision.accepted(new ApprovalEvent.Progressed(ID, Progress.Expired.EXPIRED)));
-        assertThat(state.submit(new ApprovalCommand.Sweep(now))).isEqualTo(ApprovalDecision.accepted());
+                .isEqualTo(CommandResult.accepted(new ApprovalEvent.Progressed(ID, Progress.Expired.EXPIRED)));
+        assertThat(state.submit(new ApprovalCommand.Sweep(now))).isEqualTo(CommandResult.accepted());
         now = T0 + ApprovalLimits.KEPT_MILLIS;
         accepted(new ApprovalCommand.Sweep(now));
         assertThat(state.current()).isEqualTo(ChangeRequests.NONE);
@@ -170,7 +171,7 @@ final class ApprovalMachineTest {
             now += random.nextInt(200_000);
             ApprovalCommand command = model.any(random, now, "%x".formatted(i));
             ChangeRequests before = state.current();
-            if (state.submit(command) instanceof ApprovalDecision.Accepted) {
+            if (state.submit(command) instanceof CommandResult.Accepted<?, ?>) {
                 model.saw(before, command);
             }
             assertThat(state.current().all()).hasSizeLessThanOrEqualTo(ApprovalLimits.MAX_REQUESTS);
@@ -254,10 +255,10 @@ final class ApprovalMachineTest {
     }
 
     private void accepted(ApprovalCommand command) {
-        assertThat(state.submit(command)).isInstanceOf(ApprovalDecision.Accepted.class);
+        assertThat(state.submit(command)).isInstanceOf(CommandResult.Accepted.class);
     }
 
     private void refused(ApprovalCommand command, Fault fault) {
-        assertThat(state.submit(command)).isEqualTo(ApprovalDecision.refused(fault));
+        assertThat(state.submit(command)).isEqualTo(CommandResult.refused(fault));
     }
 }

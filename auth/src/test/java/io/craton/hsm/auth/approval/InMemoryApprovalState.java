@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.approval;
 
+import io.craton.hsm.auth.CommandResult;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,9 +10,9 @@ public final class InMemoryApprovalState implements ApprovalState {
     private ChangeRequests state = ChangeRequests.NONE;
 
     @Override
-    public synchronized ApprovalDecision submit(ApprovalCommand command) {
-        ApprovalDecision decision = ApprovalMachine.decide(state, command);
-        if (decision instanceof ApprovalDecision.Accepted(List<ApprovalEvent> accepted)) {
+    public synchronized CommandResult<ApprovalEvent, ApprovalCommand.Fault> submit(ApprovalCommand command) {
+        CommandResult<ApprovalEvent, ApprovalCommand.Fault> decision = ApprovalMachine.decide(state, command);
+        if (decision instanceof CommandResult.Accepted(List<ApprovalEvent> accepted)) {
             for (ApprovalEvent event : accepted) {
                 ApprovalEvent read = ApprovalCodec.decodeEvent(ApprovalCodec.encodeEvent(event));
                 events.add(read);

@@ -2,6 +2,7 @@ package io.craton.hsm.auth.signin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -12,7 +13,6 @@ import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.InMemoryOperatorState;
 import io.craton.hsm.auth.state.SessionTerms;
 import io.craton.hsm.auth.state.SignInCommand;
-import io.craton.hsm.auth.state.SignInDecision;
 import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.auth.state.SignInLimits;
 import io.craton.hsm.core.Octets;
@@ -151,7 +151,7 @@ class OperatorRegisterTest {
     }
 
     private void accepted(SignInCommand command) {
-        assertThat(state.submit(command)).isInstanceOf(SignInDecision.Accepted.class);
+        assertThat(state.submit(command)).isInstanceOf(CommandResult.Accepted.class);
     }
 
     private static Octets token() {

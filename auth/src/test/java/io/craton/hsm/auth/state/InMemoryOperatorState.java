@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.state;
 
+import io.craton.hsm.auth.CommandResult;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,9 +10,9 @@ public final class InMemoryOperatorState implements OperatorState {
     private SignInState state = SignInState.BLANK;
 
     @Override
-    public synchronized SignInDecision submit(SignInCommand command) {
-        SignInDecision decision = SignInMachine.decide(state, command);
-        if (decision instanceof SignInDecision.Accepted(List<SignInEvent> accepted)) {
+    public synchronized CommandResult<SignInEvent, SignInCommand.Fault> submit(SignInCommand command) {
+        CommandResult<SignInEvent, SignInCommand.Fault> decision = SignInMachine.decide(state, command);
+        if (decision instanceof CommandResult.Accepted(List<SignInEvent> accepted)) {
             for (SignInEvent event : accepted) {
                 SignInEvent read = SignInEventCodec.decode(SignInEventCodec.encode(event));
                 events.add(read);

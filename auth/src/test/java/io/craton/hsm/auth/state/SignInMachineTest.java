@@ -10,13 +10,14 @@ import static io.craton.hsm.auth.state.SignInSamples.VERIFIER;
 import static io.craton.hsm.auth.state.SignInSamples.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.Identity.ProviderSession;
 import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
-import io.craton.hsm.auth.state.SignInDecision.Fault;
+import io.craton.hsm.auth.state.SignInCommand.Fault;
 import io.craton.hsm.core.Octets;
 import java.util.List;
 import java.util.Optional;
@@ -378,14 +379,14 @@ final class SignInMachineTest {
     }
 
     private List<SignInEvent> accepted(SignInCommand command) {
-        SignInDecision decision = state.submit(command);
-        assertThat(decision).as("%s", command).isInstanceOf(SignInDecision.Accepted.class);
-        return ((SignInDecision.Accepted) decision).events();
+        CommandResult<SignInEvent, Fault> decision = state.submit(command);
+        assertThat(decision).as("%s", command).isInstanceOf(CommandResult.Accepted.class);
+        return decision.events();
     }
 
     private void refused(SignInCommand command, Fault fault) {
         SignInState before = state.current();
-        assertThat(state.submit(command)).as("%s", command).isEqualTo(SignInDecision.refused(fault));
+        assertThat(state.submit(command)).as("%s", command).isEqualTo(CommandResult.refused(fault));
         assertThat(state.current()).isSameAs(before);
     }
 }

@@ -4,16 +4,15 @@ import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.actors.journal.PersistedType;
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.approval.ApprovalCodec;
 import io.craton.hsm.auth.approval.ApprovalCommand;
-import io.craton.hsm.auth.approval.ApprovalDecision;
 import io.craton.hsm.auth.approval.ApprovalEvent;
 import io.craton.hsm.auth.approval.ApprovalMachine;
 import io.craton.hsm.auth.approval.ApprovalState;
 import io.craton.hsm.auth.approval.ChangeRequests;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import java.time.Duration;
-import java.util.List;
 
 /** The state of approvals as the cluster agrees on it. Thread-safe. */
 public final class AgreedApprovals implements ApprovalState {
@@ -36,19 +35,15 @@ public final class AgreedApprovals implements ApprovalState {
     }
 
     @Override
-    public ApprovalDecision submit(ApprovalCommand command) {
+    public CommandResult<ApprovalEvent, ApprovalCommand.Fault> submit(ApprovalCommand command) {
         try {
-            return state.change(PATIENCE, now -> change(ApprovalMachine.decide(now, command)));
+            return state.change(PATIENCE, now -> {
+                var result = ApprovalMachine.decide(now, command);
+                return new Change<>(result.events(), result);
+            });
         } catch (AgreedState.UnavailableException e) {
             throw new OperatorStateUnavailableException(String.valueOf(e.getMessage()), e);
         }
-    }
-
-    private static Change<ApprovalEvent, ApprovalDecision> change(ApprovalDecision decision) {
-        return switch (decision) {
-            case ApprovalDecision.Accepted(List<ApprovalEvent> events) -> new Change<>(events, decision);
-            case ApprovalDecision.Refused _ -> new Change<>(List.of(), decision);
-        };
     }
 
     @Override

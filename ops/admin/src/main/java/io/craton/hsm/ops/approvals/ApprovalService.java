@@ -1,9 +1,10 @@
 package io.craton.hsm.ops.approvals;
 
+import io.craton.hsm.audit.OperatorTrail;
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.approval.ApprovalCommand;
-import io.craton.hsm.auth.approval.ApprovalDecision;
-import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
+import io.craton.hsm.auth.approval.ApprovalCommand.Fault;
 import io.craton.hsm.auth.approval.ApprovalEvent;
 import io.craton.hsm.auth.approval.ApprovalState;
 import io.craton.hsm.auth.approval.ChangeRequest;
@@ -16,7 +17,6 @@ import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.crypto.random.ModuleRandom;
-import io.craton.hsm.audit.OperatorTrail;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -147,7 +147,7 @@ public final class ApprovalService implements AutoCloseable {
         if (!stored.request().isApproved()) {
             return new ApprovalStatus.Pending(stored, Optional.empty());
         }
-        return begin(stored, run) instanceof ApprovalDecision.Refused(Fault fault)
+        return begin(stored, run) instanceof CommandResult.Refused(Fault fault)
                 ? new ApprovalStatus.Refused(fault)
                 : new ApprovalStatus.Started(stored);
     }
@@ -156,7 +156,7 @@ public final class ApprovalService implements AutoCloseable {
      * Claims an approved request for execution. The cluster accepts one claim; if the caller crashes before
      * {@link #finish}, the request can never be claimed again.
      */
-    public ApprovalDecision begin(StoredRequest stored, String run) {
+    public CommandResult<ApprovalEvent, Fault> begin(StoredRequest stored, String run) {
         return state.submit(new ApprovalCommand.Begin(clock.millis(), stored.id(), run));
     }
 
@@ -196,7 +196,7 @@ public final class ApprovalService implements AutoCloseable {
                         change.needed(),
                         clock.millis()));
         return state.submit(new ApprovalCommand.Ask(stored.id(), stored.request()))
-                        instanceof ApprovalDecision.Refused(Fault fault)
+                        instanceof CommandResult.Refused(Fault fault)
                 ? new ApprovalStatus.Refused(fault)
                 : new ApprovalStatus.Pending(stored, before);
     }
@@ -217,16 +217,16 @@ public final class ApprovalService implements AutoCloseable {
         }
     }
 
-    public ApprovalDecision approve(String id, OperatorId by) {
+    public CommandResult<ApprovalEvent, Fault> approve(String id, OperatorId by) {
         return state.submit(new ApprovalCommand.Approve(clock.millis(), id, by));
     }
 
-    public ApprovalDecision deny(String id, OperatorId by) {
+    public CommandResult<ApprovalEvent, Fault> deny(String id, OperatorId by) {
         return state.submit(new ApprovalCommand.Deny(clock.millis(), id, by));
     }
 
     /** Call this before a token is deleted; see {@link ApprovalCommand.Disown}. */
-    public ApprovalDecision disown(SlotId token) {
+    public CommandResult<ApprovalEvent, Fault> disown(SlotId token) {
         return state.submit(new ApprovalCommand.Disown(token));
     }
 
@@ -281,7 +281,7 @@ public final class ApprovalService implements AutoCloseable {
     void sweep() {
         ChangeRequests before = state.current();
         if (state.submit(new ApprovalCommand.Sweep(clock.millis()))
-                instanceof ApprovalDecision.Accepted(List<ApprovalEvent> events)) {
+                instanceof CommandResult.Accepted(List<ApprovalEvent> events)) {
             for (ApprovalEvent event : events) {
                 if (event instanceof ApprovalEvent.Progressed(String id, Progress _)) {
                     before.find(id).ifPresent(request -> trail.byItself(expiry(id, request)));

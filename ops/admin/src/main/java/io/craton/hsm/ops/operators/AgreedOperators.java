@@ -4,16 +4,15 @@ import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.actors.journal.PersistedType;
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.auth.state.SignInCommand;
-import io.craton.hsm.auth.state.SignInDecision;
 import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.auth.state.SignInEventCodec;
 import io.craton.hsm.auth.state.SignInMachine;
 import io.craton.hsm.auth.state.SignInState;
 import io.craton.hsm.auth.state.SignInStateCodec;
 import java.time.Duration;
-import java.util.List;
 
 /** The replicated sign-in state of the operators. Thread-safe. */
 public final class AgreedOperators implements OperatorState {
@@ -37,19 +36,15 @@ public final class AgreedOperators implements OperatorState {
     }
 
     @Override
-    public SignInDecision submit(SignInCommand command) {
+    public CommandResult<SignInEvent, SignInCommand.Fault> submit(SignInCommand command) {
         try {
-            return state.change(PATIENCE, now -> change(SignInMachine.decide(now, command)));
+            return state.change(PATIENCE, now -> {
+                var result = SignInMachine.decide(now, command);
+                return new Change<>(result.events(), result);
+            });
         } catch (AgreedState.UnavailableException e) {
             throw new OperatorStateUnavailableException(String.valueOf(e.getMessage()), e);
         }
-    }
-
-    private static Change<SignInEvent, SignInDecision> change(SignInDecision decision) {
-        return switch (decision) {
-            case SignInDecision.Accepted(List<SignInEvent> events) -> new Change<>(events, decision);
-            case SignInDecision.Refused _ -> new Change<>(List.of(), decision);
-        };
     }
 
     @Override

@@ -4,14 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.edge.AgreedCluster;
 import io.craton.hsm.actors.edge.LostReply;
+import io.craton.hsm.audit.MemoryTrail;
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.approval.ApprovalDecision;
+import io.craton.hsm.auth.approval.ApprovalCommand;
+import io.craton.hsm.auth.approval.ApprovalEvent;
 import io.craton.hsm.auth.signin.TestClock;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.approvals.ApprovalService.ApprovalStatus;
 import io.craton.hsm.ops.approvals.ApprovalService.ProposedChange;
 import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
-import io.craton.hsm.audit.MemoryTrail;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -44,16 +46,16 @@ class AgreedApprovalsTest {
                 ApprovalService other = service(cluster, "n2")) {
             StoredRequest approved = request(other, 1);
             StoredRequest unrelated = request(other, 2);
-            assertThat(other.approve(approved.id(), BOB)).isInstanceOf(ApprovalDecision.Accepted.class);
+            assertThat(other.approve(approved.id(), BOB)).isInstanceOf(CommandResult.Accepted.class);
 
-            ApprovalDecision claim =
+            CommandResult<ApprovalEvent, ApprovalCommand.Fault> claim =
                     LostReply.of(cluster.consensus(), "approvals", () -> other.begin(approved, "a"), () -> {
                         cluster.consensus().lead("n1");
                         return leader.deny(unrelated.id(), BOB);
                     });
 
-            assertThat(claim).isInstanceOf(ApprovalDecision.Accepted.class);
-            assertThat(leader.begin(approved, "b")).isInstanceOf(ApprovalDecision.Refused.class);
+            assertThat(claim).isInstanceOf(CommandResult.Accepted.class);
+            assertThat(leader.begin(approved, "b")).isInstanceOf(CommandResult.Refused.class);
         }
     }
 }

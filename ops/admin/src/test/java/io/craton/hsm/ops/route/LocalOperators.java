@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.route;
 
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.auth.state.SignInCommand;
-import io.craton.hsm.auth.state.SignInDecision;
 import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.auth.state.SignInMachine;
 import io.craton.hsm.auth.state.SignInState;
@@ -16,9 +16,9 @@ public final class LocalOperators implements OperatorState {
     private SignInState state = SignInState.BLANK;
 
     @Override
-    public synchronized SignInDecision submit(SignInCommand command) {
-        SignInDecision decision = SignInMachine.decide(current(), command);
-        if (decision instanceof SignInDecision.Accepted(List<SignInEvent> events)) {
+    public synchronized CommandResult<SignInEvent, SignInCommand.Fault> submit(SignInCommand command) {
+        CommandResult<SignInEvent, SignInCommand.Fault> decision = SignInMachine.decide(current(), command);
+        if (decision instanceof CommandResult.Accepted(List<SignInEvent> events)) {
             events.forEach(event -> state = SignInMachine.evolve(state, event));
         }
         return decision;

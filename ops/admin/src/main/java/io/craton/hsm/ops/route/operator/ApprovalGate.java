@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.route.operator;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.Operator;
-import io.craton.hsm.auth.approval.ApprovalDecision;
-import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
+import io.craton.hsm.auth.approval.ApprovalCommand.Fault;
 import io.craton.hsm.auth.approval.ApprovalLimits;
 import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -207,7 +207,7 @@ public final class ApprovalGate {
     private <Q extends Record, R> RouteResult<R> claimAndExecute(
             Route<Q, R> route, ApiCall<Q> call, ChangeSummary summary, StoredRequest stored) {
         return OptionalServices.ofApprovals(node, approvals -> {
-            if (approvals.begin(stored, call.requestId()) instanceof ApprovalDecision.Refused(Fault fault)) {
+            if (approvals.begin(stored, call.requestId()) instanceof CommandResult.Refused(Fault fault)) {
                 throw ApprovalResource.refused(fault);
             }
             return execute(approvals, route, call, summary, stored);

@@ -1,9 +1,10 @@
 package io.craton.hsm.ops.route.operator;
 
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.approval.ApprovalDecision;
-import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
+import io.craton.hsm.auth.approval.ApprovalCommand.Fault;
+import io.craton.hsm.auth.approval.ApprovalEvent;
 import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -32,7 +33,7 @@ public final class ApprovalResource {
     /** Approves or denies a request. */
     @FunctionalInterface
     private interface Vote {
-        ApprovalDecision cast(ApprovalService approvals, String id, OperatorId by);
+        CommandResult<ApprovalEvent, Fault> cast(ApprovalService approvals, String id, OperatorId by);
     }
 
     private static final Result NO_RESULT = new Result.Failed(
@@ -137,7 +138,7 @@ public final class ApprovalResource {
                     "Permission denied: you need the role approver and the permission for the requested change, in the"
                             + " tokens that it concerns.");
         }
-        if (vote.cast(approvals, stored.id(), call.caller().id()) instanceof ApprovalDecision.Refused(Fault fault)) {
+        if (vote.cast(approvals, stored.id(), call.caller().id()) instanceof CommandResult.Refused(Fault fault)) {
             throw refused(fault);
         }
         StoredRequest voted = approvals.find(stored.id()).orElseThrow(() -> refused(Fault.UNKNOWN));

@@ -4,7 +4,9 @@ import static io.craton.hsm.ops.route.Fixture.assertRefused;
 import static io.craton.hsm.ops.route.Fixture.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Authenticator;
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.Credentials.ClientCertificate;
 import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.Operator;
@@ -17,7 +19,7 @@ import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.TestPki;
 import io.craton.hsm.auth.approval.ApprovalCommand;
-import io.craton.hsm.auth.approval.ApprovalDecision;
+import io.craton.hsm.auth.approval.ApprovalEvent;
 import io.craton.hsm.auth.approval.ApprovalState;
 import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.approval.ChangeRequests;
@@ -38,7 +40,6 @@ import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.approvals.ApprovalExecutor;
 import io.craton.hsm.ops.approvals.ApprovalService;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.operators.CertificateProvider;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.operators.TestSignInService;
@@ -439,7 +440,7 @@ class ApprovedExecutionTest {
     /** The shared state, with {@link #storedText} applied to every request that is read. */
     private final class TamperedState implements ApprovalState {
         @Override
-        public ApprovalDecision submit(ApprovalCommand command) {
+        public CommandResult<ApprovalEvent, ApprovalCommand.Fault> submit(ApprovalCommand command) {
             return approvals.submit(command);
         }
 
