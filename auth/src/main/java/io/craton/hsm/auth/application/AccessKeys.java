@@ -1,6 +1,7 @@
 package io.craton.hsm.auth.application;
 
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
+import io.craton.hsm.core.FifoCache;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.SecretKind;
@@ -8,9 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,7 +19,7 @@ import java.util.stream.Collectors;
  * Base32, and the secret has 256 random bits in hexadecimal. AWS accepts both for an external key store. Thread-safe.
  */
 public final class AccessKeys {
-    /** Only keys that have verified a request are kept. At the limit, all are dropped. */
+    /** Only keys that have verified a request are kept. */
     static final int MAX_SIGNING_KEYS = 4_096;
 
     /** Bounds the bytes that are kept for a signing key, and the work to derive it. */
@@ -33,7 +32,7 @@ public final class AccessKeys {
 
     private final BiFunction<byte[], byte[], Octets> seal;
     private final BiFunction<Octets, byte[], Optional<byte[]>> open;
-    private final Map<Scoped, SigningKey> signingKeys = new ConcurrentHashMap<>();
+    private final FifoCache<Scoped, SigningKey> signingKeys = new FifoCache<>(MAX_SIGNING_KEYS);
 
     /**
      * @param seal encrypts a secret with its {@link #context} under a key that all nodes have
@@ -67,9 +66,6 @@ public final class AccessKeys {
             throw new InvalidProof.WrongSignature("wrong signature for the " + key.describe());
         }
         if (known == null) {
-            if (signingKeys.size() >= MAX_SIGNING_KEYS) {
-                signingKeys.clear();
-            }
             signingKeys.put(scoped, signingKey);
         }
     }

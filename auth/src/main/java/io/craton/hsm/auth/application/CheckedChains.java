@@ -1,12 +1,12 @@
 package io.craton.hsm.auth.application;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.X509TrustManager;
 
 /**
@@ -17,18 +17,23 @@ final class CheckedChains {
     /** A check costs about as much as a handshake, so it is not repeated for each request. */
     static final Duration VALIDITY = Duration.ofSeconds(1);
 
-    /** Only valid chains are kept. At the limit, all are dropped. */
+    /** Only valid chains are kept. */
     private static final int MAX_CHAINS = 1_024;
 
     private final X509TrustManager trust;
-    private final Map<List<X509Certificate>, Instant> checked = new ConcurrentHashMap<>();
+
+    /** Evicts on the caller's thread, because a node must not depend on the common pool. */
+    private final Cache<List<X509Certificate>, Instant> checked = Caffeine.newBuilder()
+            .maximumSize(MAX_CHAINS)
+            .executor(Runnable::run)
+            .build();
 
     CheckedChains(X509TrustManager trust) {
         this.trust = trust;
     }
 
     void check(List<X509Certificate> chain, Instant now) throws InvalidProof {
-        Instant last = checked.get(chain);
+        Instant last = checked.getIfPresent(chain);
         if (last != null && !now.isBefore(last) && now.isBefore(last.plus(VALIDITY))) {
             return;
         }
@@ -39,9 +44,6 @@ final class CheckedChains {
         } catch (CertificateException _) {
             throw new InvalidProof("the certificate with the serial number "
                     + chain.getFirst().getSerialNumber().toString(16) + " is revoked, expired or no longer trusted");
-        }
-        if (checked.size() >= MAX_CHAINS) {
-            checked.clear();
         }
         checked.put(chain, now);
     }

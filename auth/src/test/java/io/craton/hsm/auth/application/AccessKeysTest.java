@@ -107,6 +107,8 @@ class AccessKeysTest {
 
         registry.nameOf(signed(key, further));
         registry.nameOf(signed(key, SCOPE));
+        assertThat(registry.openings).isEqualTo(1);
+        registry.nameOf(signed(key, SCOPE.replace("demo", "r1")));
         assertThat(registry.openings).isEqualTo(2);
     }
 }

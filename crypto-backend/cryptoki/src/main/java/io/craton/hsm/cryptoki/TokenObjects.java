@@ -1,16 +1,15 @@
 package io.craton.hsm.cryptoki;
 
+import io.craton.hsm.core.FifoCache;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.cryptoki.DeviceProfile.Quirk;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -40,7 +39,7 @@ final class TokenObjects {
     /** Differs between helpers and between initialisations, and is never 0. */
     private final long epoch = System.nanoTime() | 1;
 
-    private final Map<DeviceKey, Cached> handles = new ConcurrentHashMap<>();
+    private final FifoCache<DeviceKey, Cached> handles = new FifoCache<>(MAX_CACHED_HANDLES);
 
     /** A repeated creation, a search or a destruction waits for a creation with the same label. */
     private final Object[] locks =
@@ -72,9 +71,6 @@ final class TokenObjects {
             throw found.isEmpty()
                     ? Pkcs11Exception.missingKey()
                     : new Pkcs11Exception("the device has " + found.size() + " keys with this label and ID");
-        }
-        if (handles.size() >= MAX_CACHED_HANDLES) {
-            handles.clear();
         }
         if (key.epoch() == 0) {
             handles.put(key, new Cached(found.getFirst(), System.nanoTime()));
@@ -211,7 +207,7 @@ final class TokenObjects {
                 } catch (Pkcs11Exception e) {
                     requireStale(e);
                 } finally {
-                    handles.values().removeIf(cached -> cached.handle == handle);
+                    handles.removeIf(cached -> cached.handle == handle);
                 }
             }
         }

@@ -1,13 +1,12 @@
 package io.craton.hsm.crypto.seal;
 
+import io.craton.hsm.core.FifoCache;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.secret.Secret;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +47,7 @@ final class RootSealer implements Sealer, AutoCloseable {
     private final byte[] info;
     private final @Nullable KeyId id;
     private final long maxSealsPerKey;
-    private final Map<Octets, SealKey> foreign = new ConcurrentHashMap<>();
+    private final FifoCache<Octets, SealKey> foreign = new FifoCache<>(MAX_FOREIGN_KEYS);
     private volatile CurrentKey currentKey;
     private volatile boolean closed;
 
@@ -172,16 +171,13 @@ final class RootSealer implements Sealer, AutoCloseable {
         SealKey key = foreign.get(salt);
         if (key == null) {
             key = derive(salt);
-            if (foreign.size() >= MAX_FOREIGN_KEYS) {
-                foreign.clear();
-            }
             foreign.put(salt, key);
         }
         return key;
     }
 
     int foreignKeys() {
-        return foreign.size();
+        return foreign.values().size();
     }
 
     private void requireOpen() {

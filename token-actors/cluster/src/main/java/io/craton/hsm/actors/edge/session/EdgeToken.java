@@ -4,6 +4,7 @@ import io.craton.hsm.actors.memory.FootprintCharge;
 import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.protocol.EdgeMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.core.FifoCache;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * valid, which is checked before each use and again before its result is returned. Reads take no lock.
  */
 public final class EdgeToken {
-    /** Maximum cached states of originals per token. They are cleared when there are more. */
+    /** Maximum cached states of originals per token. */
     private static final int MAX_ORIGINALS = 8_192;
 
     private final SlotId slot;
@@ -42,7 +43,7 @@ public final class EdgeToken {
     private final Map<ApplicationId, Role> logins = new ConcurrentHashMap<>();
 
     /** The recorded states of the keys that copies were made from. */
-    private final Map<ObjectHandle, KeyStateGate.Original> originals = new ConcurrentHashMap<>();
+    private final FifoCache<ObjectHandle, KeyStateGate.Original> originals = new FifoCache<>(MAX_ORIGINALS);
 
     private final SearchCache searches;
 
@@ -227,9 +228,6 @@ public final class EdgeToken {
     synchronized void store(TokenReply.LeasedKeyState reply, long askedNanos) {
         granted(reply.term(), reply.stamp(), askedNanos);
         if (lease.covers(reply.term(), reply.stamp())) {
-            if (originals.size() >= MAX_ORIGINALS) {
-                originals.clear();
-            }
             originals.put(reply.key(), new KeyStateGate.Original(reply.validity(), reply.isLimited()));
         }
     }
