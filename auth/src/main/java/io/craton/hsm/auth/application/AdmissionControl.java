@@ -157,17 +157,14 @@ public final class AdmissionControl {
         return condition.getAsBoolean();
     }
 
-    public void refused(String application) {
-        refused.accept(application);
-    }
-
-    /** @param audit gets each client that the gateway rejects; must not block */
+    /** @param audit gets each rejected client, on the thread of its request; must not block */
     public void recordRejectionsWith(Consumer<RefusedClient> audit) {
         rejections = audit;
     }
 
+    /** Counts and audits a client whose credential a listener has refused. */
     public void rejected(RefusedClient client) {
-        refused(client.application().orElse(AllowList.UNKNOWN_APPLICATION));
+        refused.accept(client.application().orElse(AllowList.UNKNOWN_APPLICATION));
         rejections.accept(client);
     }
 

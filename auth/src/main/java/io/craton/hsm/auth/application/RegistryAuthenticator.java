@@ -34,12 +34,10 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
     private final CheckedChains chains;
     private final JwtVerifier jwts;
     private final FailureThrottle throttle;
-    private final Consumer<RefusedClient> failures;
     private final ClusterTime clock;
 
     /**
      * @param clients has the current CAs and revocation lists of the listener
-     * @param failures must not block
      * @param warnings for the node's log
      */
     public RegistryAuthenticator(
@@ -47,7 +45,6 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
             SignInTokens signInTokens,
             AccessKeys accessKeys,
             X509TrustManager clients,
-            Consumer<RefusedClient> failures,
             Consumer<String> warnings,
             ClusterTime clock) {
         this.admission = admission;
@@ -56,7 +53,6 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         this.chains = new CheckedChains(clients);
         this.jwts = new JwtVerifier(clock, warnings);
         this.throttle = new FailureThrottle(clock);
-        this.failures = failures;
         this.clock = clock;
     }
 
@@ -112,9 +108,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
     }
 
     private Refusal refused(InvalidProof invalid, String address) {
-        RefusedClient client = invalid.from(address);
-        admission.refused(client.application().orElse(AllowList.UNKNOWN_APPLICATION));
-        failures.accept(client);
+        admission.rejected(invalid.from(address));
         if (throttle.failed(address)) {
             return FailureThrottle.refusal();
         }

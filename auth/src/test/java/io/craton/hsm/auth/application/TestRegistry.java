@@ -68,14 +68,8 @@ final class TestRegistry implements X509TrustManager {
         SignInTokens tokens = new SignInTokens(
                 message -> mac(clusterKey, message),
                 (message, tag) -> MessageDigest.isEqual(mac(clusterKey, message), tag));
-        return new RegistryAuthenticator(
-                control,
-                tokens,
-                accessKeys,
-                this,
-                client -> failures.add(client.reason()),
-                warnings::add,
-                ClusterTime.of(() -> now));
+        control.recordRejectionsWith(client -> failures.add(client.reason()));
+        return new RegistryAuthenticator(control, tokens, accessKeys, this, warnings::add, ClusterTime.of(() -> now));
     }
 
     private static byte[] mac(String key, byte[] message) {

@@ -176,9 +176,7 @@ final class Connection implements Runnable {
         return switch (list.admit(identity, ApplicationInterface.PKCS11)) {
             case AllowList.Rejection(Optional<String> name, String reason, boolean _) -> {
                 service.refusals().log(client.description(), reason);
-                service.settings()
-                        .admission()
-                        .rejected(new RefusedClient(client.origin(), name, identity.credential(), reason));
+                reportRejected(new RefusedClient(client.origin(), name, identity.credential(), reason));
                 yield new HandshakeHandler.Result.Refusal(Ckr.ACTION_PROHIBITED);
             }
             case Admission _
@@ -204,6 +202,14 @@ final class Connection implements Runnable {
                 yield service.handshake(handshake, admission);
             }
         };
+    }
+
+    /** The audit log takes the name of the interface from the trace. */
+    private void reportRejected(RefusedClient refused) {
+        new RequestTrace(ApplicationInterface.PKCS11.text()).during(() -> {
+            service.settings().admission().rejected(refused);
+            return refused;
+        });
     }
 
     private boolean finishHandshake(

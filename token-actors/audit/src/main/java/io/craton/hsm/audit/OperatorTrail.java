@@ -113,20 +113,18 @@ public final class OperatorTrail {
         return limited(new Actor.Person("", source, currentInterface()), source, act, reason, detail, request);
     }
 
-    /**
-     * Records a refused credential of an application, with the limits of {@link #refusedAnonymous}.
-     *
-     * @param application empty unless the client has proved that it belongs, or belonged, to one
-     * @param credential empty if it is not known
-     */
-    public boolean refusedApplication(String source, Optional<String> application, String credential, String detail) {
+    /** Records a refused credential of an application, with the limits of {@link #refusedAnonymous}. */
+    public void refusedApplication(RefusedClient client) {
+        String source = client.origin();
         Authentication shown =
-                new Authentication(currentInterface().interfaceName(), Printable.shortened(credential), "");
-        Actor actor = application.isPresent()
+                new Authentication(currentInterface().interfaceName(), Printable.shortened(client.credential()), "");
+        Actor actor = client.application().isPresent()
                 ? new Actor.Application(
-                        NameTracker.NO_APPLICATION, Caller.application(application.get(), source), shown)
+                        NameTracker.NO_APPLICATION,
+                        Caller.application(client.application().get(), source),
+                        shown)
                 : new Actor.Person("", source, shown);
-        return limited(actor, source, Act.of("AuthenticateApplication"), "INVALID_CREDENTIAL", detail, "");
+        limited(actor, source, Act.of("AuthenticateApplication"), "INVALID_CREDENTIAL", client.reason(), "");
     }
 
     private boolean limited(Actor actor, String source, Act act, String reason, String detail, String request) {

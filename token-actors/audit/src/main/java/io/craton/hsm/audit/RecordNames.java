@@ -51,12 +51,10 @@ public record RecordNames(Function<SlotId, String> tokens, boolean withKeyLabels
     Act completed(Act act, RequestTrace trace, String key) {
         List<Detail> more = new ArrayList<>();
         trace.slot().ifPresent(slot -> {
-            String number = Integer.toString(slot.value());
             if (act.value("slot").isEmpty()) {
                 more.add(Act.detail("slot", slot.value()));
             }
-            if (act.value("token").isEmpty()
-                    && act.value("slot").map(Object::toString).orElse(number).equals(number)) {
+            if (act.value("token").isEmpty() && !namesOtherSlot(act, slot)) {
                 add(more, "token", tokens.apply(slot));
             }
         });
@@ -64,6 +62,12 @@ public record RecordNames(Function<SlotId, String> tokens, boolean withKeyLabels
             add(more, AuditRecord.KEY_NAME, Printable.shortened(key));
         }
         return act.with(more);
+    }
+
+    /** An act may have its slot as a number or as text. */
+    private static boolean namesOtherSlot(Act act, SlotId slot) {
+        Optional<String> named = act.value("slot").map(Object::toString);
+        return named.isPresent() && !named.get().equals(Integer.toString(slot.value()));
     }
 
     /** The label of the first object that has one. */

@@ -15,7 +15,6 @@ import io.craton.hsm.auth.application.AdmissionControl;
 import io.craton.hsm.auth.application.ApiTokens;
 import io.craton.hsm.auth.application.ApplicationAuthenticator;
 import io.craton.hsm.auth.application.IssuedSecret;
-import io.craton.hsm.auth.application.RefusedClient;
 import io.craton.hsm.auth.application.RegistryAuthenticator;
 import io.craton.hsm.auth.application.SignInTokens;
 import io.craton.hsm.core.Octets;
@@ -24,7 +23,6 @@ import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.application.ApplicationCodec;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationEvent;
-import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.ApplicationMachine.Decision;
 import io.craton.hsm.core.application.ApplicationRegistry;
@@ -32,7 +30,6 @@ import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
 import io.craton.hsm.core.application.SecretKind;
-import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.time.TimeOfDay;
@@ -192,7 +189,7 @@ public final class ApplicationService implements AutoCloseable {
      *
      * @param clients checks chains against the listener's current CAs and revocation lists
      */
-    public ApplicationAuthenticator authenticator(X509TrustManager clients, OperatorTrail trail) {
+    public ApplicationAuthenticator authenticator(X509TrustManager clients) {
         return new RegistryAuthenticator(
                 admission(),
                 new SignInTokens(
@@ -200,20 +197,13 @@ public final class ApplicationService implements AutoCloseable {
                         (message, tag) -> key.verify(Purpose.APPLICATION_SIGN_IN, message, tag)),
                 accessKeys,
                 clients,
-                client -> refused(trail, client),
                 LOG::warn,
                 TimeOfDay.CLOCK);
     }
 
-    /** Has the clients that the gateway rejects recorded, like the refused credentials of other listeners. */
+    /** Records the clients that any listener rejects in the audit log. Call it before a listener opens. */
     public void recordRejectionsIn(OperatorTrail trail) {
-        admission()
-                .recordRejectionsWith(client ->
-                        new RequestTrace(ApplicationInterface.PKCS11.text()).during(() -> refused(trail, client)));
-    }
-
-    private static boolean refused(OperatorTrail trail, RefusedClient client) {
-        return trail.refusedApplication(client.origin(), client.application(), client.credential(), client.reason());
+        admission().recordRejectionsWith(trail::refusedApplication);
     }
 
     /** The registry that is in effect on this node. Does not block. */

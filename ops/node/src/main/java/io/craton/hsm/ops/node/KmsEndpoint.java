@@ -44,8 +44,7 @@ final class KmsEndpoint {
         RenewableTls tls = foundation.certificates().gateway().orElseThrow();
         tls.alsoTrust(certificate -> applications.admission().list().isEnrolled(certificate));
         KmsAccess access = new KmsAccess(
-                applications.authenticator(
-                        tls.trustManager(), foundation.audit().operators()),
+                applications.authenticator(tls.trustManager()),
                 audited,
                 time,
                 new KeyGrants(applications::policies),

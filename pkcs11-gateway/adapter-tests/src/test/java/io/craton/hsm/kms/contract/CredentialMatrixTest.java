@@ -279,13 +279,14 @@ class CredentialMatrixTest {
             var issuer = new JwtIssuer("ci", "https://ci", "craton", "", new JWKSet(issuerKey).toString(), "");
             var time = FIXTURE.access().time();
             list = new AllowList(new ApplicationRegistry(1, List.of(web), List.of(issuer)));
+            AdmissionControl admission = AdmissionControl.fixed(list);
+            admission.recordRejectionsWith(client -> failures.add(client.reason()));
             authenticator = new RegistryAuthenticator(
-                    AdmissionControl.fixed(list),
+                    admission,
                     new SignInTokens(_ -> new byte[32], (_, _) -> true),
                     new AccessKeys(
                             (secret, _) -> Octets.wrap(secret), (stored, _) -> Optional.of(stored.toByteArray())),
                     trust,
-                    client -> failures.add(client.reason()),
                     failures::add,
                     time);
             adapters = Protocols.of(

@@ -115,7 +115,6 @@ public final class CredentialFuzz {
                 new AccessKeys((_, _) -> Octets.EMPTY, (_, _) -> Optional.empty()),
                 CLIENTS,
                 _ -> {},
-                _ -> {},
                 ClusterTime.of(CLOCK));
         try {
             authenticator.authenticate(new Proof.Bearer(token), ApplicationInterface.NATIVE, "127.0.0.1");
