@@ -54,11 +54,4 @@ public final class PermissionTable {
     public static String rolesWith(Permission permission) {
         return ROWS.getOrDefault(permission, Set.of()).stream().map(Role::label).collect(Collectors.joining(" or "));
     }
-
-    /** The combined permissions of {@code roles}. */
-    public static Set<Permission> of(Set<Role> roles) {
-        return EnumSet.allOf(Permission.class).stream()
-                .filter(permission -> allows(roles, permission))
-                .collect(Collectors.toUnmodifiableSet());
-    }
 }

@@ -54,7 +54,7 @@ final class PermissionTableTest {
     @Test
     void rolesAddUp() {
         Set<Role> both = Set.of(Role.AUDITOR, Role.APPROVER);
-        assertThat(PermissionTable.of(both))
+        assertThat(permissionsOf(both))
                 .containsExactlyInAnyOrder(
                         Permission.VIEW_STATUS,
                         Permission.READ_AUDIT,
@@ -64,8 +64,8 @@ final class PermissionTableTest {
 
     @Test
     void keepsDutiesApart() {
-        assertThat(PermissionTable.of(Set.of(Role.VIEWER))).containsExactly(Permission.VIEW_STATUS);
-        assertThat(PermissionTable.of(Set.of(Role.CLUSTER_ADMIN)))
+        assertThat(permissionsOf(Set.of(Role.VIEWER))).containsExactly(Permission.VIEW_STATUS);
+        assertThat(permissionsOf(Set.of(Role.CLUSTER_ADMIN)))
                 .doesNotContain(
                         Permission.MANAGE_OBJECTS,
                         Permission.MANAGE_TOKENS,
@@ -73,16 +73,16 @@ final class PermissionTableTest {
                         Permission.MANAGE_OPERATORS,
                         Permission.CHANGE_CLUSTER_KEY,
                         Permission.APPROVE_REQUESTS);
-        assertThat(PermissionTable.of(Set.of(Role.CRYPTO_OFFICER)))
+        assertThat(permissionsOf(Set.of(Role.CRYPTO_OFFICER)))
                 .doesNotContain(Permission.MANAGE_TOKENS, Permission.MANAGE_OPERATORS, Permission.APPROVE_REQUESTS);
-        assertThat(PermissionTable.of(Set.of(Role.SECURITY_OFFICER)))
+        assertThat(permissionsOf(Set.of(Role.SECURITY_OFFICER)))
                 .doesNotContain(Permission.MANAGE_OBJECTS, Permission.APPROVE_REQUESTS);
     }
 
     /** These permissions lead to keys: directly, through a token's PIN, or by granting access. */
     @Test
     void rolesThatOperateTheClusterCannotReachKeys() {
-        assertThat(PermissionTable.of(Set.of(Role.OPERATOR, Role.CLUSTER_ADMIN)))
+        assertThat(permissionsOf(Set.of(Role.OPERATOR, Role.CLUSTER_ADMIN)))
                 .doesNotContain(
                         Permission.MANAGE_OBJECTS,
                         Permission.MANAGE_APPLICATIONS,
@@ -100,5 +100,12 @@ final class PermissionTableTest {
         assertThat(Role.SECURITY_OFFICER.label()).isEqualTo("security-officer");
         assertThat(Arrays.stream(Role.values()).map(Role::id)).containsExactly(1, 2, 3, 4, 5, 6, 7);
         assertThat(Role.withId(0)).isEmpty();
+    }
+
+    /** The combined permissions of {@code roles}. */
+    private static Set<Permission> permissionsOf(Set<Role> roles) {
+        return EnumSet.allOf(Permission.class).stream()
+                .filter(permission -> PermissionTable.allows(roles, permission))
+                .collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -3,13 +3,10 @@ package io.craton.hsm.auth.ldap;
 import com.unboundid.ldap.sdk.DN;
 import com.unboundid.ldap.sdk.LDAPException;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Role;
-import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.core.secret.Secret;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -116,11 +113,6 @@ public record LdapSettings(
         authorities = Set.copyOf(authorities);
         require(!servers.isEmpty() && servers.size() <= MAX_SERVERS, "servers: expected 1 to " + MAX_SERVERS);
         require(!authorities.isEmpty(), "authorities: expected the certificate of the servers' authority");
-    }
-
-    /** A role mapping whose groups are DNs, in any spelling. */
-    public static RoleMapping roleMapping(Map<String, Set<Role>> rolesByGroup) {
-        return RoleMapping.of(rolesByGroup, LdapSettings::canonicalGroup);
     }
 
     /** The spelling of a DN in which groups are compared. */

@@ -70,12 +70,11 @@ public final class OperatorRegister {
     /** @param id a prefix of the token's hash; it identifies the session without revealing the token */
     public record SignedIn(String id, SignInSession session) {}
 
-    /** At most {@code limit} operators after {@code after}, sorted by provider and name. */
-    public List<Entry> list(Optional<OperatorId> after, int limit) {
-        return list(after, limit, Set.of());
-    }
-
-    /** @param others are listed even if the cluster has no sign-in state for them */
+    /**
+     * At most {@code limit} operators after {@code after}, sorted by provider and name.
+     *
+     * @param others are listed even if the cluster has no sign-in state for them
+     */
     public List<Entry> list(Optional<OperatorId> after, int limit, Set<OperatorId> others) {
         SignInState now = state.current();
         long atMillis = clock.millis();

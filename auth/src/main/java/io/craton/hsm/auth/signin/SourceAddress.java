@@ -20,9 +20,4 @@ public record SourceAddress(String text) {
     public static SourceAddress ofLiteral(String address) {
         return of(AddressBlock.parse(address));
     }
-
-    /** The source for the node's Unix socket, to which the file system controls access. */
-    public static SourceAddress local() {
-        return new SourceAddress("local");
-    }
 }

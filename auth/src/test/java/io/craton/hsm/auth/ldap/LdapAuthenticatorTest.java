@@ -335,14 +335,16 @@ final class LdapAuthenticatorTest {
 
     @Test
     void mapsGroupsInAnySpelling() {
-        RoleMapping mapping =
-                LdapSettings.roleMapping(Map.of("CN=Officers, OU=Groups,DC=Example,DC=com", Set.of(Role.APPROVER)));
+        RoleMapping mapping = RoleMapping.of(
+                Map.of("CN=Officers, OU=Groups,DC=Example,DC=com", Set.of(Role.APPROVER)),
+                LdapSettings::canonicalGroup);
 
         assertThat(mapping.rolesOf(Set.of("cn=officers,ou=groups,dc=example,dc=com"))
                         .names())
                 .containsExactly(Role.APPROVER);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> LdapSettings.roleMapping(Map.of("officers", Set.of(Role.APPROVER))))
+                .isThrownBy(
+                        () -> RoleMapping.of(Map.of("officers", Set.of(Role.APPROVER)), LdapSettings::canonicalGroup))
                 .withMessageContaining("officers");
     }
 

@@ -36,7 +36,7 @@ class OperatorRegisterTest {
     void listsSignInsWithoutRevealingTokens() {
         Octets token = signIn(ANNE);
 
-        Entry anne = register.list(Optional.empty(), 10).getFirst();
+        Entry anne = register.list(Optional.empty(), 10, Set.of()).getFirst();
         assertThat(anne.id()).isEqualTo(ANNE);
         assertThat(anne.sessions()).hasSize(1);
         assertThat(anne.sessions().getFirst().session().source()).isEqualTo("192.0.2.7");
@@ -47,7 +47,7 @@ class OperatorRegisterTest {
     void doesNotListASessionThatIsOver() {
         signIn(ANNE);
         clock.advance(Duration.ofMillis(SessionTerms.DEFAULT.idleMillis()));
-        assertThat(register.list(Optional.empty(), 10)).isEmpty();
+        assertThat(register.list(Optional.empty(), 10, Set.of())).isEmpty();
     }
 
     @Test
@@ -55,24 +55,24 @@ class OperatorRegisterTest {
         for (OperatorId id : List.of(BERT, ANNE, new OperatorId("certificate", "zoe"))) {
             signIn(id);
         }
-        List<Entry> first = register.list(Optional.empty(), 2);
+        List<Entry> first = register.list(Optional.empty(), 2, Set.of());
         assertThat(first).extracting(entry -> entry.id().name()).containsExactly("zoe", "Anne");
-        assertThat(register.list(Optional.of(first.getLast().id()), 2))
+        assertThat(register.list(Optional.of(first.getLast().id()), 2, Set.of()))
                 .extracting(Entry::id)
                 .containsExactly(BERT);
-        assertThat(register.list(Optional.of(BERT), 2)).isEmpty();
+        assertThat(register.list(Optional.of(BERT), 2, Set.of())).isEmpty();
     }
 
     @Test
     void showsALockNextToTheOperatorForAnySpelling() {
         signIn(ANNE);
         failures(new OperatorId("ldap", "ANNE"), SignInLimits.MAX_NAME_FAILURES - 1);
-        Entry almost = register.list(Optional.empty(), 10).getFirst();
+        Entry almost = register.list(Optional.empty(), 10, Set.of()).getFirst();
         assertThat(almost.failures()).isEqualTo(SignInLimits.MAX_NAME_FAILURES - 1);
         assertThat(almost.lockedUntilMillis()).isEmpty();
 
         failures(new OperatorId("ldap", "aNNe"), 1);
-        List<Entry> locked = register.list(Optional.empty(), 10);
+        List<Entry> locked = register.list(Optional.empty(), 10, Set.of());
         assertThat(locked).hasSize(1);
         assertThat(locked.getFirst().lockedUntilMillis()).hasValue(clock.millis() + SignInLimits.LOCK_MILLIS);
     }
@@ -81,10 +81,12 @@ class OperatorRegisterTest {
     void listsAndUnlocksALockedNameWithoutAnAccount() {
         OperatorId guessed = new OperatorId("ldap", "root");
         failures(guessed, SignInLimits.MAX_NAME_FAILURES);
-        assertThat(register.list(Optional.empty(), 10)).extracting(Entry::id).containsExactly(guessed);
+        assertThat(register.list(Optional.empty(), 10, Set.of()))
+                .extracting(Entry::id)
+                .containsExactly(guessed);
 
         assertThat(register.unlock(new OperatorId("ldap", "Root"))).isTrue();
-        assertThat(register.list(Optional.empty(), 10)).isEmpty();
+        assertThat(register.list(Optional.empty(), 10, Set.of())).isEmpty();
         assertThat(register.unlock(guessed)).isFalse();
     }
 
@@ -92,20 +94,22 @@ class OperatorRegisterTest {
     void showsNoLockThatIsOverNorOneOfTheBreakGlassAccount() {
         failures(ANNE, SignInLimits.MAX_NAME_FAILURES);
         failures(BreakGlass.ID, SignInLimits.MAX_NAME_FAILURES);
-        assertThat(register.list(Optional.empty(), 10)).extracting(Entry::id).containsExactly(ANNE.folded());
+        assertThat(register.list(Optional.empty(), 10, Set.of()))
+                .extracting(Entry::id)
+                .containsExactly(ANNE.folded());
         clock.advance(Duration.ofMillis(SignInLimits.LOCK_MILLIS));
-        assertThat(register.list(Optional.empty(), 10)).isEmpty();
+        assertThat(register.list(Optional.empty(), 10, Set.of())).isEmpty();
     }
 
     @Test
     void resetsASecondFactorAndEndsTheSessions() {
         enrol(ANNE);
-        Entry enrolled = register.list(Optional.empty(), 10).getFirst();
+        Entry enrolled = register.list(Optional.empty(), 10, Set.of()).getFirst();
         assertThat(enrolled.secondFactor()).isTrue();
         assertThat(enrolled.sessions()).hasSize(1);
 
         assertThat(register.resetSecondFactor(ANNE)).isTrue();
-        assertThat(register.list(Optional.empty(), 10)).isEmpty();
+        assertThat(register.list(Optional.empty(), 10, Set.of())).isEmpty();
         assertThat(register.resetSecondFactor(ANNE)).isFalse();
     }
 
@@ -115,7 +119,9 @@ class OperatorRegisterTest {
         signIn(ANNE);
         signIn(BERT);
         assertThat(register.endSessions(ANNE)).isTrue();
-        assertThat(register.list(Optional.empty(), 10)).extracting(Entry::id).containsExactly(BERT);
+        assertThat(register.list(Optional.empty(), 10, Set.of()))
+                .extracting(Entry::id)
+                .containsExactly(BERT);
         assertThat(state.events().getLast())
                 .isInstanceOfSatisfying(
                         SignInEvent.SessionsEnded.class,

@@ -347,7 +347,7 @@ public class ApprovedModeTest {
 
         assertThat(module.indicator(Mechanism.SHA_1, Operation.DIGEST, NONE)).isEqualTo(ServiceIndicator.ENDED);
         assertThat(module.indicator(Mechanism.SHA256, Operation.DIGEST, NONE)).isEqualTo(ServiceIndicator.APPROVED);
-        assertThat(ServiceIndicator.ENDED.validationFlags()).isZero();
+        assertThat(ServiceIndicator.ENDED.isApproved()).isFalse();
     }
 
     private static void startsNot(Path directory, BackendChoice backend, String reason) {

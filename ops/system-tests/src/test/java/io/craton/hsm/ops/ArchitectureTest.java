@@ -332,6 +332,12 @@ class ArchitectureTest {
                 .allSatisfy((name, count) -> assertThat(count).as(name).isLessThanOrEqualTo(MAX_FILES_IN_PACKAGE));
     }
 
+    /** Delete such a class, or move it to the tests. */
+    @Test
+    void hasNoProductionClassThatOnlyTestsUse() throws IOException {
+        assertThat(new ProductionSources().unreachable()).isEmpty();
+    }
+
     @Test
     void keepsActorsAndHttpOutOfTheKeyService() {
         noClasses()

@@ -6,6 +6,7 @@ import io.craton.hsm.auth.application.ClientIdentity;
 import io.craton.hsm.auth.application.Quota;
 import io.craton.hsm.auth.application.RefusedClient;
 import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.RetryMark;

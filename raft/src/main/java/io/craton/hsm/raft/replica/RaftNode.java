@@ -147,17 +147,6 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Reports that a file of a replica has failed a check. The replica hands over its leadership, and is {@linkplain
-     * #distrust distrusted} as soon as the other voters are a healthy majority. Until then it keeps running. Does not
-     * block.
-     *
-     * @param reason one line for operators, without secrets
-     */
-    public void reportDamage(GroupId group, String reason) {
-        replica(group).health().reportDamage(reason);
-    }
-
-    /**
      * Stops a replica that must not vote any more, for example because it has forgotten entries. {@link #storage} then
      * asks for a restart, which sets its files aside and rebuilds it from the other nodes. The files are deleted only
      * when that has succeeded. Does not block.

@@ -1,5 +1,6 @@
 package io.craton.hsm.audit;
 
+import io.craton.hsm.auth.application.RefusedClient;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;

@@ -20,9 +20,4 @@ public enum ServiceIndicator {
     public boolean isApproved() {
         return this == APPROVED;
     }
-
-    /** The flags of the validations whose rules the operation met. */
-    public long validationFlags() {
-        return isApproved() ? VALIDATION_FLAG : 0;
-    }
 }

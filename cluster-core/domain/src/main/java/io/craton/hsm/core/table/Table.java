@@ -101,11 +101,6 @@ public final class Table<K, V> extends AbstractMap<K, V> {
         return size;
     }
 
-    /** The number of records that the next snapshot writes or deletes. */
-    public int changeCount() {
-        return changes.size();
-    }
-
     public Optional<V> find(K key) {
         Octets stored = storedKey(key);
         Optional<V> changed = changes.get(stored);

@@ -171,9 +171,9 @@ class MechanismPolicyTest {
                 if (!MechanismPolicy.APPROVED.serves(mechanism, operation)) {
                     assertThat(MechanismPolicy.APPROVED
                                     .indicator(mechanism, operation, NONE, TODAY)
-                                    .validationFlags())
+                                    .isApproved())
                             .as("%s %s", operation, mechanism)
-                            .isZero();
+                            .isFalse();
                 }
             }
         }

@@ -127,11 +127,6 @@ public final class ClusterUpgrade implements AutoCloseable {
         });
     }
 
-    /** The level known to this node, at most a few seconds old. */
-    public ClusterLevel level() {
-        return known.get();
-    }
-
     /** The result of {@link #raise}. */
     public sealed interface Outcome {
         /** The cluster is now at this level, or already was. */

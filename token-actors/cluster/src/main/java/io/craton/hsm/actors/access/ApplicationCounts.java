@@ -8,8 +8,4 @@ package io.craton.hsm.actors.access;
  * @param throttled calls that a rate limit refused
  * @param delayed calls that waited for a rate limit
  */
-public record ApplicationCounts(String name, long calls, long denied, long throttled, long delayed) {
-    public long rejected() {
-        return denied + throttled;
-    }
-}
+public record ApplicationCounts(String name, long calls, long denied, long throttled, long delayed) {}

@@ -235,10 +235,13 @@ public final class KeyRequestHandler {
         }
         Requester by = requester(call, scope);
         return tokens.ask(call, scope.slot(), to -> new TokenMessage.LookUp(by, question, to))
-                .flatMap(
-                        reply -> reply instanceof TokenReply.LookedUp it && !token.storeIfLeased(call.application(), it)
-                                ? ask(call, scope, question)
-                                : Outcome.done(reply.answer()));
+                .flatMap(reply ->
+                        isValid(call, token, reply) ? Outcome.done(reply.answer()) : ask(call, scope, question));
+    }
+
+    /** A reply without a leadership check is valid only if this node's lease covers it. */
+    private static boolean isValid(Call call, EdgeToken token, TokenReply.KeyReply reply) {
+        return !(reply instanceof TokenReply.LookedUp it) || token.storeIfLeased(call.application(), it);
     }
 
     private Outcome<ObjectPage> objects(Call call, KeyScope scope, ObjectQuery query) {

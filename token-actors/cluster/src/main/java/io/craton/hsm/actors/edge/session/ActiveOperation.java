@@ -69,12 +69,8 @@ public record ActiveOperation(
         return ENGINE_BYTES + (long) PARAMETER_COPIES * use.parameters().additionalBytes();
     }
 
-    /** A key that the operation uses, and a check of whether it still may. */
-    public record KeyInUse(ObjectHandle handle, ObjectResolver.Resolved resolved) {
-        boolean wasDropped() {
-            return !resolved.object().isLive();
-        }
-    }
+    /** A key that the operation uses. */
+    public record KeyInUse(ObjectHandle handle, ObjectResolver.Resolved resolved) {}
 
     public ObjectResolver.Purpose purpose() {
         return ObjectResolver.Purpose.of(operation, use);
@@ -90,11 +86,6 @@ public record ActiveOperation(
                 Stream.concat(keys.stream(), Stream.of(key)).toList(),
                 charge,
                 countedBytes);
-    }
-
-    /** Whether one of the keys was dropped on this node, even temporarily, so that the operation cannot continue. */
-    public boolean hasLostKey() {
-        return keys.stream().anyMatch(KeyInUse::wasDropped);
     }
 
     @Override
