@@ -5,7 +5,7 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.Roles;
 import io.craton.hsm.auth.state.BreakGlass;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.auth.state.SignInLimits;
 import io.craton.hsm.auth.state.SignInSession;
 import java.util.HashMap;
@@ -64,10 +64,10 @@ public final class AccessRules {
     }
 
     private Optional<SignInSession> revised(SignInSession session) {
-        SessionTerms limits = settings.policy().sessions();
-        SessionTerms shorter = new SessionTerms(
-                Math.min(limits.idleMillis(), session.terms().idleMillis()),
-                Math.min(limits.absoluteMillis(), session.terms().absoluteMillis()));
+        SessionTimeouts limits = settings.policy().sessions();
+        SessionTimeouts shorter = new SessionTimeouts(
+                Math.min(limits.idleMillis(), session.timeouts().idleMillis()),
+                Math.min(limits.absoluteMillis(), session.timeouts().absoluteMillis()));
         return revised(session.operator())
                 .map(operator -> new SignInSession(
                         operator,

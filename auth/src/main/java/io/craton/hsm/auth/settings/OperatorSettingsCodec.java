@@ -11,7 +11,7 @@ import io.craton.hsm.auth.settings.proto.LimitedRoleProto;
 import io.craton.hsm.auth.settings.proto.OperatorSettingsProto;
 import io.craton.hsm.auth.settings.proto.ProviderDefinitionProto;
 import io.craton.hsm.auth.settings.proto.ProviderSettingProto;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.codec.Check;
@@ -138,7 +138,7 @@ public final class OperatorSettingsCodec {
                     Check.within(0, Long.MAX_VALUE, proto.getRevision(), "revision"),
                     Octets.of(proto.getImportedDigest()),
                     new SignInPolicy(
-                            new SessionTerms(proto.getIdleMillis(), proto.getAbsoluteMillis()),
+                            new SessionTimeouts(proto.getIdleMillis(), proto.getAbsoluteMillis()),
                             new SecondFactorPolicy(roles(proto.getSecondFactorRolesList())),
                             proto.getCertificatesNeedCode()),
                     sorted(proto.getProvidersList(), ProviderDefinitionProto::getName, OperatorSettingsCodec::read),

@@ -23,7 +23,7 @@ import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.auth.state.PendingSignIn;
 import io.craton.hsm.auth.state.SecondFactor;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.auth.state.SignInCommand;
 import io.craton.hsm.auth.state.SignInCommand.Fault;
 import io.craton.hsm.auth.state.SignInEvent;
@@ -49,7 +49,7 @@ import java.util.stream.Collectors;
  */
 public final class SignInService {
     private final OperatorState state;
-    private final Terms terms;
+    private final Settings settings;
     private final TotpSecrets secrets;
     private final Clock clock;
     private final SecureRandom random;
@@ -58,13 +58,13 @@ public final class SignInService {
      * @param cluster the name that authenticator apps show
      * @param rules applied to sessions each time they are used
      */
-    public record Terms(String cluster, SecondFactorPolicy policy, SessionTerms sessions, AccessRules rules) {
-        /** Terms under which a session keeps the roles with which it was opened. */
-        public Terms(String cluster, SecondFactorPolicy policy, SessionTerms sessions) {
+    public record Settings(String cluster, SecondFactorPolicy policy, SessionTimeouts sessions, AccessRules rules) {
+        /** Settings under which a session keeps the roles with which it was opened. */
+        public Settings(String cluster, SecondFactorPolicy policy, SessionTimeouts sessions) {
             this(cluster, policy, sessions, new AccessRules(OperatorSettings.BLANK));
         }
 
-        public Terms(String cluster, AccessRules rules) {
+        public Settings(String cluster, AccessRules rules) {
             this(
                     cluster,
                     rules.settings().policy().secondFactor(),
@@ -73,9 +73,10 @@ public final class SignInService {
         }
     }
 
-    public SignInService(OperatorState state, Terms terms, TotpSecrets secrets, Clock clock, SecureRandom random) {
+    public SignInService(
+            OperatorState state, Settings settings, TotpSecrets secrets, Clock clock, SecureRandom random) {
         this.state = state;
-        this.terms = terms;
+        this.settings = settings;
         this.secrets = secrets;
         this.clock = clock;
         this.random = random;
@@ -84,7 +85,7 @@ public final class SignInService {
     /** Checks the first factor. The caller closes {@code credentials}. */
     public <C extends Credentials> SignIn signIn(
             Authenticator<C> provider, RoleMapping mapping, C credentials, SourceAddress source) {
-        return signIn(provider, mapping, terms.policy(), credentials, source);
+        return signIn(provider, mapping, settings.policy(), credentials, source);
     }
 
     /** Checks the first factor, with a specific policy for the second factor. */
@@ -139,7 +140,7 @@ public final class SignInService {
         boolean exempt = identity.id().equals(BreakGlass.ID);
         SignInState now = state.current();
         boolean enrolled = now.secondFactor(identity.id()).isPresent();
-        Membership groups = Membership.of(terms.rules().revision(), identity.groups(), mapping, now.roomForGroups());
+        Membership groups = Membership.of(settings.rules().revision(), identity.groups(), mapping, now.roomForGroups());
         if (!exempt && (enrolled || policy.requires(roles))) {
             return askForCode(identity, roles, groups, enrolled, source);
         }
@@ -147,7 +148,7 @@ public final class SignInService {
                 identity.id(), roles, exempt ? SecondFactorUse.EXEMPT : SecondFactorUse.NOT_REQUIRED, groups);
         SessionToken token = SessionToken.random(random);
         CommandResult<SignInEvent, Fault> decision = state.submit(new SignInCommand.OpenSession(
-                clock.millis(), token.hash(), operator, source.text(), identity.session(), terms.sessions()));
+                clock.millis(), token.hash(), operator, source.text(), identity.session(), settings.sessions()));
         return decision instanceof CommandResult.Refused(Fault fault)
                 ? SignIn.refused(reasonOf(fault), operator.id() + ": " + fault)
                 : new SignIn.Accepted(operator, token);
@@ -180,7 +181,7 @@ public final class SignInService {
             CommandResult<SignInEvent, Fault> decision = state.submit(
                     new SignInCommand.PrepareEnrolment(clock.millis(), hash, secrets.seal(operator, secret)));
             return decision instanceof CommandResult.Accepted<?, ?>
-                    ? Optional.of(TotpEnrolment.of(terms.cluster(), operator, secret))
+                    ? Optional.of(TotpEnrolment.of(settings.cluster(), operator, secret))
                     : Optional.empty();
         } finally {
             Arrays.fill(secret, (byte) 0);
@@ -216,7 +217,7 @@ public final class SignInService {
         }
         SessionToken session = SessionToken.random(random);
         CommandResult<SignInEvent, Fault> decision = state.submit(new SignInCommand.FinishSignIn(
-                clock.millis(), hash, step.getAsLong(), session.hash(), terms.sessions()));
+                clock.millis(), hash, step.getAsLong(), session.hash(), settings.sessions()));
         if (decision instanceof CommandResult.Refused(Fault fault)) {
             return SignIn.refused(reasonOf(fault), signIn.get().operator() + ": " + fault);
         }
@@ -257,7 +258,7 @@ public final class SignInService {
 
     private Optional<SignInSession> session(SignInState now, Octets token) {
         long atMillis = clock.millis();
-        return now.session(token, atMillis).flatMap(session -> terms.rules().apply(session, atMillis));
+        return now.session(token, atMillis).flatMap(session -> settings.rules().apply(session, atMillis));
     }
 
     /** Returns the token hashes whose sessions have ended. */

@@ -52,7 +52,7 @@ public sealed interface SignInCommand {
     record PrepareEnrolment(long atMillis, Octets pending, Octets sealedSecret) implements SignInCommand {}
 
     /** The code for {@code step} is correct. */
-    record FinishSignIn(long atMillis, Octets pending, long step, Octets session, SessionTerms terms)
+    record FinishSignIn(long atMillis, Octets pending, long step, Octets session, SessionTimeouts timeouts)
             implements SignInCommand {}
 
     /** Signed in without a second factor. */
@@ -62,7 +62,7 @@ public sealed interface SignInCommand {
             Operator operator,
             String source,
             Optional<ProviderSession> provider,
-            SessionTerms terms)
+            SessionTimeouts timeouts)
             implements SignInCommand {}
 
     record UseSession(long atMillis, Octets session) implements SignInCommand {}

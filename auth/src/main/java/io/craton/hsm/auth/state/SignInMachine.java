@@ -140,13 +140,13 @@ public final class SignInMachine {
         if (pending.isEmpty()) {
             return CommandResult.refused(Fault.UNKNOWN);
         }
-        Optional<Fault> fault = mayEnrol(state, pending.get().operator());
+        Optional<Fault> fault = enrolmentRefusal(state, pending.get().operator());
         return fault.isPresent()
                 ? CommandResult.refused(fault.get())
                 : CommandResult.accepted(new SignInEvent.EnrolmentPrepared(it.pending(), it.sealedSecret()));
     }
 
-    private static Optional<Fault> mayEnrol(SignInState state, OperatorId operator) {
+    private static Optional<Fault> enrolmentRefusal(SignInState state, OperatorId operator) {
         if (state.secondFactor(operator).isPresent()) {
             return Optional.of(Fault.ENROLLED);
         }
@@ -168,7 +168,7 @@ public final class SignInMachine {
             }
             factor = new SignInEvent.SecondFactorShown(pending.operator(), it.step());
         } else {
-            Optional<Fault> fault = mayEnrol(state, pending.operator());
+            Optional<Fault> fault = enrolmentRefusal(state, pending.operator());
             if (fault.isPresent() || pending.enrolment().isEmpty()) {
                 return CommandResult.refused(fault.orElse(Fault.NOT_ENROLLED));
             }
@@ -179,7 +179,7 @@ public final class SignInMachine {
                 pending.completed(),
                 pending.source(),
                 pending.provider(),
-                it.terms(),
+                it.timeouts(),
                 it.atMillis(),
                 it.atMillis(),
                 pending.startedMillis());
@@ -196,8 +196,8 @@ public final class SignInMachine {
                         || state.secondFactor(it.operator().id()).isPresent())) {
             return CommandResult.refused(Fault.SECOND_FACTOR_NEEDED);
         }
-        SignInSession session =
-                new SignInSession(it.operator(), it.source(), it.provider(), it.terms(), it.atMillis(), it.atMillis());
+        SignInSession session = new SignInSession(
+                it.operator(), it.source(), it.provider(), it.timeouts(), it.atMillis(), it.atMillis());
         List<SignInEvent> before =
                 breakGlass ? List.of(new SignInEvent.BreakGlassUsed(it.atMillis(), it.source())) : List.of();
         return open(state, it.session(), session, Optional.empty(), before);

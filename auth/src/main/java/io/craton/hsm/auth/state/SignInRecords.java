@@ -156,8 +156,8 @@ final class SignInRecords {
                 .addAllRoles(write(session.operator().roles()))
                 .setSecondFactor(idOf(session.operator().secondFactor()))
                 .setSource(session.source())
-                .setIdle(session.terms().idleMillis())
-                .setAbsolute(session.terms().absoluteMillis())
+                .setIdle(session.timeouts().idleMillis())
+                .setAbsolute(session.timeouts().absoluteMillis())
                 .setOpened(session.openedMillis())
                 .setSeen(session.seenMillis())
                 .setConfirmed(session.confirmedMillis());
@@ -168,7 +168,7 @@ final class SignInRecords {
 
     static SignInSession read(SignInSessionProto proto) {
         Check.known(proto);
-        Check.that(SessionTerms.isValid(proto.getIdle(), proto.getAbsolute()), "session terms out of bounds");
+        Check.that(SessionTimeouts.isValid(proto.getIdle(), proto.getAbsolute()), "session terms out of bounds");
         return new SignInSession(
                 new Operator(
                         read(proto.getOperator()),
@@ -177,7 +177,7 @@ final class SignInRecords {
                         proto.hasGroups() ? read(proto.getGroups()) : Membership.UNKNOWN),
                 source(proto.getSource()),
                 proto.hasProvider() ? Optional.of(read(proto.getProvider())) : Optional.empty(),
-                new SessionTerms(proto.getIdle(), proto.getAbsolute()),
+                new SessionTimeouts(proto.getIdle(), proto.getAbsolute()),
                 time(proto.getOpened()),
                 time(proto.getSeen()),
                 time(proto.getConfirmed()));

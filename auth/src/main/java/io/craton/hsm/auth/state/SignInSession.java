@@ -16,7 +16,7 @@ public record SignInSession(
         Operator operator,
         String source,
         Optional<ProviderSession> provider,
-        SessionTerms terms,
+        SessionTimeouts timeouts,
         long openedMillis,
         long seenMillis,
         long confirmedMillis) {
@@ -26,23 +26,23 @@ public record SignInSession(
             Operator operator,
             String source,
             Optional<ProviderSession> provider,
-            SessionTerms terms,
+            SessionTimeouts timeouts,
             long openedMillis,
             long seenMillis) {
-        this(operator, source, provider, terms, openedMillis, seenMillis, openedMillis);
+        this(operator, source, provider, timeouts, openedMillis, seenMillis, openedMillis);
     }
 
     public boolean isOver(long atMillis) {
-        return atMillis - seenMillis >= terms.idleMillis() || atMillis - openedMillis >= terms.absoluteMillis();
+        return atMillis - seenMillis >= timeouts.idleMillis() || atMillis - openedMillis >= timeouts.absoluteMillis();
     }
 
     SignInSession seenAt(long atMillis) {
         return new SignInSession(
-                operator, source, provider, terms, openedMillis, Math.max(seenMillis, atMillis), confirmedMillis);
+                operator, source, provider, timeouts, openedMillis, Math.max(seenMillis, atMillis), confirmedMillis);
     }
 
     SignInSession confirmedAt(long atMillis, Membership groups) {
         Operator confirmed = new Operator(operator.id(), operator.roles(), operator.secondFactor(), groups);
-        return new SignInSession(confirmed, source, provider, terms, openedMillis, seenMillis, atMillis);
+        return new SignInSession(confirmed, source, provider, timeouts, openedMillis, seenMillis, atMillis);
     }
 }

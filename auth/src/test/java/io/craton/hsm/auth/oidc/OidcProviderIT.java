@@ -17,7 +17,7 @@ import io.craton.hsm.auth.oidc.OidcSettings.Claims;
 import io.craton.hsm.auth.oidc.OidcSettings.Client;
 import io.craton.hsm.auth.oidc.OidcSettings.Timing;
 import io.craton.hsm.auth.state.InMemoryOperatorState;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.auth.state.SignInCommand;
 import io.craton.hsm.core.FreePorts;
 import java.net.InetAddress;
@@ -140,7 +140,7 @@ final class OidcProviderIT {
                     new Operator(alice.id(), Set.of(Role.VIEWER), SecondFactorUse.NOT_REQUIRED),
                     "192.0.2.1",
                     alice.session(),
-                    SessionTerms.DEFAULT));
+                    SessionTimeouts.DEFAULT));
 
             browser.open(URI.create("http://127.0.0.1:" + port + "/session/end"));
             browser.submit(Map.of("logout", "yes"));

@@ -8,7 +8,7 @@ import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SecondFactorPolicy;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.auth.state.SignInSession;
 import io.craton.hsm.core.Octets;
 import java.util.Optional;
@@ -32,7 +32,7 @@ final class AccessRulesTest {
                 new Operator(ANNE, Set.of(Role.VIEWER), code, groups),
                 "192.0.2.1",
                 Optional.empty(),
-                SessionTerms.DEFAULT,
+                SessionTimeouts.DEFAULT,
                 0,
                 0);
     }
@@ -80,7 +80,7 @@ final class AccessRulesTest {
                 .isEmpty();
         assertThat(roles(
                         FIRST.with(new SignInPolicy(
-                                SessionTerms.DEFAULT, new SecondFactorPolicy(Set.of(Role.VIEWER)), false)),
+                                SessionTimeouts.DEFAULT, new SecondFactorPolicy(Set.of(Role.VIEWER)), false)),
                         session))
                 .isEmpty();
     }
@@ -88,7 +88,7 @@ final class AccessRulesTest {
     @Test
     void aShorterLimitAppliesToOpenSessions() {
         SignInPolicy shorter =
-                new SignInPolicy(new SessionTerms(2 * MINUTE, 60 * MINUTE), SecondFactorPolicy.DEFAULT, false);
+                new SignInPolicy(new SessionTimeouts(2 * MINUTE, 60 * MINUTE), SecondFactorPolicy.DEFAULT, false);
         assertThat(roles(FIRST.with(shorter), session(SecondFactorUse.SHOWN, groups(2))))
                 .isEmpty();
     }

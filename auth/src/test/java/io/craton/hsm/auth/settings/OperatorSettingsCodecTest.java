@@ -10,7 +10,7 @@ import io.craton.hsm.auth.Roles;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.state.PendingSignIn;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.auth.state.SignInEventCodec;
 import io.craton.hsm.auth.state.SignInSession;
@@ -39,7 +39,7 @@ final class OperatorSettingsCodecTest {
     private static final OperatorSettings SETTINGS = OperatorSettings.BLANK
             .importedAs(Octets.ofHex("0102"))
             .with(new SignInPolicy(
-                    SessionTerms.DEFAULT, new SecondFactorPolicy(Set.of(Role.AUDITOR, Role.OPERATOR)), true))
+                    SessionTimeouts.DEFAULT, new SecondFactorPolicy(Set.of(Role.AUDITOR, Role.OPERATOR)), true))
             .with(new ProviderDefinition(
                     "corp",
                     ProviderDefinition.Kind.LDAP,
@@ -75,7 +75,8 @@ final class OperatorSettingsCodecTest {
             new SignInEvent.SignInStarted(TOKEN, PENDING),
             new SignInEvent.SessionOpened(
                     TOKEN,
-                    new SignInSession(PENDING.completed(), "192.0.2.1", Optional.empty(), SessionTerms.DEFAULT, 1, 1),
+                    new SignInSession(
+                            PENDING.completed(), "192.0.2.1", Optional.empty(), SessionTimeouts.DEFAULT, 1, 1),
                     PENDING.operator(),
                     Optional.empty()));
 

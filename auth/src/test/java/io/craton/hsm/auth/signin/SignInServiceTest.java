@@ -16,7 +16,7 @@ import io.craton.hsm.auth.SignIn;
 import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.InMemoryOperatorState;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.auth.state.SignInLimits;
 import io.craton.hsm.auth.totp.TotpCodes;
@@ -101,7 +101,7 @@ final class SignInServiceTest {
     private SignInService service() {
         return new SignInService(
                 state,
-                new SignInService.Terms("test", SecondFactorPolicy.DEFAULT, SessionTerms.DEFAULT),
+                new SignInService.Settings("test", SecondFactorPolicy.DEFAULT, SessionTimeouts.DEFAULT),
                 new Sealed(),
                 clock,
                 new SecureRandom());
@@ -222,7 +222,7 @@ final class SignInServiceTest {
     @Test
     void rotatingOrDisablingTheBreakGlassPasswordEndsItsAccess() {
         BreakGlassAuthenticator local = new BreakGlassAuthenticator(state);
-        OperatorRegister register = new OperatorRegister(state, clock);
+        OperatorAdministration register = new OperatorAdministration(state, clock);
         String old = rotateBreakGlass();
         assertThat(breakGlass(local, "break-glass", old)).isInstanceOf(SignIn.Accepted.class);
 
@@ -239,7 +239,7 @@ final class SignInServiceTest {
 
     @Test
     void aConfiguredVerifierCreatesTheBreakGlassAccountButNeverEnablesItAgain() {
-        OperatorRegister register = new OperatorRegister(state, clock);
+        OperatorAdministration register = new OperatorAdministration(state, clock);
         try (BreakGlassPassword password = new BreakGlassPassword(new SecureRandom())) {
             var verifier =
                     BreakGlassPassword.parseVerifier(password.verifierText()).orElseThrow();
@@ -274,7 +274,7 @@ final class SignInServiceTest {
 
     private String rotateBreakGlass() {
         try (BreakGlassPassword password = new BreakGlassPassword(new SecureRandom())) {
-            new OperatorRegister(state, clock).rotateBreakGlass(password.verifier());
+            new OperatorAdministration(state, clock).rotateBreakGlass(password.verifier());
             return password.reveal();
         }
     }
@@ -304,7 +304,7 @@ final class SignInServiceTest {
     @Test
     void readingASessionDoesNotExtendItAndASweepRemovesIt() {
         SignIn.Accepted vera = (SignIn.Accepted) signIn(first, "vera", "vera");
-        clock.advance(Duration.ofMillis(SessionTerms.DEFAULT.idleMillis() - 1));
+        clock.advance(Duration.ofMillis(SessionTimeouts.DEFAULT.idleMillis() - 1));
         assertThat(second.peek(vera.token())).contains(vera.operator());
         first.sweep();
         assertThat(state.current().sessions()).hasSize(1);

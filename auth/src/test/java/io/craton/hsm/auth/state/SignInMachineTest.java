@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class SignInMachineTest {
-    private static final SessionTerms TERMS = new SessionTerms(10 * 60_000, 60 * 60_000);
+    private static final SessionTimeouts TERMS = new SessionTimeouts(10 * 60_000, 60 * 60_000);
     private static final long OVER_BACK_OFF = SignInLimits.MAX_BACK_OFF_MILLIS;
 
     private final InMemoryOperatorState state = new InMemoryOperatorState();

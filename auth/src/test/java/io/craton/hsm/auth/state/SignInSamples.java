@@ -28,7 +28,7 @@ final class SignInSamples {
             new Operator(ALICE, Set.of(Role.VIEWER, Role.AUDITOR), SecondFactorUse.SHOWN),
             HERE,
             Optional.of(AT_PROVIDER),
-            SessionTerms.DEFAULT,
+            SessionTimeouts.DEFAULT,
             T0,
             T0 + 1,
             T0 + 2);

@@ -6,7 +6,7 @@ import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.audit.AuditTrail;
 import io.craton.hsm.audit.AuditedHsm;
-import io.craton.hsm.audit.KeyUses;
+import io.craton.hsm.audit.KeyUseAuditMode;
 import io.craton.hsm.audit.RecordNames;
 import io.craton.hsm.audit.Recorder;
 import io.craton.hsm.auth.application.ApplicationAuthenticator;
@@ -119,7 +119,8 @@ public final class KmsFixture {
     public KmsFixture(InMemoryNode node, Optional<DeviceBinding> device, AuditTrail trail) {
         this.device = device;
         this.node = node;
-        Recorder recorder = new Recorder(trail, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> TOKEN, true));
+        Recorder recorder =
+                new Recorder(trail, Clock.systemUTC(), KeyUseAuditMode.BATCHED, new RecordNames(_ -> TOKEN, true));
         this.hsm = new ForwardingHsm(new AuditedHsm(node.service(), recorder)) {
             @Override
             public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {

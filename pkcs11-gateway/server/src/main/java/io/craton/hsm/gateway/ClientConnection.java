@@ -38,7 +38,7 @@ sealed interface ClientConnection {
     boolean mayRun(long process);
 
     /** How to poll for the client's next request, if it can come soon enough. */
-    Optional<Spin> spin();
+    Optional<BusyPoll> spin();
 
     /** The client's location, for the log. */
     String origin();
@@ -64,9 +64,9 @@ sealed interface ClientConnection {
         }
 
         @Override
-        public Optional<Spin> spin() {
+        public Optional<BusyPoll> spin() {
             return Runtime.getRuntime().availableProcessors() > 1
-                    ? Optional.of(new Spin(Channels.newInputStream(channel), System::nanoTime))
+                    ? Optional.of(new BusyPoll(Channels.newInputStream(channel), System::nanoTime))
                     : Optional.empty();
         }
 
@@ -96,7 +96,7 @@ sealed interface ClientConnection {
         }
 
         @Override
-        public Optional<Spin> spin() {
+        public Optional<BusyPoll> spin() {
             return Optional.empty();
         }
 

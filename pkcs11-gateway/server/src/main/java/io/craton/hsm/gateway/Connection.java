@@ -120,7 +120,7 @@ final class Connection implements Runnable {
             client.reportCutOff();
         }
         boolean open = !isProbe && handshake(frames, sender);
-        Optional<Spin> spin = client.spin();
+        Optional<BusyPoll> spin = client.spin();
         while (open && arrived(frames)) {
             open = answer(frames, sender);
             if (open && spin.isPresent()) {

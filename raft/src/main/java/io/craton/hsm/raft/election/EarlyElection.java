@@ -29,7 +29,7 @@ final class EarlyElection {
         void forgetLeader();
 
         /** Starts a pre-vote if it {@link #isIdleFor} {@code time}, and returns whether it did. */
-        boolean standIfIdleFor(Duration time);
+        boolean startPreVoteIfIdleFor(Duration time);
     }
 
     private final Follower follower;
@@ -61,7 +61,7 @@ final class EarlyElection {
         follower.forgetLeader();
         if (elapsed.compareTo(untilTurn()) >= 0
                 && !follower.hasJustVoted()
-                && follower.standIfIdleFor(RETRY.multipliedBy(attempts))) {
+                && follower.startPreVoteIfIdleFor(RETRY.multipliedBy(attempts))) {
             attempts++;
         }
     }
@@ -74,7 +74,8 @@ final class EarlyElection {
     boolean duringSilence(ElectionTimeouts base, Duration delay) {
         return follower.isIdleFor(Duration.ofMillis(base.minMillis()))
                 && (follower.hasJustVoted()
-                        || !follower.standIfIdleFor(base.silenceLimit(delay).plus(untilTurn())));
+                        || !follower.startPreVoteIfIdleFor(
+                                base.silenceLimit(delay).plus(untilTurn())));
     }
 
     /**

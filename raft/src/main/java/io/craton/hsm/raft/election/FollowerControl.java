@@ -34,7 +34,7 @@ final class FollowerControl {
             }
 
             @Override
-            public boolean standIfIdleFor(Duration time) {
+            public boolean startPreVoteIfIdleFor(Duration time) {
                 synchronized (division) {
                     boolean stands = isIdleFor(time);
                     if (stands) {

@@ -158,7 +158,7 @@ public final class LeaderWatch implements ServerInterceptor {
         private final AtomicBoolean watchesExit = new AtomicBoolean();
         private final AtomicBoolean watchesSilence = new AtomicBoolean();
         private final AtomicBoolean deposes = new AtomicBoolean();
-        private final Deposition deposition = new Deposition();
+        private final LeaderRejection deposition = new LeaderRejection();
         private volatile @Nullable Vote vote;
 
         /** The latest request of a candidate with a shorter log. */

@@ -132,7 +132,7 @@ public final class JournalRouter implements Extension {
      * @return completes when the id is deleted, or fails with a {@link JournalException}
      */
     public CompletionStage<Void> forget(String persistenceId) {
-        if (leadsWithout(persistenceId)) {
+        if (hasNothingToDelete(persistenceId)) {
             return CompletableFuture.completedFuture(null);
         }
         return write(persistenceId, new JournalOp.Forget(persistenceId, JournalOp.ANY_TERM))
@@ -140,7 +140,7 @@ public final class JournalRouter implements Extension {
     }
 
     /** Whether this node leads the id's group, and so has applied every acknowledged write, and has nothing to delete. */
-    private boolean leadsWithout(String persistenceId) {
+    private boolean hasNothingToDelete(String persistenceId) {
         try {
             GroupReplica replica = replica(persistenceId);
             return replica.isReadyLeader() && replica.store().hasNothingToForget(persistenceId);
@@ -243,7 +243,7 @@ public final class JournalRouter implements Extension {
             if (PersistenceIds.isResident(persistenceId)) {
                 return replica.writeAsLeader(op);
             }
-            RoamingWrite write = new RoamingWrite(replica, op, this::attempt, deadline);
+            RetryingWrite write = new RetryingWrite(replica, op, this::attempt, deadline);
             return write.start();
         } catch (JournalException e) {
             return CompletableFuture.failedFuture(e);

@@ -241,7 +241,7 @@ public final class GroupReplica implements AutoCloseable {
 
     /** The term is read last: if this node still leads in it, the voters were read from the log of that term's leader. */
     private Optional<LeadershipChecks.Electorate> electorate() {
-        List<RaftPeer> voters = seeVoters();
+        List<RaftPeer> voters = refreshVoters();
         OptionalLong term = leadership().readyTerm();
         return term.isEmpty() || voters.isEmpty()
                 ? Optional.empty()
@@ -249,10 +249,10 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     /** The voters, or none while they change. Called periodically, so that a new leader knows since when they are the same. */
-    List<RaftPeer> seeVoters() {
+    List<RaftPeer> refreshVoters() {
         List<RaftPeer> voters = members.settledVoters();
         if (!voters.isEmpty()) {
-            support.seeVoters(voters.stream().map(RaftPeer::name).collect(Collectors.toSet()), System.nanoTime());
+            support.refreshVoters(voters.stream().map(RaftPeer::name).collect(Collectors.toSet()), System.nanoTime());
         }
         return voters;
     }

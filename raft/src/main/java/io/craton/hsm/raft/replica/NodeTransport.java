@@ -2,7 +2,7 @@ package io.craton.hsm.raft.replica;
 
 import io.craton.hsm.raft.election.ElectionTimeouts;
 import io.craton.hsm.raft.election.Followers;
-import io.craton.hsm.raft.election.HeartbeatCover;
+import io.craton.hsm.raft.election.HeartbeatSuppression;
 import io.craton.hsm.raft.election.LeaderHeartbeats;
 import io.craton.hsm.raft.election.LeaderWatch;
 import io.craton.hsm.raft.election.Recoveries;
@@ -86,10 +86,10 @@ final class NodeTransport implements RpcType {
     }
 
     /** Returns the unwrapped gRPC services, because Ratis expects its own class. */
-    private static final class Appender extends GrpcLogAppender implements HeartbeatCover.Replication {
+    private static final class Appender extends GrpcLogAppender implements HeartbeatSuppression.Replication {
         private final GrpcServicesImpl services;
         private final long heartbeatMillis;
-        private final HeartbeatCover cover;
+        private final HeartbeatSuppression cover;
         private final LatchedSignal signal;
         private final OutgoingSnapshots snapshots;
 

@@ -14,7 +14,7 @@ import io.craton.hsm.raft.election.Recoveries;
 import io.craton.hsm.raft.membership.MembersListener;
 import io.craton.hsm.raft.membership.MembersTracker;
 import io.craton.hsm.raft.membership.MembershipChange;
-import io.craton.hsm.raft.storage.Refounding;
+import io.craton.hsm.raft.storage.ForcedNewCluster;
 import io.craton.hsm.raft.workaround.RatisStaging;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -131,7 +131,7 @@ public final class RaftNode implements AutoCloseable {
         server.terms().expire();
         for (GroupReplica replica : replicas.values()) {
             try {
-                var _ = replica.seeVoters();
+                var _ = replica.refreshVoters();
                 replica.writeIfIdle();
                 replica.stepDownIfFollowersAreDropped();
                 RatisStaging.check(replica.division());
@@ -369,7 +369,7 @@ public final class RaftNode implements AutoCloseable {
 
     /**
      * Takes a snapshot of every group and copies it to {@code target}, in the format that {@link
-     * Refounding#fromSnapshots} reads. Each snapshot is consistent, but the groups are not captured at the same
+     * ForcedNewCluster#fromSnapshots} reads. Each snapshot is consistent, but the groups are not captured at the same
      * instant. Blocks.
      *
      * @param target created if missing; must be on the file system of the node's data, because table files are
@@ -378,8 +378,8 @@ public final class RaftNode implements AutoCloseable {
      * @return the log position of each snapshot
      * @throws JournalException if a snapshot cannot be taken in time, for example because the replica is being rebuilt
      */
-    public List<Refounding.Position> copySnapshots(Path target, Duration deadline) throws IOException {
-        List<Refounding.Position> positions = new ArrayList<>();
+    public List<ForcedNewCluster.Position> copySnapshots(Path target, Duration deadline) throws IOException {
+        List<ForcedNewCluster.Position> positions = new ArrayList<>();
         for (GroupReplica replica : replicas.values()) {
             positions.add(
                     new SnapshotCopy(replica).to(target.resolve(replica.group().toString()), deadline));

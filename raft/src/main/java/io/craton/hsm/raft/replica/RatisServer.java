@@ -17,7 +17,7 @@ import io.craton.hsm.raft.membership.PeerRecords;
 import io.craton.hsm.raft.storage.DataDirectory;
 import io.craton.hsm.raft.storage.Disk;
 import io.craton.hsm.raft.storage.JournalStateMachine;
-import io.craton.hsm.raft.storage.PeerMemory;
+import io.craton.hsm.raft.storage.PeerLogPositions;
 import io.craton.hsm.raft.storage.ReplicaHost;
 import io.craton.hsm.raft.transport.TermService;
 import io.craton.hsm.raft.workaround.LatchedSignal;
@@ -104,7 +104,7 @@ final class RatisServer implements AutoCloseable {
         this.watch = new LeaderWatch(ElectionTimeouts.of(settings), timeouts, recoveries);
         this.heartbeats = new SharedHeartbeats(settings, channels, elections);
         this.terms = new TermClient(settings, channels);
-        this.guard = new RollbackGuard(settings.self(), replicas.values(), PeerMemory.load(directory), channels);
+        this.guard = new RollbackGuard(settings.self(), replicas.values(), PeerLogPositions.load(directory), channels);
         this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(settings.self()))
                 .setThreadGroup(timers.threads())

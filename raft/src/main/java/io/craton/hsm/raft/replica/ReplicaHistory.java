@@ -1,7 +1,7 @@
 package io.craton.hsm.raft.replica;
 
 import io.craton.hsm.core.codec.proto.GroupHistoryProto;
-import io.craton.hsm.raft.storage.PeerMemory;
+import io.craton.hsm.raft.storage.PeerLogPositions;
 import java.io.IOException;
 import java.util.HexFormat;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
@@ -14,7 +14,7 @@ import org.apache.ratis.statemachine.SnapshotInfo;
  * never causes them, however late a report arrives: a node never loses a committed entry, and all nodes commit the same
  * entry at an index. Thread-safe; may read the log from disk.
  */
-record ReplicaHistory(GroupReplica replica, PeerMemory memory) {
+record ReplicaHistory(GroupReplica replica, PeerLogPositions memory) {
     enum Finding {
         CONSISTENT,
         /** This replica has lost entries that it had stored. */

@@ -6,7 +6,7 @@ import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.RaftPeer;
-import io.craton.hsm.raft.storage.PeerMemory;
+import io.craton.hsm.raft.storage.PeerLogPositions;
 import io.craton.hsm.raft.transport.RefusableCall;
 import java.io.IOException;
 import java.time.Duration;
@@ -67,7 +67,7 @@ final class RollbackGuard implements ServerInterceptor, AutoCloseable {
 
     private final String self;
     private final Collection<GroupReplica> replicas;
-    private final PeerMemory memory;
+    private final PeerLogPositions memory;
     private final HistoryCalls calls;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("raft-history").factory());
@@ -78,7 +78,7 @@ final class RollbackGuard implements ServerInterceptor, AutoCloseable {
     private final Map<RaftPeer, Exchange> exchanges = new HashMap<>();
 
     /** @param replicas a live view */
-    RollbackGuard(String self, Collection<GroupReplica> replicas, PeerMemory memory, PeerChannels channels) {
+    RollbackGuard(String self, Collection<GroupReplica> replicas, PeerLogPositions memory, PeerChannels channels) {
         this.self = self;
         this.replicas = replicas;
         this.memory = memory;

@@ -6,7 +6,7 @@ import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.election.ElectionTimeouts;
 import io.craton.hsm.raft.election.ElectionTimers;
-import io.craton.hsm.raft.election.HeartbeatCover;
+import io.craton.hsm.raft.election.HeartbeatSuppression;
 import io.craton.hsm.raft.election.SharedHeartbeat;
 import io.craton.hsm.raft.election.SharedHeartbeat.Term;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ import org.apache.ratis.util.ProtoUtils;
  * Replaces the heartbeats of idle groups, which Ratis exchanges for each group and follower, with one message per
  * interval to each other node. The message restarts the election timers of the receiver's replicas that follow the
  * sender, and acknowledges the receiver's own message. Wherever an acknowledgement is missing, Ratis sends its
- * heartbeats as usual ({@link HeartbeatCover}).
+ * heartbeats as usual ({@link HeartbeatSuppression}).
  *
  * <p>Only availability depends on these messages. They change no term, log or commit index, and an acknowledgement does
  * not prove leadership: it may be older than it seems. Thread-safe; no method blocks.
@@ -54,7 +54,7 @@ final class SharedHeartbeats implements ServerCallHandler<SharedHeartbeat, Share
     private final ElectionTimers timers;
 
     /** By follower and group. Like {@code Followers}, it keeps the latest term. */
-    private final Map<String, Map<UUID, HeartbeatCover>> covers = new ConcurrentHashMap<>();
+    private final Map<String, Map<UUID, HeartbeatSuppression>> covers = new ConcurrentHashMap<>();
 
     /** By leader. */
     private final Map<String, Accepted> accepted = new ConcurrentHashMap<>();
@@ -74,8 +74,8 @@ final class SharedHeartbeats implements ServerCallHandler<SharedHeartbeat, Share
     }
 
     /** Call when this node begins to replicate to {@code follower}. */
-    HeartbeatCover cover(String follower, Term term, HeartbeatCover.Replication replication) {
-        HeartbeatCover cover = new HeartbeatCover(term, replication, heartbeatNanos);
+    HeartbeatSuppression cover(String follower, Term term, HeartbeatSuppression.Replication replication) {
+        HeartbeatSuppression cover = new HeartbeatSuppression(term, replication, heartbeatNanos);
         covers.computeIfAbsent(follower, _ -> new ConcurrentHashMap<>()).put(term.group(), cover);
         return cover;
     }
@@ -123,7 +123,8 @@ final class SharedHeartbeats implements ServerCallHandler<SharedHeartbeat, Share
 
     private List<Term> claims(String follower, boolean canSend, long nowNanos) {
         List<Term> terms = new ArrayList<>();
-        for (HeartbeatCover cover : covers.getOrDefault(follower, Map.of()).values()) {
+        for (HeartbeatSuppression cover :
+                covers.getOrDefault(follower, Map.of()).values()) {
             if (cover.claim(canSend, nowNanos)) {
                 terms.add(cover.term());
             }
@@ -133,7 +134,7 @@ final class SharedHeartbeats implements ServerCallHandler<SharedHeartbeat, Share
 
     private List<Term> acknowledgements(String leader, long nowNanos) {
         Accepted latest = accepted.get(leader);
-        return latest != null && nowNanos - latest.atNanos() <= HeartbeatCover.VALID_INTERVALS * heartbeatNanos
+        return latest != null && nowNanos - latest.atNanos() <= HeartbeatSuppression.VALID_INTERVALS * heartbeatNanos
                 ? latest.terms()
                 : List.of();
     }
@@ -147,7 +148,7 @@ final class SharedHeartbeats implements ServerCallHandler<SharedHeartbeat, Share
             }
         }
         accepted.put(heartbeat.sender(), new Accepted(terms, nowNanos));
-        for (HeartbeatCover cover :
+        for (HeartbeatSuppression cover :
                 covers.getOrDefault(heartbeat.sender(), Map.of()).values()) {
             cover.received(heartbeat.follows().contains(cover.term()), nowNanos);
         }

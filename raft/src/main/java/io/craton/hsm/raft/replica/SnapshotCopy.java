@@ -2,7 +2,7 @@ package io.craton.hsm.raft.replica;
 
 import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.storage.DamagedException;
-import io.craton.hsm.raft.storage.Refounding;
+import io.craton.hsm.raft.storage.ForcedNewCluster;
 import io.craton.hsm.raft.storage.SnapshotCheck;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Copies a new snapshot of one replica, for a backup. */
 record SnapshotCopy(GroupReplica replica) {
     /** Takes a snapshot now, copies it and reads the copy. Blocks. */
-    Refounding.Position to(Path target, Duration deadline) throws IOException {
+    ForcedNewCluster.Position to(Path target, Duration deadline) throws IOException {
         if (replica.recovering()) {
             throw new JournalException.Unavailable(
                     "this node is still copying " + replica.group() + " from the others; ask another node");
@@ -33,7 +33,7 @@ record SnapshotCopy(GroupReplica replica) {
             pause();
             replica.takeSnapshot(deadline);
         }
-        Refounding.Position position = replica.machine().copyLatestSnapshot(target);
+        ForcedNewCluster.Position position = replica.machine().copyLatestSnapshot(target);
         try {
             SnapshotCheck.check(target, replica.group());
         } catch (DamagedException e) {

@@ -178,7 +178,7 @@ public final class CheckpointStorage implements StateMachineStorage {
         }
     }
 
-    private synchronized void putInPlace(Path draft, AppliedMark at, Object begun) throws IOException {
+    private synchronized void putInPlace(Path draft, AppliedPosition at, Object begun) throws IOException {
         if (!begun.equals(period)) {
             disk.delete(draft);
             return;
@@ -195,12 +195,12 @@ public final class CheckpointStorage implements StateMachineStorage {
     }
 
     /** The files are checked first: a digest of a damaged file would vouch for the damage, on other nodes too. */
-    private AppliedMark build(JournalStore store, Path draft) throws IOException {
+    private AppliedPosition build(JournalStore store, Path draft) throws IOException {
         disk.delete(draft);
         disk.createDirectories(Disk.parent(draft));
         long before = store.applied().index();
         store.checkpoint(draft);
-        AppliedMark at = DatabaseFiles.contents(draft).applied();
+        AppliedPosition at = DatabaseFiles.contents(draft).applied();
         if (at.index() < before) {
             throw new DamagedException("the manifest of the database is incomplete");
         }

@@ -83,7 +83,7 @@ public record DataDirectory(Path root) {
 
     /** Whether missing groups are created here instead of being fetched from other nodes. */
     public boolean founding() {
-        return Files.exists(root.resolve(Founding.FILE));
+        return Files.exists(root.resolve(BootstrapMarker.FILE));
     }
 
     /**
@@ -91,7 +91,7 @@ public record DataDirectory(Path root) {
      */
     public void founded() throws IOException {
         Disk.REAL.syncAll(log());
-        Files.delete(root.resolve(Founding.FILE));
+        Files.delete(root.resolve(BootstrapMarker.FILE));
         Disk.REAL.sync(root);
     }
 

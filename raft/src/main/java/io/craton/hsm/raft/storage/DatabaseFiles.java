@@ -22,7 +22,7 @@ public final class DatabaseFiles {
     }
 
     /** What the manifest and the write-ahead log of a database describe. */
-    record Contents(List<Path> tables, AppliedMark applied) {}
+    record Contents(List<Path> tables, AppliedPosition applied) {}
 
     private DatabaseFiles() {}
 
@@ -73,7 +73,7 @@ public final class DatabaseFiles {
                             .map(LiveFileMetaData::fileName)
                             .map(name -> directory.resolve(Path.of(name).getFileName()))
                             .toList(),
-                    applied == null ? AppliedMark.NONE : AppliedMark.decode(applied));
+                    applied == null ? AppliedPosition.NONE : AppliedPosition.decode(applied));
         } catch (RocksDBException e) {
             throw failure(READ, directory, e);
         }

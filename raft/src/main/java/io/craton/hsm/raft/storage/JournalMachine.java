@@ -59,7 +59,7 @@ final class JournalMachine {
 
     private static JournalResult write(Write write, Mutations state) {
         byte[] headKey = Keys.head(write.id());
-        Head head = Head.decode(state.get(headKey));
+        JournalHead head = JournalHead.decode(state.get(headKey));
         if (head.accepted(write)) {
             return new JournalResult(JournalResult.Verdict.REPEATED, head.last());
         }
@@ -76,7 +76,7 @@ final class JournalMachine {
 
     private static JournalResult deleteEvents(DeleteEvents delete, Mutations state) {
         byte[] headKey = Keys.head(delete.id());
-        Head head = Head.decode(state.get(headKey));
+        JournalHead head = JournalHead.decode(state.get(headKey));
         long upTo = Math.min(delete.upTo(), head.last());
         if (upTo > head.deletedTo()) {
             deleteEvents(delete.id(), head.deletedTo() + 1, upTo, state);
@@ -102,7 +102,7 @@ final class JournalMachine {
     private static JournalResult forget(Forget forget, long index, Mutations state) {
         String id = forget.id();
         byte[] headKey = Keys.head(id);
-        Head head = Head.decode(state.get(headKey));
+        JournalHead head = JournalHead.decode(state.get(headKey));
         if (head.forgotten()) {
             return new JournalResult(JournalResult.Verdict.REPEATED, head.last());
         }
@@ -113,8 +113,8 @@ final class JournalMachine {
             state.delete(Keys.generation(id));
             state.deleteRange(Keys.records(id), Keys.endOf(Keys.records(id)));
         }
-        if (!head.equals(Head.EMPTY)) {
-            state.put(headKey, head.deletedTo(Head.FORGOTTEN).encode());
+        if (!head.equals(JournalHead.EMPTY)) {
+            state.put(headKey, head.deletedTo(JournalHead.FORGOTTEN).encode());
             state.put(Keys.forgotten(index, id), new byte[0]);
         }
         return JournalResult.done(head.last());
@@ -147,7 +147,7 @@ final class JournalMachine {
         if (isVisible(chunk, state)) {
             return new JournalResult(JournalResult.Verdict.REPEATED, chunk.sequenceNr());
         }
-        if (Head.decode(state.get(Keys.head(chunk.id()))).forgotten()) {
+        if (JournalHead.decode(state.get(Keys.head(chunk.id()))).forgotten()) {
             return new JournalResult(JournalResult.Verdict.STALE_SEQUENCE, 0);
         }
         if (chunk.generation() > 0 && chunk.generation() != state.generation(chunk.id()) + 1) {

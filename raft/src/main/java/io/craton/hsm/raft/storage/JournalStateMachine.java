@@ -62,13 +62,13 @@ public final class JournalStateMachine extends BaseStateMachine {
 
     private volatile @Nullable JournalStore store;
     private volatile @Nullable Path logDirectory;
-    private volatile AppliedMark mark = AppliedMark.NONE;
+    private volatile AppliedPosition mark = AppliedPosition.NONE;
     private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private volatile long recoveredIndex;
-    private volatile long lastChange = AppliedMark.NONE.index();
+    private volatile long lastChange = AppliedPosition.NONE.index();
 
     /** Where the database was when it was opened or replaced. */
-    private volatile long loadedIndex = AppliedMark.NONE.index();
+    private volatile long loadedIndex = AppliedPosition.NONE.index();
 
     /** Has only resident ids, whose number is small. */
     private final Map<String, Long> lastChanges = new ConcurrentHashMap<>();
@@ -76,7 +76,7 @@ public final class JournalStateMachine extends BaseStateMachine {
     public JournalStateMachine(GroupId group, String clusterName, Path databaseDirectory, Disk disk, ReplicaHost host) {
         this.group = group;
         this.databaseDirectory = databaseDirectory;
-        this.owner = AppliedMark.owner(clusterName, group);
+        this.owner = AppliedPosition.owner(clusterName, group);
         this.disk = disk;
         this.checkpoints = new CheckpointStorage(disk);
         this.host = host;
@@ -187,7 +187,7 @@ public final class JournalStateMachine extends BaseStateMachine {
     }
 
     /** The last entry that is in the database. */
-    public AppliedMark mark() {
+    public AppliedPosition mark() {
         return mark;
     }
 
@@ -291,7 +291,7 @@ public final class JournalStateMachine extends BaseStateMachine {
         for (JournalOp op : ops) {
             outcomes.add(JournalMachine.apply(at, op, mutations));
         }
-        AppliedMark next = mark.after(entry.getTerm(), entry.getIndex(), mutations);
+        AppliedPosition next = mark.after(entry.getTerm(), entry.getIndex(), mutations);
         try {
             target.write(mutations, next);
         } catch (IOException e) {
@@ -378,12 +378,12 @@ public final class JournalStateMachine extends BaseStateMachine {
     }
 
     /** Copies the latest snapshot, its name and checksums included, into {@code target}. */
-    public Refounding.Position copyLatestSnapshot(Path target) throws IOException {
+    public ForcedNewCluster.Position copyLatestSnapshot(Path target) throws IOException {
         CheckpointStorage.Checkpoint latest =
                 checkpoints.latest().orElseThrow(() -> new IOException("there is no snapshot of " + group));
         disk.copySnapshot(latest.directory(), target.resolve(latest.directory().getFileName()));
         TermIndex at = latest.info().getTermIndex();
-        return new Refounding.Position(group, at.getTerm(), at.getIndex());
+        return new ForcedNewCluster.Position(group, at.getTerm(), at.getIndex());
     }
 
     /** Called when a snapshot has been received, right before it is put in place. */

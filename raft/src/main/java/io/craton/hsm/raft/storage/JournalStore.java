@@ -33,7 +33,7 @@ import org.rocksdb.WriteOptions;
 
 /**
  * The database of one replica. Writes are not synced: durability comes from the Raft log, which is replayed from the
- * database's {@link AppliedMark} after a crash. Installing a snapshot replaces the whole database under the write lock;
+ * database's {@link AppliedPosition} after a crash. Installing a snapshot replaces the whole database under the write lock;
  * all other access holds the read lock.
  *
  * <p>Any thread may read and create checkpoints. Only the thread that applies entries may write or replace the database.
@@ -96,7 +96,7 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
                 WriteOptions synced = new WriteOptions().setSync(true);
                 RocksDB database = RocksDB.open(existing, directory.toString())) {
             byte[] found = database.get(Keys.OWNER);
-            if (found == null || !AppliedMark.isOwner(found, group)) {
+            if (found == null || !AppliedPosition.isOwner(found, group)) {
                 throw new IOException(directory + " does not contain a journal of " + group);
             }
             database.put(synced, Keys.OWNER, newOwner);
@@ -123,13 +123,13 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
         return stored == null ? 0 : ByteBuffer.wrap(stored).getLong();
     }
 
-    AppliedMark applied() {
+    AppliedPosition applied() {
         byte[] stored = get(Keys.APPLIED);
-        return stored == null ? AppliedMark.NONE : AppliedMark.decode(stored);
+        return stored == null ? AppliedPosition.NONE : AppliedPosition.decode(stored);
     }
 
     /** Atomically stores the changes of one entry and the resulting mark. */
-    void write(Mutations mutations, AppliedMark mark) throws IOException {
+    void write(Mutations mutations, AppliedPosition mark) throws IOException {
         lock.readLock().lock();
         try (WriteBatch batch = new WriteBatch()) {
             for (Mutations.Range range : mutations.ranges()) {
@@ -300,15 +300,15 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
         }
     }
 
-    public Head head(String id) {
-        return Head.decode(get(Keys.head(id)));
+    public JournalHead head(String id) {
+        return JournalHead.decode(get(Keys.head(id)));
     }
 
     /** Whether the id was never written or is already forgotten. */
     public boolean hasNothingToForget(String id) {
-        Head head = head(id);
+        JournalHead head = head(id);
         return head.forgotten()
-                || head.equals(Head.EMPTY)
+                || head.equals(JournalHead.EMPTY)
                         && get(Keys.upload(id)) == null
                         && scan(Keys.snapshots(id)).isEmpty();
     }
@@ -325,7 +325,7 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
 
     /**
      * Creates a checkpoint of this database in {@code target}, which must not exist. Writes go on meanwhile, so
-     * only its own {@link AppliedMark} tells how far it reaches.
+     * only its own {@link AppliedPosition} tells how far it reaches.
      */
     void checkpoint(Path target) throws IOException {
         lock.readLock().lock();

@@ -19,7 +19,7 @@ public final class SnapshotCheck {
     /**
      * Checks the snapshot of every group, and changes nothing.
      *
-     * @param snapshots in the format of {@link Refounding#fromSnapshots}
+     * @param snapshots in the format of {@link ForcedNewCluster#fromSnapshots}
      * @throws DamagedException if a snapshot is missing or cannot be restored
      */
     public static void checkAll(Path snapshots, int tokenGroups) throws IOException {
@@ -63,9 +63,9 @@ public final class SnapshotCheck {
     private static void checkIdentity(RocksDB database, GroupId group, TermIndex at) throws RocksDBException {
         byte[] owner = database.get(Keys.OWNER);
         byte[] applied = database.get(Keys.APPLIED);
-        AppliedMark mark = applied == null ? AppliedMark.NONE : AppliedMark.decode(applied);
+        AppliedPosition mark = applied == null ? AppliedPosition.NONE : AppliedPosition.decode(applied);
         if (owner == null
-                || !AppliedMark.isOwner(owner, group)
+                || !AppliedPosition.isOwner(owner, group)
                 || mark.term() != at.getTerm()
                 || mark.index() != at.getIndex()) {
             throw new IllegalStateException("it does not contain the state after entry " + at.getIndex());

@@ -39,7 +39,7 @@ class EarlyElectionTest {
         }
 
         @Override
-        public boolean standIfIdleFor(Duration time) {
+        public boolean startPreVoteIfIdleFor(Duration time) {
             boolean stands = isIdleFor(time);
             if (stands) {
                 preVotes++;

@@ -1,10 +1,10 @@
 package io.craton.hsm.raft.replica;
 
-import io.craton.hsm.raft.election.HeartbeatCover;
+import io.craton.hsm.raft.election.HeartbeatSuppression;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Counts what a {@link HeartbeatCover} asks of a leader. */
-public final class CountedReplication implements HeartbeatCover.Replication {
+/** Counts what a {@link HeartbeatSuppression} asks of a leader. */
+public final class CountedReplication implements HeartbeatSuppression.Replication {
     public final AtomicInteger answers = new AtomicInteger();
     public final AtomicInteger heartbeats = new AtomicInteger();
     public volatile boolean upToDate = true;

@@ -11,8 +11,8 @@ import io.craton.hsm.raft.PersistenceIds;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.RaftStartException;
-import io.craton.hsm.raft.storage.Head;
 import io.craton.hsm.raft.storage.JournalCodec;
+import io.craton.hsm.raft.storage.JournalHead;
 import io.craton.hsm.raft.storage.JournalMachineTest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -134,7 +134,7 @@ class RaftStartTest {
             Message message = Message.valueOf(ByteString.copyFrom(entry));
             assertThatThrownBy(() -> client.io().send(message)).isInstanceOf(IOException.class);
         }
-        assertThat(node.replica(G1).store().head(id)).isEqualTo(Head.EMPTY);
+        assertThat(node.replica(G1).store().head(id)).isEqualTo(JournalHead.EMPTY);
     }
 
     private static void assertRefused(RaftSettings settings, String... parts) {

@@ -12,8 +12,8 @@ import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.membership.MembershipChange;
+import io.craton.hsm.raft.storage.BootstrapMarker;
 import io.craton.hsm.raft.storage.Disk;
-import io.craton.hsm.raft.storage.Founding;
 import io.craton.hsm.raft.storage.JournalCodec;
 import io.craton.hsm.raft.storage.JournalOp;
 import java.io.IOException;
@@ -201,7 +201,7 @@ public final class TestCluster implements AutoCloseable {
 
     static void found(Path dataDirectory) {
         try {
-            Founding.order(dataDirectory);
+            BootstrapMarker.create(dataDirectory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -8,9 +8,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.raft.PersistenceIds;
 import io.craton.hsm.raft.RaftStartException;
+import io.craton.hsm.raft.storage.BootstrapMarker;
 import io.craton.hsm.raft.storage.DataDirectory;
 import io.craton.hsm.raft.storage.Disk;
-import io.craton.hsm.raft.storage.Founding;
 import io.craton.hsm.raft.storage.JournalMachineTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -181,7 +181,7 @@ class WipedNodeTest {
     void foundsOnlyOnce() throws IOException {
         cluster = own = TestCluster.of(directory, 1).startAll();
         Path data = cluster.settings("n1").dataDirectory();
-        assertThat(data.resolve(Founding.FILE)).doesNotExist();
+        assertThat(data.resolve(BootstrapMarker.FILE)).doesNotExist();
         cluster.wipe("n1");
 
         RaftNode empty = cluster.start("n1");
@@ -198,14 +198,14 @@ class WipedNodeTest {
         cluster = own = TestCluster.of(directory, 1).startAll();
         cluster.stop("n1");
         Path data = cluster.settings("n1").dataDirectory();
-        Founding.order(data);
+        BootstrapMarker.create(data);
         Disk.REAL.delete(data.resolve("log").resolve(G1.uuid("test").toString()));
         Disk.REAL.delete(data.resolve("journal").resolve("g1"));
 
         cluster.start("n1");
         TestWriter writer = new TestWriter(cluster);
         writer.write(3);
-        assertThat(data.resolve(Founding.FILE)).doesNotExist();
+        assertThat(data.resolve(BootstrapMarker.FILE)).doesNotExist();
         assertThat(data.resolve("recovering")).doesNotExist();
     }
 

@@ -62,7 +62,7 @@ class DatabaseFilesTest {
     private void writeTable(JournalStore store, long index) throws IOException {
         Mutations mutations = new Mutations(store);
         mutations.put(KEY, new byte[100_000]);
-        store.write(mutations, AppliedMark.NONE.at(1, index));
+        store.write(mutations, AppliedPosition.NONE.at(1, index));
         store.checkpoint(directory.resolve("checkpoint" + index));
     }
 

@@ -74,7 +74,7 @@ public class JournalMachineTest {
 
     @Test
     void forgetsRepeatsBeyondItsLimitAndRefusesThem() {
-        for (int i = 1; i <= Head.REMEMBERED_WRITES + 1; i++) {
+        for (int i = 1; i <= JournalHead.REMEMBERED_WRITES + 1; i++) {
             apply(write(ROAMING, ALICE, i, "e" + i));
         }
         assertThat(apply(write(ROAMING, ALICE, 2, "e2")).verdict()).isEqualTo(Verdict.REPEATED);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JournalStoreTest {
     private static final GroupId G1 = new GroupId(1);
     private static final String ID = PersistenceIds.roaming(G1, "diary");
-    private static final byte[] OWNER = AppliedMark.owner("test", G1);
+    private static final byte[] OWNER = AppliedPosition.owner("test", G1);
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 

@@ -54,7 +54,7 @@ class OutdatedRecordCounterTest {
 
     @Test
     void reportsWhenASnapshotHidesWhatIsOutdated() throws IOException {
-        try (JournalStore store = JournalStore.open(directory, AppliedMark.owner("test", G1), Disk.REAL)) {
+        try (JournalStore store = JournalStore.open(directory, AppliedPosition.owner("test", G1), Disk.REAL)) {
             apply(store, JournalMachineTest.write(id, WRITER, 1, OUTDATED, OUTDATED, "new"));
             assertOutdated(store, 2, 0);
             apply(store, piece(new UUID(0, 1), 2, 0, 2, OUTDATED), piece(new UUID(0, 1), 2, 1, 2, "its end"));
@@ -70,7 +70,7 @@ class OutdatedRecordCounterTest {
 
     @Test
     void countsWhatIsLeftOfASnapshotThatWasNeverWhole() throws IOException {
-        try (JournalStore store = JournalStore.open(directory, AppliedMark.owner("test", G1), Disk.REAL)) {
+        try (JournalStore store = JournalStore.open(directory, AppliedPosition.owner("test", G1), Disk.REAL)) {
             apply(store, JournalMachineTest.write(id, WRITER, 1, "new"));
             apply(store, piece(new UUID(0, 1), 1, 0, 2, OUTDATED));
             assertOutdated(store, 1, 0);

@@ -42,7 +42,7 @@ class SnapshotCrashTest {
     private static final int MAX_STEPS = 300;
 
     /** The mark of an undisturbed replica at each index. */
-    private final Map<Long, AppliedMark> truth = new TreeMap<>();
+    private final Map<Long, AppliedPosition> truth = new TreeMap<>();
 
     @TempDir
     private Path directory;

@@ -43,7 +43,7 @@ class StoredRecordsTest {
 
     @BeforeEach
     void open() throws IOException {
-        store = JournalStore.open(directory.resolve("db"), AppliedMark.owner("test", new GroupId(1)), Disk.REAL);
+        store = JournalStore.open(directory.resolve("db"), AppliedPosition.owner("test", new GroupId(1)), Disk.REAL);
         apply(JournalMachineTest.write(ID, new UUID(1, 1), 1, "1", "2", "3"));
         snapshot(1, List.of(), Map.of(A, OLD, B, OLD, OTHER_TABLE, OLD)).forEach(this::apply);
     }

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 public record AuditLogService(
         AuditFiles files,
         ClusterLogs cluster,
-        Exports exports,
+        ExportProgress exports,
         Supplier<Optional<AgreedState<AuditTree, AuditTreeEvent>>> state,
         Supplier<List<AuditProblem>> knownProblems) {
     private static final Duration TIMEOUT = Duration.ofSeconds(8);

@@ -39,7 +39,7 @@ public final class AuditedHsm extends ForwardingHsm {
     @Override
     public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
         RequestDescription description = RequestDescription.of(request);
-        Supplier<Act> act = () -> RequestActs.of(request, description, recorder.names());
+        Supplier<Act> act = () -> RequestAuditDetails.of(request, description, recorder.names());
         Supplier<Outcome<R>> work = () -> next.ask(call, request);
         return switch (description.recording()) {
             case USE -> recorder.use(call, act, work);

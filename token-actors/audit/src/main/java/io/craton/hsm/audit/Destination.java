@@ -1,7 +1,7 @@
 package io.craton.hsm.audit;
 
+import io.craton.hsm.core.audit.ChainLink;
 import io.craton.hsm.core.audit.Checkpoint;
-import io.craton.hsm.core.audit.Link;
 import java.io.IOException;
 
 /** An external collector of audit records. Used by one thread. */
@@ -19,7 +19,7 @@ public interface Destination {
 
     /** An open connection. It is discarded after any error. */
     interface Connection extends AutoCloseable {
-        void send(Link link, byte[] line) throws IOException;
+        void send(ChainLink link, byte[] line) throws IOException;
 
         /** Sends the latest checkpoint of the cluster's tree. */
         void send(Checkpoint.Signed checkpoint) throws IOException;

@@ -121,7 +121,7 @@ public final class OperatorTrail {
                 new Authentication(currentInterface().interfaceName(), Printable.shortened(client.credential()), "");
         Actor actor = client.application().isPresent()
                 ? new Actor.Application(
-                        NameTracker.NO_APPLICATION,
+                        NameCachingHsm.NO_APPLICATION,
                         Caller.application(client.application().get(), source),
                         shown)
                 : new Actor.Person("", source, shown);

@@ -2,8 +2,8 @@ package io.craton.hsm.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.core.audit.ChainLink;
 import io.craton.hsm.core.audit.Checkpoint;
-import io.craton.hsm.core.audit.Link;
 import io.craton.hsm.core.outbound.BoundedHttp;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.formats.record.AuditRecord;
@@ -77,7 +77,7 @@ public record OtlpCollector(String node, URI url, Set<X509Certificate> authoriti
         }
 
         @Override
-        public void send(Link link, byte[] line) throws IOException {
+        public void send(ChainLink link, byte[] line) throws IOException {
             waiting.add(AuditRecord.parse(line)
                     .orElseThrow(() -> new IOException("record " + link.sequence() + " was changed")));
             if (waiting.size() >= BATCH) {

@@ -41,11 +41,11 @@ public final class Recorder implements RequestTrace.Log {
 
     private final AuditTrail trail;
     private final Clock clock;
-    private final KeyUses keyUses;
+    private final KeyUseAuditMode keyUses;
     private final RecordNames names;
     private final DenialLimiter denials = new DenialLimiter();
 
-    public Recorder(AuditTrail trail, Clock clock, KeyUses keyUses, RecordNames names) {
+    public Recorder(AuditTrail trail, Clock clock, KeyUseAuditMode keyUses, RecordNames names) {
         this.names = names;
         this.trail = trail;
         this.clock = clock;
@@ -63,7 +63,7 @@ public final class Recorder implements RequestTrace.Log {
             return Outcome.refused(NodeRefusal.AUDIT_LOG_FAILED);
         }
         Outcome<T> outcome = attempt(call, act, Kind.CHANGE, work);
-        Act asked = outcome.isDone() ? act : act.with(names.changedBy(RequestActs.toCreate(request)));
+        Act asked = outcome.isDone() ? act : act.with(names.changedBy(RequestAuditDetails.toCreate(request)));
         if (recordedAsDenied(call, () -> asked, outcome)
                 || (isPartOfRequest(call) && isHousekeeping(request, recording, outcome))) {
             return outcome;
@@ -72,9 +72,10 @@ public final class Recorder implements RequestTrace.Log {
         boolean recorded = outcome instanceof Outcome.Done<T>(T value)
                 ? write(
                         call,
-                        entry(call, done.with(RequestActs.ofResult(request, value)), outcome),
+                        entry(call, done.with(RequestAuditDetails.ofResult(request, value)), outcome),
                         Kind.CHANGE,
-                        recording == Recording.OBJECT_CHANGE && RequestActs.changedOnlySessionObjects(request, value))
+                        recording == Recording.OBJECT_CHANGE
+                                && RequestAuditDetails.changedOnlySessionObjects(request, value))
                 : write(call, unsuccessful(call, done, outcome), Kind.CHANGE, false);
         return recorded ? outcome : Outcome.refused(NodeRefusal.AUDIT_LOG_FAILED);
     }
@@ -210,7 +211,7 @@ public final class Recorder implements RequestTrace.Log {
         Act act = main == null ? refused(trace) : main.act();
         act = act.with(trace.call().isEmpty() ? List.of() : List.of(Act.detail("call", trace.call())));
         ApplicationId process =
-                main != null && main.actor() instanceof Actor.Application it ? it.id() : NameTracker.NO_APPLICATION;
+                main != null && main.actor() instanceof Actor.Application it ? it.id() : NameCachingHsm.NO_APPLICATION;
         return new AuditEntry(
                 clock.instant(),
                 new Actor.Application(process, caller, trace.authentication()),

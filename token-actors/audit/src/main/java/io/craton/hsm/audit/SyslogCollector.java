@@ -1,7 +1,7 @@
 package io.craton.hsm.audit;
 
+import io.craton.hsm.core.audit.ChainLink;
 import io.craton.hsm.core.audit.Checkpoint;
-import io.craton.hsm.core.audit.Link;
 import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.time.TimeOfDay;
 import java.io.BufferedOutputStream;
@@ -100,7 +100,7 @@ public record SyslogCollector(String host, int port, SSLSocketFactory sockets, D
 
     private record Open(OutputStream out) implements Destination.Connection {
         @Override
-        public void send(Link link, byte[] line) throws IOException {
+        public void send(ChainLink link, byte[] line) throws IOException {
             out.write(SyslogMessage.ofRecord(link.node(), line));
         }
 

@@ -135,7 +135,7 @@ class AuditedHsmTest {
     private final List<Object> done = new ArrayList<>();
     private final List<Pin> pins = new ArrayList<>();
     private Outcome<?> next = Outcome.OK;
-    private KeyUses keyUses = KeyUses.BATCHED;
+    private KeyUseAuditMode keyUses = KeyUseAuditMode.BATCHED;
     private ObjectHandle object = KEY;
 
     private HsmService audited() {
@@ -288,7 +288,7 @@ class AuditedHsmTest {
     @ParameterizedTest
     @MethodSource("requests")
     void recordsTheReasonOfEveryDeniedRequestButNotAFlood(Class<?> type) throws Exception {
-        keyUses = KeyUses.LEFT_OUT;
+        keyUses = KeyUseAuditMode.LEFT_OUT;
         Call call = new Call(Principal.application("web", AccessPolicy.NONE), APPLICATION, 5, 5, Long.MAX_VALUE, 0);
         next = Outcome.refused(Fault.SESSION_HANDLE_INVALID, Denial.SLOT_NOT_GRANTED);
         HsmService audited = audited();
@@ -337,7 +337,7 @@ class AuditedHsmTest {
         HsmRequest<?> inSession = request(type);
         assertThat(waitsForTheDisk(inSession, Outcome.refused(Fault.DEVICE_ERROR)))
                 .isTrue();
-        for (KeyUses setting : KeyUses.values()) {
+        for (KeyUseAuditMode setting : KeyUseAuditMode.values()) {
             keyUses = setting;
             assertThat(waitsForTheDisk(inSession, result(inSession)))
                     .isEqualTo(setting.name().endsWith("BEFORE_REPLY"));
@@ -440,7 +440,7 @@ class AuditedHsmTest {
         List<AttributeType> asked = List.of(AttributeType.KEY_TYPE, AttributeType.VALUE);
         Pin value = new Pin();
         next = Outcome.done(List.of(new AttributeAnswer.Absent(), new AttributeAnswer.Material(value)));
-        keyUses = KeyUses.LEFT_OUT;
+        keyUses = KeyUseAuditMode.LEFT_OUT;
         assertThat(audited().ask(CALL, new HsmRequest.GetAttributes(SESSION, KEY, asked)))
                 .isEqualTo(next);
         assertThat(trail.entries)
@@ -480,7 +480,7 @@ class AuditedHsmTest {
 
     @Test
     void omitsOnlyKeyUsesWhenConfigured() {
-        keyUses = KeyUses.LEFT_OUT;
+        keyUses = KeyUseAuditMode.LEFT_OUT;
         OperationSpec use = new OperationSpec(Mechanism.ECDSA, MechanismParameters.None.NONE, KEY);
         assertThat(audited().ask(CALL, new HsmRequest.Sign(SESSION, use, Slice.of(new byte[1]))))
                 .isEqualTo(next);

@@ -78,7 +78,7 @@ public final class MemoryTrail implements AuditTrail {
                     return CompletableFuture.failedFuture(new TimeoutException());
                 }
             });
-            return new AuditLogService(files, cluster, Exports.open(directory), Optional::empty, List::of);
+            return new AuditLogService(files, cluster, ExportProgress.open(directory), Optional::empty, List::of);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

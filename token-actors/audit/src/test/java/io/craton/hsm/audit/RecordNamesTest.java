@@ -47,9 +47,9 @@ class RecordNamesTest {
     private final SessionHandle session = ask(new HsmRequest.OpenSession(new SlotId(0), true));
 
     private HsmService audited(boolean withKeyLabels) {
-        NameTracker tracker = new NameTracker(node.service(), new ProcessNames());
+        NameCachingHsm tracker = new NameCachingHsm(node.service(), new ProcessNames());
         RecordNames names = new RecordNames(tracker::token, withKeyLabels);
-        return new AuditedHsm(tracker, new Recorder(trail, Clock.systemUTC(), KeyUses.BATCHED, names));
+        return new AuditedHsm(tracker, new Recorder(trail, Clock.systemUTC(), KeyUseAuditMode.BATCHED, names));
     }
 
     private <R> R ask(HsmRequest<R> request) {

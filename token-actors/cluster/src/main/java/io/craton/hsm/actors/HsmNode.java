@@ -21,11 +21,11 @@ import io.craton.hsm.actors.time.RunHistory;
 import io.craton.hsm.actors.token.DeviceSurvey;
 import io.craton.hsm.actors.token.EndedSessions;
 import io.craton.hsm.actors.token.LoginSecretService;
+import io.craton.hsm.actors.token.TokenBackupAccess;
 import io.craton.hsm.actors.token.TokenBehavior;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.actors.token.TokenDirectory;
 import io.craton.hsm.actors.token.TokenEnvironment;
-import io.craton.hsm.actors.token.WholeTokens;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.actors.view.OperationUse;
 import io.craton.hsm.core.access.AccessPolicy;
@@ -58,7 +58,7 @@ public final class HsmNode implements AutoCloseable {
     private final EndedSessions endedSessions;
     private final LoginSecretService loginSecrets;
     private final Edge edge;
-    private final WholeTokens wholeTokens;
+    private final TokenBackupAccess wholeTokens;
     private final KeyCustodian custodian;
     private final Devices devices;
     private final ClusterClock time;
@@ -85,7 +85,7 @@ public final class HsmNode implements AutoCloseable {
         this.endedSessions = endedSessions;
         this.loginSecrets = loginSecrets;
         this.edge = edge;
-        this.wholeTokens = new WholeTokens(edge.tokens(), consensus, clusterKey, loginSecrets);
+        this.wholeTokens = new TokenBackupAccess(edge.tokens(), consensus, clusterKey, loginSecrets);
         this.custodian = custodian;
         this.devices = devices;
         this.time = time;
@@ -204,7 +204,7 @@ public final class HsmNode implements AutoCloseable {
     }
 
     /** Reads and writes whole tokens, for their backups. */
-    public WholeTokens wholeTokens() {
+    public TokenBackupAccess wholeTokens() {
         return wholeTokens;
     }
 

@@ -29,7 +29,7 @@ import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
-import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -263,7 +263,7 @@ public final class KeyService {
 
     /** @param edits of the new version */
     Key rotate(Key key, Duration overlap, Staging staging, List<KeyEdit> edits) {
-        VersionTerms terms = terms(key, overlap, staging);
+        VersionOptions terms = terms(key, overlap, staging);
         return after(token.inSession(session -> new KeyRequest.Rotate(
                 session, key.selected(), terms.ifVersion(), terms.overlapMillis(), terms.staging(), edits)));
     }
@@ -272,17 +272,17 @@ public final class KeyService {
      * Every new version of a key gets its terms here. If an application would lose the key, the version is staged or
      * refused, unless an operator insists. The token decides the same for certificates, trust and limits.
      */
-    VersionTerms terms(Key key, Duration overlap, Staging asked) {
+    VersionOptions terms(Key key, Duration overlap, Staging asked) {
         Key.Version seen = key.selectedVersion();
         // The token refuses and records a request without the right.
         boolean locksOut = token.permits(Right.LIFECYCLE, seen.main().attributes())
                 && !grants.losingNextVersion(slot(), key).isEmpty();
         boolean isForced = asked == Staging.NEVER && token.user().isOperator();
         if (!locksOut || isForced) {
-            return new VersionTerms(seen.number(), overlap.toMillis(), asked);
+            return new VersionOptions(seen.number(), overlap.toMillis(), asked);
         }
         return switch (asked) {
-            case IF_NEEDED, ALWAYS -> new VersionTerms(seen.number(), overlap.toMillis(), Staging.ALWAYS);
+            case IF_NEEDED, ALWAYS -> new VersionOptions(seen.number(), overlap.toMillis(), Staging.ALWAYS);
             case NEVER, REFUSE, REPLACE -> throw TokenAccess.refusal(KeyRefusal.NEEDS_STAGING);
         };
     }
@@ -304,7 +304,7 @@ public final class KeyService {
         if (!seen.main().attributes().keyType().equals(Optional.of(material.type()))) {
             throw TokenAccess.refusal(KeyRefusal.OTHER_KIND);
         }
-        VersionTerms terms = terms(key, overlap, staging);
+        VersionOptions terms = terms(key, overlap, staging);
         Successor like = successor(seen);
         List<Template> parts =
                 material.parts(token, it -> it == ObjectClass.PUBLIC_KEY ? like.publicKey() : like.key());

@@ -12,7 +12,7 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
-import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -92,7 +92,7 @@ public record WrappedImport(KeyService keys, Supplier<ObjectHandle> wrappingKey)
         }
         Successor like = keys.successor(seen);
         String kind = KeySpec.describe(seen.main().attributes());
-        VersionTerms terms = keys.terms(key.selecting(seen), KeyConfiguration.overlapOf(key), Staging.REFUSE);
+        VersionOptions terms = keys.terms(key.selecting(seen), KeyConfiguration.overlapOf(key), Staging.REFUSE);
         OperationSpec use = wrapped.use(wrappingKey.get());
         explained(
                 kind,

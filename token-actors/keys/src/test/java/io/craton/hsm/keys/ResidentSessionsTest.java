@@ -33,7 +33,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.token.UnattendedChange;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import io.craton.hsm.keys.KeyOperations.Result;
 import java.time.Duration;
 import java.util.List;
@@ -270,7 +270,7 @@ class ResidentSessionsTest {
         FOLLOWERS.forEach(node -> assertRefused(() -> sign(node), ProblemKind.CONFLICT, "usage limit"));
         TestApplication.assertRefused(throughPkcs11.get(), Fault.KEY_EXHAUSTED);
         cluster.reportKeyUses();
-        UseCount used = token.at("n1")
+        UseTally used = token.at("n1")
                 .find(KeySelector.name("web"))
                 .current()
                 .totals()

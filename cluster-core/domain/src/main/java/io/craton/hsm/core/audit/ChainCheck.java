@@ -38,9 +38,9 @@ public final class ChainCheck {
 
     /** Processes the next line of the log, without its line terminator. */
     public void accept(byte[] line) {
-        Link link;
+        ChainLink link;
         try {
-            link = Link.of(line);
+            link = ChainLink.of(line);
         } catch (CorruptRecordException e) {
             report(last + 1, last + 1, "the line at this position is not a record");
             return;

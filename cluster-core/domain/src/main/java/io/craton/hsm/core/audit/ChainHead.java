@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * The end of a node's log: the number and hash of its latest record. Each record is one line of JSON that begins with a
- * {@link Link}. A record's hash is the Merkle leaf hash ({@link MerkleHash#ofLeaf}) of the line without its terminator,
+ * {@link ChainLink}. A record's hash is the Merkle leaf hash ({@link MerkleHash#ofLeaf}) of the line without its terminator,
  * so no canonical form is needed. Immutable.
  *
  * @param sequence 0 before the first record
@@ -26,7 +26,7 @@ public record ChainHead(String node, long sequence, Octets hash) {
     public Added add(AuditEntry entry) {
         StringBuilder text = new StringBuilder(512);
         JsonText json = new JsonText(text);
-        json.put(Link.NODE, node).put(Link.SEQUENCE, sequence + 1).put(Link.PREVIOUS, hash.toHex());
+        json.put(ChainLink.NODE, node).put(ChainLink.SEQUENCE, sequence + 1).put(ChainLink.PREVIOUS, hash.toHex());
         entry.writeTo(json);
         json.end();
         byte[] line = text.toString().getBytes(StandardCharsets.UTF_8);
@@ -34,7 +34,7 @@ public record ChainHead(String node, long sequence, Octets hash) {
     }
 
     /** Whether the record with this link is the next one. */
-    public boolean precedes(Link link) {
+    public boolean precedes(ChainLink link) {
         return link.sequence() == sequence + 1
                 && link.previous().equals(hash)
                 && link.node().equals(node);
@@ -46,7 +46,7 @@ public record ChainHead(String node, long sequence, Octets hash) {
      * @throws CorruptRecordException if it is not the next record
      */
     public ChainHead after(byte[] line) {
-        Link link = Link.of(line);
+        ChainLink link = ChainLink.of(line);
         if (!precedes(link)) {
             throw new CorruptRecordException("audit record " + link.sequence() + " of " + link.node()
                     + " does not continue the log of " + node + " after " + sequence);

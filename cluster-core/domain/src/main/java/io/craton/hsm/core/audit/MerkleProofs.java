@@ -5,7 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-/** Verifies the proofs of a {@link ProofMaker} (RFC 9162, sections 2.1.3.2 and 2.1.4.2). Stateless. */
+/** Verifies the proofs of a {@link MerkleProofBuilder} (RFC 9162, sections 2.1.3.2 and 2.1.4.2). Stateless. */
 public final class MerkleProofs {
     private MerkleProofs() {}
 

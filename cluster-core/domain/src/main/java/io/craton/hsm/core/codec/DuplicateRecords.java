@@ -3,11 +3,11 @@ package io.craton.hsm.core.codec;
 import io.craton.hsm.core.codec.proto.DuplicatedProto;
 import io.craton.hsm.core.codec.proto.TokenStateProto;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.lifecycle.Duplicates;
+import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.token.TokenEvent;
 import java.util.Set;
 
-/** The persisted form of {@link Duplicates}. */
+/** The persisted form of {@link DuplicatedKeys}. */
 final class DuplicateRecords {
     private DuplicateRecords() {}
 
@@ -23,14 +23,15 @@ final class DuplicateRecords {
         return new TokenEvent.Duplicated(handle(proto.getObject()), proto.getIsBackup());
     }
 
-    static void write(Duplicates duplicates, TokenStateProto.Builder proto) {
+    static void write(DuplicatedKeys duplicates, TokenStateProto.Builder proto) {
         duplicates.copied().keySet().forEach(key -> proto.addCopiedKeys(key.value()));
         duplicates.backedUpTo().ifPresent(newest -> proto.setBackedUpTo(newest.value()));
     }
 
-    static Duplicates read(TokenStateProto proto, Set<ObjectHandle> objects) {
-        Duplicates all =
-                proto.hasBackedUpTo() ? Duplicates.NONE.with(handle(proto.getBackedUpTo()), true) : Duplicates.NONE;
+    static DuplicatedKeys read(TokenStateProto proto, Set<ObjectHandle> objects) {
+        DuplicatedKeys all = proto.hasBackedUpTo()
+                ? DuplicatedKeys.NONE.with(handle(proto.getBackedUpTo()), true)
+                : DuplicatedKeys.NONE;
         for (long key : proto.getCopiedKeysList()) {
             Check.that(objects.contains(handle(key)), "a copied key does not exist");
             all = all.with(handle(key), false);

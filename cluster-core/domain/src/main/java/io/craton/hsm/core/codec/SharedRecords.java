@@ -14,7 +14,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
-import io.craton.hsm.core.object.SearchTerms;
+import io.craton.hsm.core.object.SearchDigests;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.token.PinRecord;
@@ -157,7 +157,7 @@ final class SharedRecords {
                                         ? Optional.of(DeviceRecords.read(object.getDeviceEntry()))
                                         : Optional.empty()))
                         : Optional.empty(),
-                Check.octets(object.getTerms(), 0, SearchTerms.MAX_BYTES, "search terms"));
+                Check.octets(object.getTerms(), 0, SearchDigests.MAX_BYTES, "search terms"));
     }
 
     /** The objects created by one request. */

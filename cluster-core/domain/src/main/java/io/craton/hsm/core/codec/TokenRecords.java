@@ -23,7 +23,7 @@ import io.craton.hsm.core.device.DeviceLedger;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.key.PartLedger;
 import io.craton.hsm.core.key.VersionLedger;
-import io.craton.hsm.core.lifecycle.Duplicates;
+import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.LimitLedger;
 import io.craton.hsm.core.table.MemoryRecords;
@@ -209,7 +209,7 @@ public final class TokenRecords {
                             index(limits.warned()),
                             limits.epoch(),
                             limits.signsStatefully()),
-                    new Duplicates(
+                    new DuplicatedKeys(
                             set(it.duplicates().copied()), it.duplicates().backedUpTo()),
                     new DeviceLedger(
                             devices.device(),

@@ -9,20 +9,20 @@ import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenLimits;
-import io.craton.hsm.core.token.Unattended;
-import io.craton.hsm.core.token.Unattended.ApplicationPin;
 import io.craton.hsm.core.token.UnattendedChange;
+import io.craton.hsm.core.token.UnattendedState;
+import io.craton.hsm.core.token.UnattendedState.ApplicationPin;
 import java.util.Comparator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
-/** The persisted form of {@link Unattended} and its changes. Stateless. */
+/** The persisted form of {@link UnattendedState} and its changes. Stateless. */
 final class UnattendedRecords {
     private UnattendedRecords() {}
 
-    static UnattendedProto write(Unattended state) {
+    static UnattendedProto write(UnattendedState state) {
         UnattendedProto.Builder proto =
                 UnattendedProto.newBuilder().setDataKey(state.dataKey().toByteString());
         state.pins().forEach((owner, own) -> proto.addPins(write(owner, own.application(), own.pin())));
@@ -52,7 +52,7 @@ final class UnattendedRecords {
         };
     }
 
-    static Unattended read(UnattendedProto proto) {
+    static UnattendedState read(UnattendedProto proto) {
         Check.known(proto);
         Check.that(
                 proto.getPinsCount() <= TokenLimits.MAX_APPLICATION_PINS,
@@ -65,7 +65,7 @@ final class UnattendedRecords {
             previous = Check.after(previous, owner(pin.getOwner()), Comparator.naturalOrder(), "application PINs");
             pins = pins.plus(previous, read(pin));
         }
-        return new Unattended(dataKey(proto.getDataKey()), pins);
+        return new UnattendedState(dataKey(proto.getDataKey()), pins);
     }
 
     private static ApplicationPin read(ApplicationPinProto proto) {

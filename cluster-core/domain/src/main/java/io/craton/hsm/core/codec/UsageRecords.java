@@ -13,13 +13,13 @@ import io.craton.hsm.core.codec.proto.UsesReportedProto;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.usage.DailyCounts;
-import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.RecentKeyUse;
 import io.craton.hsm.core.usage.UsageLedger;
 import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.core.usage.UsageReport;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -87,7 +87,7 @@ final class UsageRecords {
         return proto.build();
     }
 
-    static KeyStatisticsProto write(KeyHistory history) {
+    static KeyStatisticsProto write(RecentKeyUse history) {
         KeyStatisticsProto.Builder proto = KeyStatisticsProto.newBuilder();
         history.users().forEach(user -> proto.addUsers(write(user)));
         return proto.addAllDays(write(history.days())).build();
@@ -100,10 +100,10 @@ final class UsageRecords {
                 proto.hasUsed() ? Optional.of(read(proto.getUsed())) : Optional.empty());
     }
 
-    static KeyHistory history(KeyStatisticsProto proto) {
+    static RecentKeyUse history(KeyStatisticsProto proto) {
         Check.known(proto);
         atMost(UsageLimits.MAX_USERS_OF_KEY, proto.getUsersCount(), "users of a key");
-        return new KeyHistory(
+        return new RecentKeyUse(
                 days(proto.getDaysList()),
                 proto.getUsersList().stream().map(UsageRecords::read).toList());
     }
@@ -170,16 +170,16 @@ final class UsageRecords {
         return new DailyCounts(days);
     }
 
-    private static UseCountProto write(UseCount count) {
+    private static UseCountProto write(UseTally count) {
         return UseCountProto.newBuilder()
                 .setUses(count.uses())
                 .setLast(write(count.last()))
                 .build();
     }
 
-    private static UseCount read(UseCountProto proto) {
+    private static UseTally read(UseCountProto proto) {
         Check.known(proto);
-        return new UseCount(uses(proto.getUses()), read(proto.getLast()));
+        return new UseTally(uses(proto.getUses()), read(proto.getLast()));
     }
 
     static UserAndTimeProto write(UserAndTime it) {

@@ -55,7 +55,7 @@ public record HealthReport(
     }
 
     /** Whether a silence or a stall has just begun. */
-    public boolean showsNewTrouble() {
+    public boolean hasNewProblem() {
         return IntStream.concat(
                         silences.stream().mapToInt(Silence::rounds),
                         stalls.stream().mapToInt(Stall::rounds))

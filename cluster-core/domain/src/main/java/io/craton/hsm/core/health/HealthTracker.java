@@ -98,7 +98,7 @@ public final class HealthTracker {
         seen.reports().forEach(report -> reports.put(report.node(), report));
         reports.keySet().retainAll(seen.voters());
         countSilences(seen);
-        adaptPatience(countStalls(seen.backlogs()), seen);
+        adaptTimeout(countStalls(seen.backlogs()), seen);
         HealthReport report = new HealthReport(
                 self,
                 List.copyOf(silences.values()),
@@ -173,7 +173,7 @@ public final class HealthTracker {
      * patience does not fall while another node has such a stall: work that is slow on every leader then finishes after
      * a few elections. It also stays above the limit for heartbeats, which follows the load of the processor.
      */
-    private void adaptPatience(int endedStall, Observation seen) {
+    private void adaptTimeout(int endedStall, Observation seen) {
         boolean isCalm = seen.reports().stream()
                 .mapToInt(HealthReport::stalledRounds)
                 .noneMatch(length -> length > 1 && length < MAX_PATIENCE);

@@ -19,7 +19,7 @@ import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.Staging;
-import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.Attributes;
@@ -90,7 +90,7 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      */
     record Change(KeyScope scope, ObjectHandle key, KeyChange change) implements Changing {}
 
-    /** Generates the next version. See {@link VersionTerms}. */
+    /** Generates the next version. See {@link VersionOptions}. */
     record Rotate(
             SessionHandle session,
             ObjectHandle key,
@@ -110,7 +110,7 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
     }
 
     /**
-     * Stores the next version from given values. See {@link VersionTerms}. The token sets the labels, and a missing ID.
+     * Stores the next version from given values. See {@link VersionOptions}. The token sets the labels, and a missing ID.
      *
      * @param templates a private key with its public key and certificates, a secret key, or a data object
      */
@@ -212,7 +212,7 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
     }
 
     /** The current version of the key that gets a new one. */
-    record Predecessor(ObjectHandle key, VersionTerms terms) {}
+    record Predecessor(ObjectHandle key, VersionOptions options) {}
 
     /**
      * Replaces the certificates of the named version in one change.

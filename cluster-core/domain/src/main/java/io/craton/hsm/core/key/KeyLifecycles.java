@@ -3,7 +3,7 @@ package io.craton.hsm.core.key;
 import io.craton.hsm.core.device.DeviceLedger;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.Constraints;
-import io.craton.hsm.core.lifecycle.Duplicates;
+import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.StateRecord;
@@ -21,14 +21,14 @@ public record KeyLifecycles(
         VersionLedger versions,
         KeyStates states,
         LimitLedger limits,
-        Duplicates duplicates,
+        DuplicatedKeys duplicates,
         DeviceLedger devices) {
     public static final KeyLifecycles EMPTY = new KeyLifecycles(
             PartLedger.EMPTY,
             VersionLedger.EMPTY,
             KeyStates.EMPTY,
             LimitLedger.EMPTY,
-            Duplicates.NONE,
+            DuplicatedKeys.NONE,
             DeviceLedger.EMPTY);
 
     public KeyLifecycles with(PartLedger changed) {
@@ -47,7 +47,7 @@ public record KeyLifecycles(
         return new KeyLifecycles(parts, versions, states, changed, duplicates, devices);
     }
 
-    public KeyLifecycles with(Duplicates changed) {
+    public KeyLifecycles with(DuplicatedKeys changed) {
         return new KeyLifecycles(parts, versions, states, limits, changed, devices);
     }
 

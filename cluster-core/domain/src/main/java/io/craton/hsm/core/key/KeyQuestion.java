@@ -25,10 +25,10 @@ public sealed interface KeyQuestion {
     /**
      * Asks how to generate the next version. Refused if that could not be added.
      *
-     * @param terms empty for the scheduled rotation
+     * @param options empty for the scheduled rotation
      * @param id the CKA_ID of the successor
      */
-    record PlanSuccessor(ObjectHandle key, Optional<VersionTerms> terms, Octets id) implements KeyQuestion {}
+    record PlanSuccessor(ObjectHandle key, Optional<VersionOptions> options, Octets id) implements KeyQuestion {}
 
     record ListDue(HandleIndex.Entry after) implements KeyQuestion {}
 

@@ -20,7 +20,7 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.AttributeRule;
 import io.craton.hsm.core.object.rules.KeyGeneration;
 import io.craton.hsm.core.object.rules.ObjectSchema;
-import io.craton.hsm.core.object.rules.PublicHalf;
+import io.craton.hsm.core.object.rules.PublicKeyAttributes;
 import io.craton.hsm.core.object.rules.UnsignedIntegers;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
@@ -106,7 +106,7 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
     }
 
     private static Attributes publicHalf(Attributes privateKey) {
-        return PublicHalf.factsOf(privateKey).toBuilder()
+        return PublicKeyAttributes.factsOf(privateKey).toBuilder()
                 .putAll(counterpart(privateKey))
                 .build();
     }

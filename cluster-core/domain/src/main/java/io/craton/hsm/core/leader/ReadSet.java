@@ -8,7 +8,7 @@ import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.SearchTerms;
+import io.craton.hsm.core.object.SearchDigests;
 import io.craton.hsm.core.token.ObjectReader;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenKeys;
@@ -37,7 +37,7 @@ public final class ReadSet {
 
     /** For a search for the objects with these attributes. */
     public static ReadSet of(TokenKeys keys, Attributes wanted) {
-        return new ReadSet(keys, !SearchTerms.choices(wanted).isEmpty());
+        return new ReadSet(keys, !SearchDigests.choices(wanted).isEmpty());
     }
 
     public static ReadSet of(TokenKeys keys, KeyQuestion question) {

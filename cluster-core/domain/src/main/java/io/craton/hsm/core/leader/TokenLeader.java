@@ -68,7 +68,7 @@ public final class TokenLeader {
     private record Change(
             RequestQueue.@Nullable Ticket ticket,
             Function<TokenState, Decision<TokenEvent>> decide,
-            BiConsumer<TokenState, Decided> next) {}
+            BiConsumer<TokenState, ChangeOutcome> next) {}
 
     /** The changes of one write. */
     private static final class Batch {
@@ -155,7 +155,7 @@ public final class TokenLeader {
      * @param decide may be called more than once
      * @param next runs after the commit, or after a leadership check if the batch changes nothing
      */
-    public void change(Function<TokenState, Decision<TokenEvent>> decide, BiConsumer<TokenState, Decided> next) {
+    public void change(Function<TokenState, Decision<TokenEvent>> decide, BiConsumer<TokenState, ChangeOutcome> next) {
         enqueue(new Change(queue.hold(), decide, next));
     }
 
@@ -211,7 +211,7 @@ public final class TokenLeader {
      *
      * @param mayRevoke whether this kind of change can revoke access
      */
-    public void answer(Decided decided, boolean mayRevoke, Runnable reply) {
+    public void answer(ChangeOutcome decided, boolean mayRevoke, Runnable reply) {
         whenSafe(decided.mustSettle(mayRevoke), decided.isRefusal() ? () -> refuse(reply) : reply);
     }
 
@@ -286,7 +286,7 @@ public final class TokenLeader {
                 revoked |= batch.revoked.add(it.before(), it.event(), it.after());
             }
         }
-        Decided decided = new Decided(admitted.get(), revoked);
+        ChangeOutcome decided = new ChangeOutcome(admitted.get(), revoked);
         batch.continuations.add(
                 () -> queue.run(change.ticket(), () -> change.next().accept(state(), decided)));
     }

@@ -38,7 +38,7 @@ public record HeldLease(long term, long stamp, long validUntilNanos, long askedA
         if (grantTerm < term || grantStamp < stamp || askedNanos - askedAfterNanos <= 0) {
             return new Revision(this, Entries.KEEP);
         }
-        long until = askedNanos + LeaseTerms.DURATION.toNanos();
+        long until = askedNanos + LeaseDurations.DURATION.toNanos();
         if (grantTerm == term && grantStamp == stamp) {
             return new Revision(until - validUntilNanos > 0 ? with(term, stamp, until) : this, Entries.KEEP);
         }

@@ -30,7 +30,7 @@ public final class LateHolders {
         Wait wait = waits.merge(node, new Wait(stamp, nowNanos), (old, now) -> old.stamp() == stamp ? old : now);
         long waitedNanos = nowNanos - wait.sinceNanos();
         if (waitedNanos >= LATE.toNanos()) {
-            bars.put(node, new Bar(stamp, nowNanos + Math.min(waitedNanos, LeaseTerms.DURATION.toNanos())));
+            bars.put(node, new Bar(stamp, nowNanos + Math.min(waitedNanos, LeaseDurations.DURATION.toNanos())));
         }
     }
 

@@ -50,7 +50,7 @@ public final class LeaderSupport {
      * Records the voters of a committed configuration. A change counts as support, because until then an earlier leader
      * could have had a majority of other nodes.
      */
-    public synchronized void seeVoters(Set<String> committed, long nowNanos) {
+    public synchronized void refreshVoters(Set<String> committed, long nowNanos) {
         if (!committed.equals(voters)) {
             voters = Set.copyOf(committed);
             earlierTermsNanos = later(earlierTermsNanos, nowNanos);

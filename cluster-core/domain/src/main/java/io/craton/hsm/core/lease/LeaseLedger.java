@@ -39,7 +39,10 @@ public final class LeaseLedger {
                     .map(Map.Entry::getKey)
                     .toList());
             return new Holder(
-                    number, valid.plus(stamp, nowNanos + LeaseTerms.GRANTED.toNanos()), confirmedStamp, mayHoldEarlier);
+                    number,
+                    valid.plus(stamp, nowNanos + LeaseDurations.GRANTED.toNanos()),
+                    confirmedStamp,
+                    mayHoldEarlier);
         }
     }
 
@@ -61,7 +64,7 @@ public final class LeaseLedger {
      */
     public LeaseLedger(Predicate<Set<String>> coversEarlierHolders, long readyNanos) {
         this.coversEarlierHolders = coversEarlierHolders;
-        this.quietUntilNanos = readyNanos + LeaseTerms.GRANTED.toNanos();
+        this.quietUntilNanos = readyNanos + LeaseDurations.GRANTED.toNanos();
         this.grants = readyNanos;
     }
 
@@ -103,7 +106,7 @@ public final class LeaseLedger {
 
     /** Records that every lease of a predecessor was asked for before this time. */
     public void predecessorsStopped(long stoppedNanos) {
-        long expired = stoppedNanos + LeaseTerms.GRANTED.toNanos();
+        long expired = stoppedNanos + LeaseDurations.GRANTED.toNanos();
         if (expired - quietUntilNanos < 0) {
             quietUntilNanos = expired;
         }

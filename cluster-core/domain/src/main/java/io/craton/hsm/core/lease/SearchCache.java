@@ -27,8 +27,8 @@ public final class SearchCache {
     /** The heap of a search with the longest template and result. */
     static final int ENTRY_BYTES = 1536;
 
-    private static final long DURATION_NANOS = LeaseTerms.SEARCH_DURATION.toNanos();
-    private static final long RENEWAL_NANOS = LeaseTerms.SEARCH_RENEWAL.toNanos();
+    private static final long DURATION_NANOS = LeaseDurations.SEARCH_DURATION.toNanos();
+    private static final long RENEWAL_NANOS = LeaseDurations.SEARCH_RENEWAL.toNanos();
 
     /**
      * A search. Applications do not share results, because what they see depends on their logins.

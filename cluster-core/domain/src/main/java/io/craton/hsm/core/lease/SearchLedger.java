@@ -21,7 +21,7 @@ public final class SearchLedger {
     /** The most topics per node, twice what a full {@link SearchCache} needs. One more empties the node's cache. */
     static final int MAX_TOPICS = 4 * SearchCache.MAX_SEARCHES;
 
-    private static final long GRANTED_NANOS = LeaseTerms.SEARCH_GRANTED.toNanos();
+    private static final long GRANTED_NANOS = LeaseDurations.SEARCH_GRANTED.toNanos();
 
     /**
      * How long an invalidated topic is not cached again. It is longer than a change waits, so that searches cannot

@@ -129,14 +129,14 @@ public final class SearchTopics {
     private static Set<Long> ofApplications(TokenState before, TokenState after) {
         Set<Long> topics = new HashSet<>();
         before.applications().forEach((id, was) -> {
-            if (after.application(id).filter(is -> seesTheSame(was, is)).isEmpty()) {
+            if (after.application(id).filter(is -> seesSameObjects(was, is)).isEmpty()) {
                 topics.add(Kind.APPLICATION.topic(id.value()));
             }
         });
         return topics;
     }
 
-    private static boolean seesTheSame(ApplicationState was, ApplicationState is) {
+    private static boolean seesSameObjects(ApplicationState was, ApplicationState is) {
         return was.login().equals(is.login())
                 && was.sessions().size() == is.sessions().size();
     }

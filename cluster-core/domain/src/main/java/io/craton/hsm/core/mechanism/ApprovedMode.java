@@ -41,16 +41,16 @@ final class ApprovedMode {
     private ApprovedMode() {}
 
     /** Why the operation is refused, or null if it is served. */
-    static @Nullable Blocked blocks(Mechanism mechanism, Operation operation, boolean prehashed) {
+    static @Nullable ModeRestriction blocks(Mechanism mechanism, Operation operation, boolean prehashed) {
         if (mechanism.algorithm() != Algorithm.DIGEST && isOfSha1(mechanism)) {
-            return Blocked.SHA_1;
+            return ModeRestriction.SHA_1;
         }
         if (operation != Operation.VERIFY
                 && mechanism.keyType().filter(KeyType::isStateful).isPresent()) {
-            return Blocked.STATEFUL_SIGNING;
+            return ModeRestriction.STATEFUL_SIGNING;
         }
         return switch (mechanism.algorithm().approvedUse().orElse(null)) {
-            case null -> Blocked.ALGORITHM;
+            case null -> ModeRestriction.ALGORITHM;
             case HASH,
                     MAC,
                     SIGNATURE_VERIFICATION,
@@ -61,14 +61,15 @@ final class ApprovedMode {
                     KEY_DERIVATION,
                     PASSWORD_DERIVATION,
                     KEY_PAIR_GENERATION -> null;
-            case KEY_GENERATION -> isFor(mechanism, KeyType.CHACHA20) ? Blocked.ALGORITHM : null;
+            case KEY_GENERATION -> isFor(mechanism, KeyType.CHACHA20) ? ModeRestriction.ALGORITHM : null;
             case ENCRYPTION, AUTHENTICATED_ENCRYPTION ->
-                operation == Operation.WRAP || operation == Operation.UNWRAP ? Blocked.KEY_TRANSPORT : null;
+                operation == Operation.WRAP || operation == Operation.UNWRAP ? ModeRestriction.KEY_TRANSPORT : null;
             case SIGNATURE ->
                 switch (operation) {
-                    case SIGN, VERIFY -> prehashed || mechanism.hash().isPresent() ? null : Blocked.HASHED_OUTSIDE;
-                    case SIGN_RECOVER, VERIFY_RECOVER -> Blocked.ALGORITHM;
-                    default -> Blocked.KEY_TRANSPORT;
+                    case SIGN, VERIFY ->
+                        prehashed || mechanism.hash().isPresent() ? null : ModeRestriction.HASHED_OUTSIDE;
+                    case SIGN_RECOVER, VERIFY_RECOVER -> ModeRestriction.ALGORITHM;
+                    default -> ModeRestriction.KEY_TRANSPORT;
                 };
         };
     }

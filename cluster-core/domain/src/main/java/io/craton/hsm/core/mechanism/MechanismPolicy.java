@@ -40,7 +40,7 @@ public record MechanismPolicy(boolean approvedOnly, boolean postQuantum, boolean
     }
 
     /** Why approved mode refuses the operation by default, or empty if it serves it. */
-    public static Optional<Blocked> blockedInApprovedMode(Mechanism mechanism, Operation operation) {
+    public static Optional<ModeRestriction> blockedInApprovedMode(Mechanism mechanism, Operation operation) {
         return Optional.ofNullable(ApprovedMode.blocks(mechanism, operation, false));
     }
 

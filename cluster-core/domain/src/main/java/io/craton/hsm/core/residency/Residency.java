@@ -110,7 +110,7 @@ public record Residency(
         return with(sought.plus(session));
     }
 
-    Residency notSeeking(SessionHandle session) {
+    Residency withoutSought(SessionHandle session) {
         return with(sought.minus(session));
     }
 

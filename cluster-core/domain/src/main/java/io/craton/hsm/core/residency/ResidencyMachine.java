@@ -167,7 +167,7 @@ public final class ResidencyMachine {
             case Event.Asking(String _, SlotId slot) -> unchanged(here.knownIn(slot));
             case Event.Sought(SessionHandle session) -> unchanged(here.seeking(session));
             case Event.Unconfirmed it ->
-                it.hasEnded() ? ended(here, it.session()) : unchanged(here.notSeeking(it.session()));
+                it.hasEnded() ? ended(here, it.session()) : unchanged(here.withoutSought(it.session()));
             case Event.Opened it -> opened(here, it);
             case Event.Confirmed it -> confirmed(here, it);
             case Event.Listed it -> unchanged(listed(here, it.slot(), it.moves(), it.all()));
@@ -212,7 +212,7 @@ public final class ResidencyMachine {
                 ? Math.max(former.moves(), it.moves())
                 : it.moves();
         Copy copy = new Copy(here.name(), here.copies() + 1, Optional.empty(), it.readWrite(), moves);
-        Residency listed = listed(here.notSeeking(it.session()), it.slot(), it.moves(), it.all());
+        Residency listed = listed(here.withoutSought(it.session()), it.slot(), it.moves(), it.all());
         return announced(listed.with(it.session(), copy), it.moves(), new Effect.TakeOver(it.session(), copy));
     }
 
@@ -254,7 +254,7 @@ public final class ResidencyMachine {
     }
 
     private static Transition ended(Residency here, SessionHandle session) {
-        Residency next = here.with(here.sessions().minus(session)).notSeeking(session);
+        Residency next = here.with(here.sessions().minus(session)).withoutSought(session);
         return here.sessions().get(session) instanceof Copy
                 ? new Transition(next, List.of(new Effect.Stop(session)))
                 : unchanged(next);

@@ -305,7 +305,7 @@ public final class SessionBuffer {
     }
 
     /** Replaces the receipt key with its resealed form. */
-    public void sealKeyAgain(Octets key) {
+    public void resealKey(Octets key) {
         append(state.receipts().orElseThrow().withKey(key));
     }
 

@@ -3,7 +3,7 @@ package io.craton.hsm.core.token;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.Successor;
-import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
 import java.util.List;
@@ -72,7 +72,7 @@ public sealed interface KeyCommand {
     /**
      * Adds the successor of the current version. A repetition, which has the same objects, changes nothing.
      *
-     * @param terms empty to take them from the rotation schedule, which must be due
+     * @param options empty to take them from the rotation schedule, which must be due
      * @param plan what the objects were generated from; empty if the requester has supplied them
      * @param objects the main part first
      * @param isStaged whether to stage it whatever the schedule says
@@ -80,7 +80,7 @@ public sealed interface KeyCommand {
     record AddVersion(
             Requester by,
             ObjectHandle key,
-            Optional<VersionTerms> terms,
+            Optional<VersionOptions> options,
             Optional<Successor> plan,
             List<NewObject> objects,
             boolean isStaged)
@@ -88,16 +88,16 @@ public sealed interface KeyCommand {
         public AddVersion(
                 Requester by,
                 ObjectHandle key,
-                Optional<VersionTerms> terms,
+                Optional<VersionOptions> options,
                 Optional<Successor> plan,
                 List<NewObject> objects) {
-            this(by, key, terms, plan, objects, false);
+            this(by, key, options, plan, objects, false);
         }
 
         @Override
         public KeyCommand resealed(UnaryOperator<NewObject> reseal) {
             return new AddVersion(
-                    by, key, terms, plan, objects.stream().map(reseal).toList(), isStaged);
+                    by, key, options, plan, objects.stream().map(reseal).toList(), isStaged);
         }
     }
 

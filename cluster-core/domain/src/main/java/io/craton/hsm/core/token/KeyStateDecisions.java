@@ -3,7 +3,7 @@ package io.craton.hsm.core.token;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.lifecycle.Duplicates;
+import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStates;
@@ -185,9 +185,9 @@ final class KeyStateDecisions {
         if (!isBackup && state.object(object).isEmpty()) {
             return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
         }
-        Duplicates known = state.lifecycles().duplicates();
+        DuplicatedKeys known = state.lifecycles().duplicates();
         boolean isKnown = isBackup
-                ? Duplicates.isInBackup(object, known.backedUpTo())
+                ? DuplicatedKeys.isInBackup(object, known.backedUpTo())
                 : known.copied().containsKey(object);
         return isKnown
                 ? Decision.unchanged()

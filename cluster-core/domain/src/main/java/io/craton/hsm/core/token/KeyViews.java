@@ -18,7 +18,7 @@ import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
-import io.craton.hsm.core.lifecycle.Duplicates;
+import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyStatus;
@@ -36,7 +36,7 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.object.rules.UnsignedIntegers;
 import io.craton.hsm.core.usage.KeyTotals;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.core.x509.CertificateDates;
 import java.nio.charset.StandardCharsets;
@@ -222,10 +222,10 @@ public final class KeyViews {
         Part main = parts.getFirst();
         VersionConstraints constraints = keys.constraintsOf(main.handle());
         KeyValidity validity = KeyValidity.of(keys.effective(main)).with(constraints);
-        Optional<UseCount> used = parts.stream()
+        Optional<UseTally> used = parts.stream()
                 .flatMap(part -> state.usage().of(part.handle()).totals().used().stream())
-                .reduce(UseCount::plus);
-        Duplicates duplicates = state.lifecycles().duplicates();
+                .reduce(UseTally::plus);
+        DuplicatedKeys duplicates = state.lifecycles().duplicates();
         return Optional.of(new Key.Version(
                 record.number(),
                 record.stage(),
@@ -263,7 +263,7 @@ public final class KeyViews {
         return main.attributes().keyType().filter(KeyType::isStateful).isEmpty()
                 && (main.attributes().has(AttributeType.VENDOR_COPY_OF)
                         ? backedUpTo.isPresent()
-                        : Duplicates.isInBackup(main.handle(), backedUpTo));
+                        : DuplicatedKeys.isInBackup(main.handle(), backedUpTo));
     }
 
     private Part shown(Part part, boolean isMain, boolean isDetailed) {
@@ -502,7 +502,7 @@ public final class KeyViews {
             return new KeyQuestion.Refused(KeyRefusal.NO_SUCH_KEY);
         }
         RotationDecisions rotation = new RotationDecisions(access, clock);
-        return switch (rotation.refusal(it.key(), it.terms(), true).orElse(null)) {
+        return switch (rotation.refusal(it.key(), it.options(), true).orElse(null)) {
             case null ->
                 new KeyQuestion.Planned(rotation.successor(it.key(), it.id()).orElseThrow());
             case Decision.Refused<TokenEvent> refused -> new KeyQuestion.Refused(refused.fault(), refused.reason());

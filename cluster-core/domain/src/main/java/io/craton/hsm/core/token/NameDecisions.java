@@ -17,7 +17,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
-import io.craton.hsm.core.object.SearchTerms;
+import io.craton.hsm.core.object.SearchDigests;
 import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.object.rules.ObjectRules;
@@ -238,7 +238,7 @@ record NameDecisions(TokenKeys keys) {
         return name.isEmpty()
                 ? Stream.empty()
                 : keys.reader()
-                        .candidates(SearchTerms.ofKeyName(name), new ObjectHandle(0))
+                        .candidates(SearchDigests.ofKeyName(name), new ObjectHandle(0))
                         .limit(MAX_NAMESAKES)
                         .flatMap(handle -> keys.part(handle).stream())
                         .filter(part -> part.label().equals(name)

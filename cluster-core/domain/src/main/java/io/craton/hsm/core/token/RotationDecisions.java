@@ -19,8 +19,8 @@ import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.key.VersionRecord;
-import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyHold;
@@ -84,20 +84,20 @@ final class RotationDecisions {
     }
 
     /** Why no version can be added to the key now. See {@link KeyCommand.AddVersion}. */
-    Optional<Decision<TokenEvent>> refusal(ObjectHandle key, Optional<VersionTerms> terms, boolean isGenerated) {
+    Optional<Decision<TokenEvent>> refusal(ObjectHandle key, Optional<VersionOptions> options, boolean isGenerated) {
         Optional<VersionRecord> current = keys.inStage(key, Key.Stage.CURRENT);
         if (current.isEmpty()) {
             return Optional.of(Decision.refused(KeyRefusal.NOT_CURRENT));
         }
-        if (!terms.map(it -> isPeriod(it.overlapMillis()) && areOfOneVersion(it.edits()))
+        if (!options.map(it -> isPeriod(it.overlapMillis()) && areOfOneVersion(it.edits()))
                 .orElse(isGenerated)) {
             return Optional.of(Decision.refused(Fault.ARGUMENTS_BAD));
         }
         return access.refusal(List.of(current.get().key()), Right.LIFECYCLE)
                 .or(() -> access.ownerRefusal(current.get().key()))
                 .or(() -> unsuitable(current.get(), isGenerated)
-                        .or(() -> terms.flatMap(_ -> fixed(current.get())))
-                        .or(() -> obstacle(keys.member(current.get()).orElseThrow(), terms))
+                        .or(() -> options.flatMap(_ -> fixed(current.get())))
+                        .or(() -> obstacle(keys.member(current.get()).orElseThrow(), options))
                         .map(Decision::<TokenEvent>refused));
     }
 
@@ -146,22 +146,22 @@ final class RotationDecisions {
         return length == 0 || length > Rotation.MAX_LABEL_BYTES ? Optional.of(KeyRefusal.NO_LABEL) : Optional.empty();
     }
 
-    private Optional<KeyRefusal> obstacle(Member current, Optional<VersionTerms> terms) {
+    private Optional<KeyRefusal> obstacle(Member current, Optional<VersionOptions> options) {
         VersionRecord version = current.version();
-        if (terms.filter(it -> it.ifVersion() != version.number()).isPresent()) {
+        if (options.filter(it -> it.ifVersion() != version.number()).isPresent()) {
             return Optional.of(KeyRefusal.NOT_CURRENT);
         }
         if (keys.inStage(version.key(), Key.Stage.STAGED).isPresent()) {
             return Optional.of(KeyRefusal.ALREADY_STAGED);
         }
-        if (terms.isEmpty() && version.dueMillis().filter(clock::hasReached).isEmpty()) {
+        if (options.isEmpty() && version.dueMillis().filter(clock::hasReached).isEmpty()) {
             return Optional.of(KeyRefusal.NOT_DUE);
         }
         List<KeyHold> holds = state.lifecycles().states().of(version.key()).holds();
         if (holds.stream().anyMatch(KeyHold::isOnWholeKey)) {
             return Optional.of(KeyRefusal.of(holds));
         }
-        if (terms.isEmpty() ? stateOf(version) != KeyState.ACTIVE : isPaused(version)) {
+        if (options.isEmpty() ? stateOf(version) != KeyState.ACTIVE : isPaused(version)) {
             return Optional.of(KeyRefusal.WRONG_STATE);
         }
         if (keys.seriesOf(version.key()).size() >= VersionLedger.MAX_VERSIONS) {
@@ -206,7 +206,7 @@ final class RotationDecisions {
                 return new Decision.Accepted<>(List.of(), new Result.Objects(keys.partsOf(version.key())));
             }
         }
-        return refusal(it.key(), it.terms(), it.plan().isPresent()).orElseGet(() -> {
+        return refusal(it.key(), it.options(), it.plan().isPresent()).orElseGet(() -> {
             Member current = keys.inStage(it.key(), Key.Stage.CURRENT)
                     .flatMap(keys::member)
                     .orElseThrow();
@@ -264,7 +264,7 @@ final class RotationDecisions {
     /** Adds the version with the texts and the constraints that it inherits, and with its own edits. */
     private Decision<TokenEvent> constrained(
             Member current, Member successor, List<StoredObject> created, KeyCommand.AddVersion command) {
-        List<KeyEdit> edits = command.terms().map(VersionTerms::edits).orElse(List.of());
+        List<KeyEdit> edits = command.options().map(VersionOptions::edits).orElse(List.of());
         List<Part> parts = new ArrayList<>(successor.parts());
         Attributes inherited = KeyEdits.describedLike(
                 current.parts().getFirst().attributes(), parts.getFirst().attributes());
@@ -285,17 +285,17 @@ final class RotationDecisions {
 
     private Decision<TokenEvent> added(
             Member current, Member successor, List<StoredObject> created, KeyCommand.AddVersion command) {
-        VersionTerms terms = command.terms().orElseGet(() -> {
+        VersionOptions options = command.options().orElseGet(() -> {
             RotationSchedule schedule = current.version().schedule().orElseThrow();
-            return new VersionTerms(
+            return new VersionOptions(
                     current.version().number(),
                     schedule.overlapMillis(),
                     schedule.isStaged() || command.isStaged() ? Staging.ALWAYS : Staging.IF_NEEDED);
         });
-        if (terms.staging() == Staging.REPLACE) {
+        if (options.staging() == Staging.REPLACE) {
             return replaced(current, successor, created);
         }
-        boolean isStaged = switch (terms.staging()) {
+        boolean isStaged = switch (options.staging()) {
             case ALWAYS -> true;
             case NEVER, REPLACE -> false;
             case IF_NEEDED, REFUSE ->
@@ -305,7 +305,7 @@ final class RotationDecisions {
                                 KeyLimits.of(successor.parts().getFirst().attributes()))
                         .isPresent();
         };
-        if (isStaged && terms.staging() == Staging.REFUSE) {
+        if (isStaged && options.staging() == Staging.REFUSE) {
             return Decision.refused(KeyRefusal.NEEDS_STAGING);
         }
         List<PartRecord> records = successor.parts().stream()
@@ -319,7 +319,7 @@ final class RotationDecisions {
                 : written(
                         Rotation.promoting(Optional.of(current), successor, clock.millis()),
                         created,
-                        Stream.concat(recorded, deactivation(current, terms.overlapMillis())));
+                        Stream.concat(recorded, deactivation(current, options.overlapMillis())));
     }
 
     private Decision<TokenEvent> replaced(Member current, Member successor, List<StoredObject> created) {

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param isPrivate whether only a logged-in user sees it; both parts are then sealed under the token's data key
  * @param attributes encoded attributes, sealed if the object is private
  * @param material key material, always sealed; empty if there is none
- * @param terms see {@link io.craton.hsm.core.object.SearchTerms#of}; empty for a session object
+ * @param terms see {@link io.craton.hsm.core.object.SearchDigests#of}; empty for a session object
  */
 public record StoredObject(
         ObjectHandle handle,

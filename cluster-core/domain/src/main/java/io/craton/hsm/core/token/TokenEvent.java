@@ -139,7 +139,7 @@ public sealed interface TokenEvent {
      * requests a snapshot.
      *
      * @param loginKey empty if it is unchanged
-     * @param unattendedKey empty if {@link Unattended#dataKey} is unchanged
+     * @param unattendedKey empty if {@link UnattendedState#dataKey} is unchanged
      */
     record Resealed(List<StoredObject> objects, Optional<Octets> loginKey, Optional<Octets> unattendedKey)
             implements TokenEvent {
@@ -246,7 +246,7 @@ public sealed interface TokenEvent {
     /** @param deletion empty if it was cancelled */
     record DeletionScheduled(ObjectHandle series, Optional<ScheduledDeletion> deletion) implements KeyEvent {}
 
-    /** Committed before the copy or backup is made. See {@link io.craton.hsm.core.lifecycle.Duplicates#with}. */
+    /** Committed before the copy or backup is made. See {@link io.craton.hsm.core.lifecycle.DuplicatedKeys#with}. */
     record Duplicated(ObjectHandle object, boolean isBackup) implements KeyEvent {}
 
     /** @param device the token's device from now on; it changes only in the write that creates the token */

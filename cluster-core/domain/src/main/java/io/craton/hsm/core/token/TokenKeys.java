@@ -18,7 +18,7 @@ import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.SearchTerms;
+import io.craton.hsm.core.object.SearchDigests;
 import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.object.rules.ObjectRules;
@@ -73,7 +73,7 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
 
     /** @param onlyOthers whether only the parts of staged and previous versions are needed */
     public Stream<ObjectHandle> candidates(Attributes wanted, ObjectHandle after, boolean onlyOthers) {
-        List<List<Long>> choices = SearchTerms.choices(wanted);
+        List<List<Long>> choices = SearchDigests.choices(wanted);
         if (onlyOthers || choices.size() > 1) {
             for (List<Long> terms : choices) {
                 List<ObjectHandle> first =
@@ -95,14 +95,14 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
     Iterator<ObjectHandle> withTerm(Octets term, ObjectHandle after) {
         return term.isEmpty()
                 ? candidates(Attributes.NONE, after)
-                : reader.candidates(SearchTerms.ofName(term), after).iterator();
+                : reader.candidates(SearchDigests.ofName(term), after).iterator();
     }
 
     /** The oldest readable objects of a class that state this public key; none for an empty value. */
     Stream<Part> withPublicKey(ObjectClass objectClass, Octets info) {
         return info.isEmpty()
                 ? Stream.empty()
-                : reader.candidates(List.of(SearchTerms.ofPublicKey(objectClass, info)), START)
+                : reader.candidates(List.of(SearchDigests.ofPublicKey(objectClass, info)), START)
                         .limit(MAX_MATCHES)
                         .flatMap(handle -> part(handle).stream())
                         .filter(part -> part.is(objectClass)

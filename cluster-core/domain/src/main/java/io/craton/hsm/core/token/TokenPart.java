@@ -8,7 +8,7 @@ import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
-import io.craton.hsm.core.lifecycle.Duplicates;
+import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.LimitLedger;
 import io.craton.hsm.core.usage.KeyTotals;
@@ -134,7 +134,7 @@ public record TokenPart(
                                 UnaryOperator.identity()),
                         KeyStates.EMPTY.plus(only(keys, all.states().records()), destroyed),
                         LimitLedger.EMPTY.plus(only(keys, all.limits().keys())),
-                        Duplicates.NONE,
+                        DuplicatedKeys.NONE,
                         DeviceLedger.EMPTY),
                 only(keys, token.usage().totals()),
                 EncryptionLedger.of(TreePMap.empty(), token.encryptions().floor()));
@@ -182,7 +182,7 @@ public record TokenPart(
                                 renumbered(states.records(), number),
                                 states.destroyed().keySet().stream().map(number).toList()),
                         LimitLedger.EMPTY.plus(renumbered(lifecycles.limits().keys(), number)),
-                        Duplicates.NONE,
+                        DuplicatedKeys.NONE,
                         DeviceLedger.EMPTY),
                 renumbered(totals, number),
                 encryptions);

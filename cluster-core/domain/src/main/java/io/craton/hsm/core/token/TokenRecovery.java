@@ -27,7 +27,7 @@ final class TokenRecovery {
 
     static TokenState unlocked(TokenState state, Role role) {
         TokenState next = state.withPin(role, PinRecord::unlocked);
-        return role == Role.USER ? next.withUnattended(next.unattended().map(Unattended::unlocked)) : next;
+        return role == Role.USER ? next.withUnattended(next.unattended().map(UnattendedState::unlocked)) : next;
     }
 
     static Decision<TokenEvent> blank(TokenState state, TokenCommand.BlankToken it) {

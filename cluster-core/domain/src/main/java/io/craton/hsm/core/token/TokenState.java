@@ -16,7 +16,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.table.Table;
-import io.craton.hsm.core.token.Unattended.ApplicationPin;
+import io.craton.hsm.core.token.UnattendedState.ApplicationPin;
 import io.craton.hsm.core.usage.ObjectCounts;
 import io.craton.hsm.core.usage.UsageLedger;
 import java.util.Collection;
@@ -75,7 +75,7 @@ public record TokenState(
             Optional<PinRecord> userPin,
             int minPinBytes,
             TokenPolicy policy,
-            Optional<Unattended> unattended) {
+            Optional<UnattendedState> unattended) {
         /** An attended token. */
         public Identity(
                 String label,
@@ -206,7 +206,7 @@ public record TokenState(
         return lifecycles.devices().device();
     }
 
-    public Optional<Unattended> unattended() {
+    public Optional<UnattendedState> unattended() {
         return identity.flatMap(Identity::unattended);
     }
 
@@ -240,7 +240,7 @@ public record TokenState(
                 .orElse(this);
     }
 
-    TokenState withUnattended(Optional<Unattended> changed) {
+    TokenState withUnattended(Optional<UnattendedState> changed) {
         return identity.map(it -> with(new Identity(
                         it.label(), it.serial(), it.soPin(), it.userPin(), it.minPinBytes(), it.policy(), changed)))
                 .orElse(this);

@@ -4,7 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.secret.WrappedSecret;
 
-/** A change of a token's {@link Unattended} state. */
+/** A change of a token's {@link UnattendedState} state. */
 public sealed interface UnattendedChange {
     /** Takes access away, and ends the logins that depend on it. It needs neither a PIN nor the data key. */
     sealed interface Restriction extends UnattendedChange {}

@@ -6,14 +6,14 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.token.TokenEvent.Cause;
-import io.craton.hsm.core.token.Unattended.ApplicationPin;
+import io.craton.hsm.core.token.UnattendedState.ApplicationPin;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.pcollections.TreePMap;
 
-/** Decides and applies the changes of a token's {@link Unattended} state. */
+/** Decides and applies the changes of a token's {@link UnattendedState} state. */
 final class UnattendedDecisions {
     private UnattendedDecisions() {}
 
@@ -85,11 +85,12 @@ final class UnattendedDecisions {
         return state.withUnattended(after(state, change));
     }
 
-    private static Optional<Unattended> after(TokenState state, UnattendedChange change) {
-        Optional<Unattended> before = state.unattended();
+    private static Optional<UnattendedState> after(TokenState state, UnattendedChange change) {
+        Optional<UnattendedState> before = state.unattended();
         return switch (change) {
             case UnattendedChange.Enabled(Octets dataKey) ->
-                Optional.of(new Unattended(dataKey, before.map(Unattended::pins).orElse(TreePMap.empty())));
+                Optional.of(new UnattendedState(
+                        dataKey, before.map(UnattendedState::pins).orElse(TreePMap.empty())));
             case UnattendedChange.Disabled() -> Optional.empty();
             case UnattendedChange.PinSet(OwnerId owner, String application, WrappedSecret wrapped) ->
                 before.map(it -> it.withoutName(application)

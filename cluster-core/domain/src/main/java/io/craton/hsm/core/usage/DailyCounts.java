@@ -14,7 +14,7 @@ public record DailyCounts(List<Day> days) {
         days = List.copyOf(days);
     }
 
-    DailyCounts plus(UseCount count) {
+    DailyCounts plus(UseTally count) {
         int day = count.last().day();
         List<Day> next = new ArrayList<>(days);
         int at = next.size();
@@ -22,7 +22,7 @@ public record DailyCounts(List<Day> days) {
             at--;
         }
         if (at > 0 && next.get(at - 1).number() == day) {
-            next.set(at - 1, new Day(day, UseCount.sum(next.get(at - 1).uses(), count.uses())));
+            next.set(at - 1, new Day(day, UseTally.sum(next.get(at - 1).uses(), count.uses())));
         } else {
             next.add(at, new Day(day, count.uses()));
         }
@@ -33,7 +33,7 @@ public record DailyCounts(List<Day> days) {
     public long between(int firstDay, int lastDay) {
         long uses = 0;
         for (Day day : days) {
-            uses = day.number() >= firstDay && day.number() <= lastDay ? UseCount.sum(uses, day.uses()) : uses;
+            uses = day.number() >= firstDay && day.number() <= lastDay ? UseTally.sum(uses, day.uses()) : uses;
         }
         return uses;
     }

@@ -8,10 +8,10 @@ import java.util.Optional;
  * @param created empty if the object is older than the statistics
  * @param used empty if no use has been reported
  */
-public record KeyTotals(Optional<UserAndTime> created, Optional<UseCount> used) {
+public record KeyTotals(Optional<UserAndTime> created, Optional<UseTally> used) {
     public static final KeyTotals NONE = new KeyTotals(Optional.empty(), Optional.empty());
 
-    KeyTotals plus(UseCount count) {
+    KeyTotals plus(UseTally count) {
         return new KeyTotals(
                 created, Optional.of(used.map(known -> known.plus(count)).orElse(count)));
     }

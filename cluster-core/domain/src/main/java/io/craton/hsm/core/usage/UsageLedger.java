@@ -26,7 +26,7 @@ import org.pcollections.TreePMap;
  */
 public record UsageLedger(
         Table<ObjectHandle, KeyTotals> totals,
-        Table<ObjectHandle, KeyHistory> histories,
+        Table<ObjectHandle, RecentKeyUse> histories,
         HandleIndex byLastDay,
         PSortedMap<KeyUser, DailyCounts> users,
         PSortedMap<String, LatestReport> reporters) {
@@ -48,7 +48,7 @@ public record UsageLedger(
         return new KeyStatistics(
                 key,
                 totals.find(key).orElse(KeyTotals.NONE),
-                histories.find(key).orElse(KeyHistory.NONE));
+                histories.find(key).orElse(RecentKeyUse.NONE));
     }
 
     public Optional<KeyUser> creatorOf(ObjectHandle object) {
@@ -64,8 +64,8 @@ public record UsageLedger(
     }
 
     /** @param history empty to drop it */
-    public UsageLedger withHistory(ObjectHandle key, Optional<KeyHistory> history) {
-        Function<KeyHistory, Long> lastDay = it -> (long) it.days().lastDay();
+    public UsageLedger withHistory(ObjectHandle key, Optional<RecentKeyUse> history) {
+        Function<RecentKeyUse, Long> lastDay = it -> (long) it.days().lastDay();
         return new UsageLedger(
                 totals,
                 history.map(it -> histories.plus(key, it)).orElseGet(() -> histories.minus(key)),
@@ -109,7 +109,7 @@ public record UsageLedger(
         return ledger;
     }
 
-    private UsageLedger withUser(UseCount count) {
+    private UsageLedger withUser(UseTally count) {
         KeyUser user = count.last().user();
         DailyCounts days = users.getOrDefault(user, DailyCounts.NONE).plus(count);
         return new UsageLedger(
@@ -121,7 +121,7 @@ public record UsageLedger(
                 reporters);
     }
 
-    private UsageLedger withKey(ObjectHandle key, UseCount count) {
+    private UsageLedger withKey(ObjectHandle key, UseTally count) {
         KeyStatistics known = of(key);
         UsageLedger counted = with(totals.plus(key, known.totals().plus(count)));
         boolean hasRoom = histories.size() < UsageLimits.MAX_HISTORIES || histories.containsKey(key);

@@ -15,7 +15,7 @@ public record UsageReport(String reporter, long sequence, List<Entry> entries) {
     public static final ObjectHandle SESSION_KEYS = new ObjectHandle(0);
 
     /** The uses of one key by one user. */
-    public record Entry(ObjectHandle key, UseCount count) {}
+    public record Entry(ObjectHandle key, UseTally count) {}
 
     public UsageReport {
         entries = List.copyOf(entries);

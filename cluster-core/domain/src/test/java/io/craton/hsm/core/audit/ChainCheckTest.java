@@ -48,7 +48,7 @@ class ChainCheckTest {
         }
         Octets head = MerkleHash.ofLeaf(log.get(last - 1));
         return new Anchor(
-                "n1", first, last, Link.of(log.get(first - 1)).previous(), head, records.root(), Instant.EPOCH);
+                "n1", first, last, ChainLink.of(log.get(first - 1)).previous(), head, records.root(), Instant.EPOCH);
     }
 
     private static byte[] changed(byte[] line) {

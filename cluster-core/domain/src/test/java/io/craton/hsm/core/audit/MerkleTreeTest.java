@@ -45,14 +45,14 @@ class MerkleTreeTest {
     }
 
     private static List<Octets> inclusion(List<Octets> leaves, int index) {
-        return path(ProofMaker.ofInclusion(index, leaves.size()), leaves);
+        return path(MerkleProofBuilder.ofInclusion(index, leaves.size()), leaves);
     }
 
     private static List<Octets> growth(List<Octets> leaves, int before) {
-        return path(ProofMaker.ofGrowth(before, leaves.size()), leaves);
+        return path(MerkleProofBuilder.ofGrowth(before, leaves.size()), leaves);
     }
 
-    private static List<Octets> path(ProofMaker maker, List<Octets> leaves) {
+    private static List<Octets> path(MerkleProofBuilder maker, List<Octets> leaves) {
         leaves.forEach(maker::accept);
         return maker.path();
     }

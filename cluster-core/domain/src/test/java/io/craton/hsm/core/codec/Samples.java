@@ -57,7 +57,7 @@ import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLedger;
 import io.craton.hsm.core.usage.UsageReport;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.List;
 import java.util.Optional;
@@ -156,7 +156,7 @@ final class Samples {
                     3,
                     List.of(new UsageReport.Entry(
                             OBJECT.handle(),
-                            new UseCount(7, new UserAndTime(new KeyUser("web", false), 200_000_000)))))),
+                            new UseTally(7, new UserAndTime(new KeyUser("web", false), 200_000_000)))))),
             new TokenEvent.LimitsChanged(new LimitEvent.EpochBegan(2)),
             new TokenEvent.LimitsChanged(new LimitEvent.StatefulSigningSet(true)),
             new TokenEvent.LimitsChanged(new LimitEvent.KeyUpdated(

@@ -12,7 +12,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
-import io.craton.hsm.core.object.SearchTerms;
+import io.craton.hsm.core.object.SearchDigests;
 import io.craton.hsm.core.table.MemoryRecords;
 import io.craton.hsm.core.table.RecordChanges;
 import io.craton.hsm.core.token.PlainObjects;
@@ -88,8 +88,8 @@ final class TokenRecordsTest {
     @Test
     void letsNoMetadataPassForALabel() {
         ObjectMetadata forged =
-                new ObjectMetadata(1, SearchTerms.choices(attributes(1)).getFirst(), Octets.EMPTY, Octets.EMPTY);
-        Octets terms = SearchTerms.of(
+                new ObjectMetadata(1, SearchDigests.choices(attributes(1)).getFirst(), Octets.EMPTY, Octets.EMPTY);
+        Octets terms = SearchDigests.of(
                 Attributes.builder()
                         .put(AttributeType.VENDOR_METADATA, forged.encoded())
                         .build(),
@@ -101,7 +101,7 @@ final class TokenRecordsTest {
 
     @Test
     void mergesTheObjectsOfSeveralTermsInOrder() {
-        List<Long> terms = SearchTerms.choices(attributes(3)).stream()
+        List<Long> terms = SearchDigests.choices(attributes(3)).stream()
                 .flatMap(List::stream)
                 .toList();
 
@@ -130,7 +130,7 @@ final class TokenRecordsTest {
     }
 
     private static Stream<ObjectHandle> labelled(TokenState state, int label) {
-        return state.catalog().having(SearchTerms.choices(attributes(label)).getFirst(), FoundObjects.START);
+        return state.catalog().having(SearchDigests.choices(attributes(label)).getFirst(), FoundObjects.START);
     }
 
     private static TokenState token(Salt salt, int objects) {
@@ -149,7 +149,7 @@ final class TokenRecordsTest {
     private static StoredObject object(int number, int label) {
         return PlainObjects.of(number, attributes(label))
                 .withHandle(ObjectHandle.ofToken(number))
-                .withTerms(SearchTerms.of(attributes(label), LongUnaryOperator.identity()));
+                .withTerms(SearchDigests.of(attributes(label), LongUnaryOperator.identity()));
     }
 
     private static Attributes attributes(int label) {

@@ -10,7 +10,7 @@ import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLedger;
 import io.craton.hsm.core.usage.UsageReport;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -45,7 +45,7 @@ final class UsageRecordsTest {
     void readsBackNamesThatAreNotValidUnicode() {
         List<UsageReport.Entry> entries = Stream.of("a", String.valueOf(Character.MIN_SURROGATE))
                 .map(name -> new UsageReport.Entry(
-                        UsageReport.SESSION_KEYS, new UseCount(1, new UserAndTime(new KeyUser(name, true), 0))))
+                        UsageReport.SESSION_KEYS, new UseTally(1, new UserAndTime(new KeyUser(name, true), 0))))
                 .toList();
         TokenState used = TokenMachine.evolve(state, new TokenEvent.UsesReported(new UsageReport("n2/00", 1, entries)));
 

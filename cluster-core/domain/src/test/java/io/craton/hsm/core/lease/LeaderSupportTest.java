@@ -33,10 +33,10 @@ final class LeaderSupportTest {
 
     @Test
     void countsAChangeOfTheVoters() {
-        support.seeVoters(Set.of("n1", "n2", "n3"), 200);
-        support.seeVoters(Set.of("n1", "n2", "n3"), 300);
+        support.refreshVoters(Set.of("n1", "n2", "n3"), 200);
+        support.refreshVoters(Set.of("n1", "n2", "n3"), 300);
         assertThat(support.answer(() -> 7, 400).sinceEarlierTermsNanos()).isEqualTo(200);
-        support.seeVoters(Set.of("n1", "n2", "n4"), 500);
+        support.refreshVoters(Set.of("n1", "n2", "n4"), 500);
         assertThat(support.answer(() -> 7, 600).sinceEarlierTermsNanos()).isEqualTo(100);
     }
 }

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class LeaseTest {
-    private static final long D = LeaseTerms.DURATION.toNanos();
-    private static final long GRANTED = LeaseTerms.GRANTED.toNanos();
+    private static final long D = LeaseDurations.DURATION.toNanos();
+    private static final long GRANTED = LeaseDurations.GRANTED.toNanos();
     private static final List<String> NODES = List.of("a", "b", "c");
     private static final HeldLease HELD = new HeldLease(3, 7, 100 + D, 0);
 

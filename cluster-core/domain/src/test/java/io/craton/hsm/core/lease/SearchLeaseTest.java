@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** What search leases cost, and their limits. {@code ClusterSimulationTest} shows that they are safe. */
 class SearchLeaseTest {
     private static final long TERM = 3;
-    private static final long GRANTED = LeaseTerms.SEARCH_GRANTED.toNanos();
+    private static final long GRANTED = LeaseDurations.SEARCH_GRANTED.toNanos();
     private static final long NOW = 10 * GRANTED;
     private static final String NODE = "n2";
     private static final ApplicationId APPLICATION = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));
@@ -160,7 +160,7 @@ class SearchLeaseTest {
     void renewsOncePerInterval() {
         assertThat(cache.needsLease(NOW)).isTrue();
         ask(TOPIC, NOW);
-        long due = NOW + LeaseTerms.SEARCH_RENEWAL.toNanos();
+        long due = NOW + LeaseDurations.SEARCH_RENEWAL.toNanos();
 
         assertThat(List.of(cache.needsLease(due - 1), cache.needsLease(due), cache.needsLease(due)))
                 .containsExactly(false, true, false);

@@ -44,7 +44,7 @@ final class SettlementTest {
                 .isTrue();
         assertThat(settlement.defers(taken -> taken.concerns(KEY), () -> told.add("found")))
                 .isTrue();
-        assertThat(settlement.release(LeaseTerms.GRANTED.toNanos())).isTrue();
+        assertThat(settlement.release(LeaseDurations.GRANTED.toNanos())).isTrue();
         assertThat(told).containsExactly("logged out", "found");
     }
 

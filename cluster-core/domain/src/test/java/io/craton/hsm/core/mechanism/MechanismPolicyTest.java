@@ -51,7 +51,7 @@ class MechanismPolicyTest {
                 .filter(MechanismPolicyTest::isListed)
                 .map(MechanismPolicyTest::row)
                 .collect(Collectors.joining());
-        String others = Arrays.stream(Blocked.values())
+        String others = Arrays.stream(ModeRestriction.values())
                 .map(reason -> OTHERS.formatted(reason.reason(), wrapped(refusedFor(reason) + ".")))
                 .collect(Collectors.joining());
         String ends =
@@ -103,14 +103,14 @@ class MechanismPolicyTest {
                 .collect(Collectors.joining(", "));
         String why = mechanism.operations().stream()
                 .flatMap(operation -> MechanismPolicy.blockedInApprovedMode(mechanism, operation).stream())
-                .map(Blocked::reason)
+                .map(ModeRestriction::reason)
                 .distinct()
                 .collect(Collectors.joining("; "));
         return "| `CKM_" + mechanism + "` | " + served + " | " + (why.isEmpty() ? "" : refused + ": " + why) + " |\n";
     }
 
     /** Mechanisms that are not served at all, each under all of its reasons. */
-    private static String refusedFor(Blocked reason) {
+    private static String refusedFor(ModeRestriction reason) {
         return Arrays.stream(Mechanism.values())
                 .filter(mechanism -> !isListed(mechanism))
                 .filter(mechanism -> mechanism.operations().stream()

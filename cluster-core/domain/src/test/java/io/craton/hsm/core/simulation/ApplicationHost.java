@@ -257,7 +257,7 @@ final class ApplicationHost {
         if (of(application)
                 .filter(here -> here.knowsAll(call.slot(), call.moves()))
                 .isPresent()) {
-            bringAll(call, then);
+            moveAllHere(call, then);
             return;
         }
         attach(
@@ -266,20 +266,20 @@ final class ApplicationHost {
                 (residency, told) -> {
                     if (told instanceof Message.Attached attached) {
                         happened(application, new Event.Listed(residency, call.slot(), call.moves(), attached.all()));
-                        bringAll(call, then);
+                        moveAllHere(call, then);
                     }
                 },
                 () -> {});
     }
 
-    private void bringAll(RoamingCall call, Consumer<List<SessionCopy>> then) {
+    private void moveAllHere(RoamingCall call, Consumer<List<SessionCopy>> then) {
         List<SessionHandle> missing = of(call.application())
                 .map(here -> here.missing(call.slot(), call.moves()))
                 .orElse(List.of());
         if (missing.isEmpty()) {
             collect(call, new ArrayList<>(copiesOf(call.application(), call.slot())), new ArrayList<>(), then);
         } else {
-            session(call, missing.getFirst(), _ -> bringAll(call, then), _ -> bringAll(call, then));
+            session(call, missing.getFirst(), _ -> moveAllHere(call, then), _ -> moveAllHere(call, then));
         }
     }
 

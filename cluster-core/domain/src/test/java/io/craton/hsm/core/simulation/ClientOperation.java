@@ -3,7 +3,7 @@ package io.craton.hsm.core.simulation;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.token.NewObject;
 import java.util.Optional;
@@ -46,7 +46,7 @@ sealed interface ClientOperation {
 
     record ChangeKey(Optional<SessionHandle> session, ObjectHandle key, KeyChange change) implements OnKey {}
 
-    record Rotate(Optional<SessionHandle> session, ObjectHandle key, VersionTerms terms, NewObject successor)
+    record Rotate(Optional<SessionHandle> session, ObjectHandle key, VersionOptions terms, NewObject successor)
             implements OnKey {}
 
     /** Whether the operation revokes access. */

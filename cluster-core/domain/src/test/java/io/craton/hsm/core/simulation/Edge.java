@@ -3,7 +3,7 @@ package io.craton.hsm.core.simulation;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lease.HeldLease;
-import io.craton.hsm.core.lease.LeaseTerms;
+import io.craton.hsm.core.lease.LeaseDurations;
 import io.craton.hsm.core.lease.Revocation;
 import java.util.HashMap;
 import java.util.Map;
@@ -48,7 +48,7 @@ final class Edge {
     }
 
     void start() {
-        node.after(world.between(0, LeaseTerms.RENEWAL.toNanos()), _ -> renewRegularly());
+        node.after(world.between(0, LeaseDurations.RENEWAL.toNanos()), _ -> renewRegularly());
     }
 
     private void renewRegularly() {
@@ -59,7 +59,7 @@ final class Edge {
         if (world.now() >= idleUntil) {
             renew();
         }
-        node.after(LeaseTerms.RENEWAL.toNanos(), _ -> renewRegularly());
+        node.after(LeaseDurations.RENEWAL.toNanos(), _ -> renewRegularly());
     }
 
     private void renew() {

@@ -8,8 +8,8 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.key.VersionRecord;
-import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.limit.LimitChange;
@@ -136,7 +136,7 @@ final class KeyOperators {
                     session, newest.key(), new KeyChange.CompleteRotation(overlapMillis, true));
         }
         int outdatedBy = world.chance(200) ? 1 : 0;
-        VersionTerms terms = new VersionTerms(
+        VersionOptions terms = new VersionOptions(
                 Math.max(1, current(known()).number() - outdatedBy),
                 overlapMillis,
                 world.chance(300) ? Staging.ALWAYS : Staging.NEVER);

@@ -3,7 +3,7 @@ package io.craton.hsm.core.simulation;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.leader.Revocations;
-import io.craton.hsm.core.lease.LeaseTerms;
+import io.craton.hsm.core.lease.LeaseDurations;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenState;
@@ -30,7 +30,7 @@ final class LeaseGrantor implements Revocations.Holders {
         this.node = node;
         this.host = host;
         long ready = node.clock().nanos();
-        long from = world.deviates(Deviation.NO_QUIET_PERIOD) ? ready - 2 * LeaseTerms.DURATION.toNanos() : ready;
+        long from = world.deviates(Deviation.NO_QUIET_PERIOD) ? ready - 2 * LeaseDurations.DURATION.toNanos() : ready;
         this.everyone = world.nodes().stream().map(it -> name(it.index())).toList();
         this.revocations = new Revocations(host.term(), from, this, host);
     }

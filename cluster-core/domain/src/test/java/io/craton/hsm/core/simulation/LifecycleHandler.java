@@ -2,7 +2,7 @@ package io.craton.hsm.core.simulation;
 
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.key.KeyClock;
-import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.UseBlock;
@@ -66,10 +66,10 @@ final class LifecycleHandler {
         return TokenMachine.decide(state, new TokenCommand.ChangeKey(command, clock), new PlainObjects(state));
     }
 
-    private VersionTerms terms(TokenState state, VersionTerms asked) {
+    private VersionOptions terms(TokenState state, VersionOptions asked) {
         int current = KeyOperators.current(state).number();
         return world.deviates(Deviation.ANY_CURRENT_VERSION_ROTATED)
-                ? new VersionTerms(current, asked.overlapMillis(), asked.staging())
+                ? new VersionOptions(current, asked.overlapMillis(), asked.staging())
                 : asked;
     }
 

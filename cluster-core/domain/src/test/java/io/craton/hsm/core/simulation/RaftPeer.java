@@ -1,7 +1,7 @@
 package io.craton.hsm.core.simulation;
 
 import io.craton.hsm.core.lease.LeaderSupport;
-import io.craton.hsm.core.lease.LeaseTerms;
+import io.craton.hsm.core.lease.LeaseDurations;
 import io.craton.hsm.core.lease.TermRound;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -92,7 +92,7 @@ final class RaftPeer {
 
     private TermRound.Answer answer() {
         return world.deviates(Deviation.SUPPORT_FORGOTTEN)
-                ? new TermRound.Answer(disk.term(), LeaseTerms.DURATION.toNanos())
+                ? new TermRound.Answer(disk.term(), LeaseDurations.DURATION.toNanos())
                 : support.answer(disk::term, node.clock().nanos());
     }
 

@@ -1,7 +1,7 @@
 package io.craton.hsm.core.simulation;
 
 import io.craton.hsm.core.leader.AppliedEvent;
-import io.craton.hsm.core.lease.LeaseTerms;
+import io.craton.hsm.core.lease.LeaseDurations;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lease.SearchLedger;
 import io.craton.hsm.core.lease.SearchTopics;
@@ -24,8 +24,9 @@ final class SearchGrantor {
         this.world = world;
         this.node = node;
         this.host = host;
-        long early =
-                world.deviates(Deviation.EARLIER_SEARCH_LEASES_IGNORED) ? 2 * LeaseTerms.SEARCH_DURATION.toNanos() : 0;
+        long early = world.deviates(Deviation.EARLIER_SEARCH_LEASES_IGNORED)
+                ? 2 * LeaseDurations.SEARCH_DURATION.toNanos()
+                : 0;
         this.ledger = new SearchLedger(
                 host.term(),
                 node.clock().nanos() - early,

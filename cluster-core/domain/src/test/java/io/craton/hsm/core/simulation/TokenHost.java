@@ -6,7 +6,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.leader.AppliedEvent;
-import io.craton.hsm.core.leader.Decided;
+import io.craton.hsm.core.leader.ChangeOutcome;
 import io.craton.hsm.core.leader.RequestQueue;
 import io.craton.hsm.core.leader.TokenLeader;
 import io.craton.hsm.core.token.Decision;
@@ -157,7 +157,7 @@ final class TokenHost implements TokenLeader.Host {
     }
 
     /** See {@link TokenLeader#change}. {@code next} gets the history just after the decision. */
-    void change(Function<TokenState, Decision<TokenEvent>> decide, BiConsumer<TokenHistory, Decided> next) {
+    void change(Function<TokenState, Decision<TokenEvent>> decide, BiConsumer<TokenHistory, ChangeOutcome> next) {
         TokenHistory[] after = {decided};
         leader.change(
                 now -> {

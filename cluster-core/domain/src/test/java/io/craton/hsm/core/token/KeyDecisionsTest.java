@@ -29,7 +29,7 @@ import io.craton.hsm.core.key.PartLedger;
 import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.Staging;
-import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.leader.ReadSet;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyHold;
@@ -768,7 +768,7 @@ final class KeyDecisionsTest {
     }
 
     private Object addVersion(ObjectHandle key, int ifVersion, Attributes main, Staging staging) {
-        VersionTerms terms = new VersionTerms(ifVersion, DAY, staging);
+        VersionOptions terms = new VersionOptions(ifVersion, DAY, staging);
         return done(new KeyCommand.AddVersion(inSession(), key, Optional.of(terms), Optional.empty(), sealed(main)));
     }
 

@@ -6,7 +6,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.SearchTerms;
+import io.craton.hsm.core.object.SearchDigests;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,7 @@ public record PlainObjects(TokenState state) implements ObjectReader {
     @Override
     public StoredObject indexed(StoredObject object) {
         return read(object)
-                .map(it -> object.withTerms(SearchTerms.of(it, LongUnaryOperator.identity())))
+                .map(it -> object.withTerms(SearchDigests.of(it, LongUnaryOperator.identity())))
                 .orElse(object);
     }
 

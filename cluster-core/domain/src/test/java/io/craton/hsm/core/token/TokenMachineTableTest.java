@@ -18,7 +18,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.Staging;
-import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
@@ -32,7 +32,7 @@ import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.usage.UsageReport;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -202,7 +202,7 @@ final class TokenMachineTableTest {
                 new TokenCommand.ReportUses(new UsageReport(
                         "node1/00",
                         1,
-                        List.of(new UsageReport.Entry(PUBLIC_OBJECT, new UseCount(1, TokenBuilder.BY))))));
+                        List.of(new UsageReport.Entry(PUBLIC_OBJECT, new UseTally(1, TokenBuilder.BY))))));
         commands.put("ChangeObject(public)", change(mine, PUBLIC_OBJECT, false));
         commands.put("ChangeObject(private)", change(mine, PRIVATE_OBJECT, true));
         commands.put("ChangeObject(to private)", change(mine, PUBLIC_OBJECT, true));
@@ -325,7 +325,7 @@ final class TokenMachineTableTest {
     }
 
     private static KeyCommand addVersion(Requester by, int ifVersion, Staging staging, long uid) {
-        VersionTerms terms = new VersionTerms(ifVersion, 1_000, staging);
+        VersionOptions terms = new VersionOptions(ifVersion, 1_000, staging);
         return new KeyCommand.AddVersion(
                 by, PUBLIC_OBJECT, Optional.of(terms), Optional.empty(), List.of(secretKey(uid)));
     }

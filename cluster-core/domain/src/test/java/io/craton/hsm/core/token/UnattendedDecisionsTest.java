@@ -61,7 +61,7 @@ final class UnattendedDecisionsTest {
     @Test
     void theSecurityOfficerSetsTheUserPinAndNoOther() {
         token.changed(ownPin(APP.owner()));
-        Optional<Unattended> before = token.state().unattended();
+        Optional<UnattendedState> before = token.state().unattended();
         SessionHandle session = token.open(APP, true);
         WrappedSecret reset = new WrappedSecret(Octets.ofHex("01"), 600_000, Octets.ofHex("02"));
 

@@ -97,7 +97,7 @@ final class UsageLedgerTest {
         use(KEY, "x".repeat(UsageLimits.MAX_NAME_CHARACTERS + 1), Long.MAX_VALUE, 0);
         use(KEY, "x".repeat(UsageLimits.MAX_NAME_CHARACTERS), 1, 0);
 
-        assertThat(ledger.of(KEY).history().users()).singleElement().returns(Long.MAX_VALUE, UseCount::uses);
+        assertThat(ledger.of(KEY).history().users()).singleElement().returns(Long.MAX_VALUE, UseTally::uses);
     }
 
     private void use(ObjectHandle key, String user, long uses, long atMillis) {
@@ -107,7 +107,7 @@ final class UsageLedgerTest {
                 _ -> true);
     }
 
-    private static UseCount count(String user, long uses, long atMillis) {
-        return new UseCount(uses, new UserAndTime(new KeyUser(user, false), atMillis));
+    private static UseTally count(String user, long uses, long atMillis) {
+        return new UseTally(uses, new UserAndTime(new KeyUser(user, false), atMillis));
     }
 }

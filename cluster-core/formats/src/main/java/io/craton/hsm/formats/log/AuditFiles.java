@@ -186,17 +186,17 @@ public final class AuditFiles {
      * @param before only records with a lower sequence number are returned
      */
     public Page newest(Search search, long before, int limit) throws IOException {
-        return new NewestFirst(search, before, limit).in(parts());
+        return new BackwardLogReader(search, before, limit).in(parts());
     }
 
     /** Reads the segments that exist now, from old to new. */
-    public OldestFirst oldestFirst() throws IOException {
-        return new OldestFirst(parts(), last(), true);
+    public ForwardLogReader oldestFirst() throws IOException {
+        return new ForwardLogReader(parts(), last(), true);
     }
 
     /** Like {@link #oldestFirst}, but skips no segment because of its time, which may be forged. */
-    public OldestFirst everySegment() throws IOException {
-        return new OldestFirst(parts(), last(), false);
+    public ForwardLogReader everySegment() throws IOException {
+        return new ForwardLogReader(parts(), last(), false);
     }
 
     /**

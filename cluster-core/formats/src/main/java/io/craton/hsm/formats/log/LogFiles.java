@@ -1,7 +1,7 @@
 package io.craton.hsm.formats.log;
 
+import io.craton.hsm.core.audit.ChainLink;
 import io.craton.hsm.core.audit.Checkpoint;
-import io.craton.hsm.core.audit.Link;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ import java.util.TreeMap;
  */
 record LogFiles(SortedMap<String, List<Part>> nodes, List<Path> trees, List<Path> others) {
     /** @param begin the chain link of the first record */
-    record Part(Path file, Link begin) {}
+    record Part(Path file, ChainLink begin) {}
 
     /** @param paths plain or compressed files in any order, or directories that contain them */
     static LogFiles of(List<Path> paths) throws IOException {
@@ -32,7 +32,7 @@ record LogFiles(SortedMap<String, List<Part>> nodes, List<Path> trees, List<Path
         List<Path> others = new ArrayList<>();
         for (Path file : AuditFiles.in(paths)) {
             Optional<byte[]> line = firstLine(file);
-            Optional<Link> link = line.flatMap(LogFiles::link);
+            Optional<ChainLink> link = line.flatMap(LogFiles::link);
             if (link.isPresent()) {
                 nodes.computeIfAbsent(link.get().node(), _ -> new ArrayList<>()).add(new Part(file, link.get()));
             } else if (line.filter(LogFiles::isTree).isPresent()) {
@@ -53,9 +53,9 @@ record LogFiles(SortedMap<String, List<Part>> nodes, List<Path> trees, List<Path
         }
     }
 
-    private static Optional<Link> link(byte[] line) {
+    private static Optional<ChainLink> link(byte[] line) {
         try {
-            return Optional.of(Link.of(line));
+            return Optional.of(ChainLink.of(line));
         } catch (CorruptRecordException e) {
             return Optional.empty();
         }

@@ -1,7 +1,7 @@
 package io.craton.hsm.formats.log;
 
 import io.craton.hsm.core.audit.ChainHead;
-import io.craton.hsm.core.audit.Link;
+import io.craton.hsm.core.audit.ChainLink;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ public final class LogReader {
     /** Receives records one at a time. */
     @FunctionalInterface
     public interface Reading {
-        void accept(Link link, byte[] line) throws IOException;
+        void accept(ChainLink link, byte[] line) throws IOException;
     }
 
     /**
@@ -44,7 +44,7 @@ public final class LogReader {
         for (Path file : all.subList(start, all.size())) {
             try (Lines lines = SegmentFiles.read(file, offset(file, first))) {
                 for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
-                    Link link = Link.of(line.get());
+                    ChainLink link = ChainLink.of(line.get());
                     if (link.sequence() > last) {
                         return;
                     }
@@ -89,7 +89,7 @@ public final class LogReader {
         }
 
         @Override
-        public void accept(Link link, byte[] line) {
+        public void accept(ChainLink link, byte[] line) {
             Batch before =
                     batch == null ? Batch.after(new ChainHead(node, link.sequence() - 1, link.previous())) : batch;
             batch = before.plus(List.of(before.head().after(line)));

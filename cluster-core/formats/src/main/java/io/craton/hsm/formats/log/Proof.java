@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.audit.Anchor;
+import io.craton.hsm.core.audit.ChainLink;
 import io.craton.hsm.core.audit.Checkpoint;
-import io.craton.hsm.core.audit.Link;
 import io.craton.hsm.core.audit.MerkleHash;
 import io.craton.hsm.core.audit.MerkleProofs;
 import io.craton.hsm.core.audit.NoteKey;
@@ -41,7 +41,7 @@ public sealed interface Proof {
             implements Proof {
         /** @throws CorruptRecordException if the line is not a valid record */
         public OfRecord {
-            var _ = Link.of(line.getBytes(StandardCharsets.UTF_8));
+            var _ = ChainLink.of(line.getBytes(StandardCharsets.UTF_8));
             inAnchor = List.copyOf(inAnchor);
             inTree = List.copyOf(inTree);
         }
@@ -49,7 +49,7 @@ public sealed interface Proof {
         @Override
         public Optional<String> flaw(List<NoteKey> keys) {
             byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
-            Link link = Link.of(bytes);
+            ChainLink link = ChainLink.of(bytes);
             Anchor range = anchor.anchor();
             Checkpoint head = checkpoint.checkpoint();
             if (!link.node().equals(range.node())

@@ -1,11 +1,11 @@
 package io.craton.hsm.formats.log;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.audit.ChainLink;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.audit.Finding;
-import io.craton.hsm.core.audit.Link;
 import io.craton.hsm.core.audit.MerkleHash;
-import io.craton.hsm.core.audit.ProofMaker;
+import io.craton.hsm.core.audit.MerkleProofBuilder;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,14 +58,14 @@ public final class Proofs {
                         "record " + sequence + " of " + node + " is not covered by a checkpoint in these files"));
         long first = leaf.signed().anchor().first();
         long last = leaf.signed().anchor().last();
-        ProofMaker inAnchor = ProofMaker.ofInclusion(sequence - first, last - first + 1);
+        MerkleProofBuilder inAnchor = MerkleProofBuilder.ofInclusion(sequence - first, last - first + 1);
         String line = readRange(node, first, last, sequence, inAnchor);
         return new Proof.OfRecord(
                 line,
                 inAnchor.path(),
                 leaf.signed(),
                 leaf.index(),
-                path(ProofMaker.ofInclusion(
+                path(MerkleProofBuilder.ofInclusion(
                         leaf.index(), checkpoint.checkpoint().size())),
                 checkpoint);
     }
@@ -81,7 +81,7 @@ public final class Proofs {
         if (before < 1 || before > size) {
             throw new AuditLogException("a tree of " + before + " anchors cannot grow to " + size);
         }
-        return new Proof.OfGrowth(from, to, path(ProofMaker.ofGrowth(before, size)));
+        return new Proof.OfGrowth(from, to, path(MerkleProofBuilder.ofGrowth(before, size)));
     }
 
     private Optional<TreeCheck.Leaf> anchorOf(String node, long sequence) throws IOException {
@@ -97,7 +97,7 @@ public final class Proofs {
         }
     }
 
-    private List<Octets> path(ProofMaker maker) throws IOException, AuditLogException {
+    private List<Octets> path(MerkleProofBuilder maker) throws IOException, AuditLogException {
         try (TreeCheck.Leaves leaves = tree.leaves()) {
             maker.skip(tree.omitted());
             for (Optional<TreeCheck.Leaf> leaf = leaves.next(); leaf.isPresent(); leaf = leaves.next()) {
@@ -110,7 +110,7 @@ public final class Proofs {
     }
 
     /** @return the line of record {@code wanted} */
-    private String readRange(String node, long first, long last, long wanted, ProofMaker maker)
+    private String readRange(String node, long first, long last, long wanted, MerkleProofBuilder maker)
             throws IOException, AuditLogException {
         long next = first;
         String found = "";
@@ -120,7 +120,7 @@ public final class Proofs {
             }
             try (Lines lines = Lines.of(part.file())) {
                 for (Optional<byte[]> line = lines.next(); line.isPresent() && next <= last; line = lines.next()) {
-                    if (Link.of(line.get()).sequence() == next) {
+                    if (ChainLink.of(line.get()).sequence() == next) {
                         maker.accept(MerkleHash.ofLeaf(line.get()));
                         found = next == wanted ? new String(line.get(), StandardCharsets.UTF_8) : found;
                         next++;

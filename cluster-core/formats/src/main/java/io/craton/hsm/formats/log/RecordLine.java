@@ -1,6 +1,6 @@
 package io.craton.hsm.formats.log;
 
-import io.craton.hsm.core.audit.Link;
+import io.craton.hsm.core.audit.ChainLink;
 import io.craton.hsm.formats.record.AuditRecord;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -14,7 +14,7 @@ import java.util.function.Function;
 
 /**
  * A record of which only the number and the time have been parsed. Searches read millions of records, and parsing all
- * of them as JSON would take most of the time. It relies on the order in which a node writes the fields ({@link Link}).
+ * of them as JSON would take most of the time. It relies on the order in which a node writes the fields ({@link ChainLink}).
  */
 public final class RecordLine {
     private static final String SEQUENCE = ",\"sequence\":";

@@ -1,7 +1,7 @@
 package io.craton.hsm.formats.log;
 
 import io.craton.hsm.core.audit.ChainHead;
-import io.craton.hsm.core.audit.Link;
+import io.craton.hsm.core.audit.ChainLink;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.formats.file.CheckedFile;
 import io.craton.hsm.formats.file.PrivateFile;
@@ -244,7 +244,7 @@ public final class SegmentFiles {
     }
 
     private static ChainHead start(Path file, String node, byte[] line) {
-        Link link = Link.of(line);
+        ChainLink link = ChainLink.of(line);
         if (link.sequence() != first(file)) {
             throw new CorruptRecordException("it begins with record " + link.sequence());
         }

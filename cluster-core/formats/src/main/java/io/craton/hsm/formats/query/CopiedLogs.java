@@ -3,7 +3,7 @@ package io.craton.hsm.formats.query;
 import io.craton.hsm.core.audit.Anchor;
 import io.craton.hsm.core.audit.NoteKey;
 import io.craton.hsm.formats.log.AuditFiles;
-import io.craton.hsm.formats.log.OldestFirst;
+import io.craton.hsm.formats.log.ForwardLogReader;
 import io.craton.hsm.formats.log.Verification;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -129,7 +129,7 @@ public final class CopiedLogs implements NodeLogs {
                     "The signed audit tree does not cover the records of " + node + " after " + covered + ".");
         }
         // An idle node anchors its log once a minute.
-        Instant latest = now.minus(OldestFirst.DISORDER.multipliedBy(3));
+        Instant latest = now.minus(ForwardLogReader.DISORDER.multipliedBy(3));
         Instant until = report.query().until();
         return signed.get().time().isBefore(until.isBefore(latest) ? until : latest)
                 ? Optional.of("The signed audit tree covers the log of " + node + " only until "

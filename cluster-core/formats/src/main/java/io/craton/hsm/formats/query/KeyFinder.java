@@ -1,6 +1,6 @@
 package io.craton.hsm.formats.query;
 
-import io.craton.hsm.formats.log.OldestFirst;
+import io.craton.hsm.formats.log.ForwardLogReader;
 import io.craton.hsm.formats.log.RecordLine;
 import io.craton.hsm.formats.record.AuditRecord;
 import java.io.IOException;
@@ -31,8 +31,8 @@ final class KeyFinder {
         this.question = question;
     }
 
-    LogQuestion.FoundKeys in(OldestFirst log, Duration budget, LogQuestion.Extent extent) throws IOException {
-        OldestFirst.Position position =
+    LogQuestion.FoundKeys in(ForwardLogReader log, Duration budget, LogQuestion.Extent extent) throws IOException {
+        ForwardLogReader.Position position =
                 log.read(question.query().since(), END_OF_LOG, question.from(), budget, this::visit);
         return new LogQuestion.FoundKeys(List.copyOf(keys.values()), starts, position, extent);
     }

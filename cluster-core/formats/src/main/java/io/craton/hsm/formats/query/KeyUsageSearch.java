@@ -1,6 +1,6 @@
 package io.craton.hsm.formats.query;
 
-import io.craton.hsm.formats.log.OldestFirst;
+import io.craton.hsm.formats.log.ForwardLogReader;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -46,7 +46,7 @@ public final class KeyUsageSearch {
     /** The progress in one node's log. */
     private static final class Node {
         private final String name;
-        private long next = OldestFirst.START;
+        private long next = ForwardLogReader.START;
         private long read;
         private long remaining = 1;
         private long lastUse;
@@ -64,7 +64,7 @@ public final class KeyUsageSearch {
             return failure == null && remaining > 0;
         }
 
-        void reached(OldestFirst.Position position) {
+        void reached(ForwardLogReader.Position position) {
             next = position.next();
             read += position.read();
             remaining = position.remaining();
@@ -96,7 +96,7 @@ public final class KeyUsageSearch {
                 counting = true;
                 nodes.values().forEach(node -> {
                     node.read = 0;
-                    node.reached(new OldestFirst.Position(OldestFirst.START, 0, 1));
+                    node.reached(new ForwardLogReader.Position(ForwardLogReader.START, 0, 1));
                 });
             }
         }

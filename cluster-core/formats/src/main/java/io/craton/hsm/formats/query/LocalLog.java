@@ -6,7 +6,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.formats.log.AuditFiles;
 import io.craton.hsm.formats.log.BackgroundVerification;
-import io.craton.hsm.formats.log.OldestFirst;
+import io.craton.hsm.formats.log.ForwardLogReader;
 import io.craton.hsm.formats.record.AuditRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -72,7 +72,7 @@ public record LocalLog(AuditFiles files, ProcessNames processes, boolean keyUses
                 : files.verification().status();
     }
 
-    private OldestFirst reader() throws IOException {
+    private ForwardLogReader reader() throws IOException {
         return trusted ? files.oldestFirst() : files.everySegment();
     }
 

@@ -3,7 +3,7 @@ package io.craton.hsm.formats.query;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.formats.log.AuditFiles;
 import io.craton.hsm.formats.log.BackgroundVerification;
-import io.craton.hsm.formats.log.OldestFirst;
+import io.craton.hsm.formats.log.ForwardLogReader;
 import io.craton.hsm.formats.log.Search;
 import java.time.Instant;
 import java.util.List;
@@ -52,7 +52,7 @@ public sealed interface LogQuestion<A> {
     }
 
     /** @param starts the starts of the node after the start of the period */
-    record FoundKeys(List<KeyHistory> keys, List<Start> starts, OldestFirst.Position position, Extent extent) {}
+    record FoundKeys(List<KeyHistory> keys, List<Start> starts, ForwardLogReader.Position position, Extent extent) {}
 
     /** Whether uses of keys were recorded before and after a start of the node. */
     record Start(Instant time, boolean keyUsesBefore, boolean keyUses) {}
@@ -66,7 +66,7 @@ public sealed interface LogQuestion<A> {
     }
 
     /** @param lastUse the number of the last record that was counted; 0 if there was none */
-    record FoundUses(List<UseCount> uses, List<KeyHistory> keys, long lastUse, OldestFirst.Position position) {}
+    record FoundUses(List<UseCount> uses, List<KeyHistory> keys, long lastUse, ForwardLogReader.Position position) {}
 
     /** The names of processes, by their IDs. */
     record Names(List<String> processes) implements LogQuestion<FoundNames> {

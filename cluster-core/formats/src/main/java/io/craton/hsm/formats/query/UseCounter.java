@@ -2,7 +2,7 @@ package io.craton.hsm.formats.query;
 
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.OwnerId;
-import io.craton.hsm.formats.log.OldestFirst;
+import io.craton.hsm.formats.log.ForwardLogReader;
 import io.craton.hsm.formats.log.RecordLine;
 import io.craton.hsm.formats.record.AuditRecord;
 import java.io.IOException;
@@ -34,9 +34,10 @@ final class UseCounter {
         this.selected = Set.copyOf(question.keys());
     }
 
-    LogQuestion.FoundUses in(OldestFirst log, Duration budget) throws IOException {
+    LogQuestion.FoundUses in(ForwardLogReader log, Duration budget) throws IOException {
         KeyQuery query = question.query();
-        OldestFirst.Position position = log.read(query.since(), query.until(), question.from(), budget, this::visit);
+        ForwardLogReader.Position position =
+                log.read(query.since(), query.until(), question.from(), budget, this::visit);
         return new LogQuestion.FoundUses(List.copyOf(counts.values()), List.copyOf(keys.values()), lastUse, position);
     }
 

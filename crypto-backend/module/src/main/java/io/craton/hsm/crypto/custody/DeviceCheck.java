@@ -259,7 +259,7 @@ public final class DeviceCheck {
                             .equals(sent.key().bytes(UNIQUE_ID));
                 }
                 default ->
-                    router.call(DeviceVisit.of(
+                    router.call(DeviceAttempt.of(
                             module,
                             router,
                             visit -> visit.identity().agreesFor(visit.use(key), mechanism, key.publicKey())));
@@ -291,7 +291,7 @@ public final class DeviceCheck {
                         .forEach(instance -> note(
                                 "the same key through node " + instance.node,
                                 true,
-                                () -> all.attempt(instance, DeviceVisit.of(module, all, visit -> visit.store(key)))
+                                () -> all.attempt(instance, DeviceAttempt.of(module, all, visit -> visit.store(key)))
                                         .map(_ -> "")
                                         .orElseThrow(() -> new Failure(
                                                 Fault.DEVICE_ERROR,

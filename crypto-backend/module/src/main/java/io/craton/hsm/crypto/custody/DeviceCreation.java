@@ -62,7 +62,7 @@ record DeviceCreation(CryptoModule module, DeviceRouter router, String label, At
 
     private interface Maker {
         /** Creates {@code object}, and returns what it knows about the public key, or the length and the check value. */
-        Attributes make(DeviceVisit visit, Attributes object) throws Pkcs11Exception;
+        Attributes make(DeviceAttempt visit, Attributes object) throws Pkcs11Exception;
     }
 
     CheckedKey generatePair(Mechanism mechanism, KeyPairAttributes.Wanted wanted) {
@@ -179,7 +179,7 @@ record DeviceCreation(CryptoModule module, DeviceRouter router, String label, At
         };
     }
 
-    private KeyReference adopt(DeviceVisit visit, Attributes original) throws Pkcs11Exception {
+    private KeyReference adopt(DeviceAttempt visit, Attributes original) throws Pkcs11Exception {
         Optional<String> obstacle = DeviceInventory.obstacle(
                 router, visit.client, DeviceInventory.reserved(router, visit.client), original);
         require(obstacle.isEmpty(), Fault.ACTION_PROHIBITED, obstacle.orElse(""));
@@ -242,7 +242,7 @@ record DeviceCreation(CryptoModule module, DeviceRouter router, String label, At
                 || (reported.flag(EXTRACTABLE) && !wanted.flag(EXTRACTABLE));
     }
 
-    private KeyReference describe(DeviceVisit visit, Attributes object, List<Attributes> claims)
+    private KeyReference describe(DeviceAttempt visit, Attributes object, List<Attributes> claims)
             throws Pkcs11Exception {
         KeyType type = key.keyType().orElseThrow();
         if (type.isSecret()) {
@@ -273,7 +273,7 @@ record DeviceCreation(CryptoModule module, DeviceRouter router, String label, At
                 .put(EXTRACTABLE, key.flag(EXTRACTABLE) && object.flag(EXTRACTABLE));
         if (router.setup.isReplicated() && object.flag(EXTRACTABLE) && !isRestrictedOriginal(visit, object)) {
             byte[] copy =
-                    visit.client.wrap(DeviceVisit.KEY_WRAP, router.setup.sharedKey(), DeviceAttributes.name(object));
+                    visit.client.wrap(DeviceAttempt.KEY_WRAP, router.setup.sharedKey(), DeviceAttributes.name(object));
             reference
                     .put(CIPHERTEXT, Octets.wrap(copy))
                     .put(LABEL, DeviceAttributes.text(label))
@@ -283,7 +283,7 @@ record DeviceCreation(CryptoModule module, DeviceRouter router, String label, At
     }
 
     /** Only the device enforces the mechanisms and templates of an adopted key, and a copy would not have them. */
-    private static boolean isRestrictedOriginal(DeviceVisit visit, Attributes object) throws Pkcs11Exception {
+    private static boolean isRestrictedOriginal(DeviceAttempt visit, Attributes object) throws Pkcs11Exception {
         if (KeyReference.isOwn(DeviceAttributes.label(object))) {
             return false;
         }
@@ -302,8 +302,8 @@ record DeviceCreation(CryptoModule module, DeviceRouter router, String label, At
                 .isPresent();
     }
 
-    private CheckedKey finish(DeviceVisit.Steps<KeyReference> steps) {
-        KeyReference reference = router.call(router.onRightDevice(DeviceVisit.of(module, router, steps)));
+    private CheckedKey finish(DeviceAttempt.Steps<KeyReference> steps) {
+        KeyReference reference = router.call(router.onRightDevice(DeviceAttempt.of(module, router, steps)));
         require(
                 reference.type() != KeyType.RSA || Mechanism.RSA_PKCS.allows(Operation.SIGN, reference.bits()),
                 Fault.KEY_SIZE_RANGE,
@@ -319,7 +319,7 @@ record DeviceCreation(CryptoModule module, DeviceRouter router, String label, At
 
     /** Most of the working devices must take the copy, and the others get it later. A key without one must be in all. */
     private void replicate(KeyReference reference) {
-        DeviceRouter.Work<KeyReference> store = DeviceVisit.of(module, router, visit -> visit.store(reference));
+        DeviceRouter.Work<KeyReference> store = DeviceAttempt.of(module, router, visit -> visit.store(reference));
         if (!reference.key().has(CIPHERTEXT)) {
             require(
                     router.instances().stream()

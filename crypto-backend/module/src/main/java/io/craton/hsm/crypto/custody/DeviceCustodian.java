@@ -261,7 +261,7 @@ public final class DeviceCustodian implements KeyCustodian {
     private Secret reveal(Attributes key, KeyRecipe recipe) {
         return switch (recipe) {
             case KeyRecipe.Unwrap it ->
-                router.call(DeviceVisit.of(module, router, visit -> {
+                router.call(DeviceAttempt.of(module, router, visit -> {
                     Attributes object = visit.temporary(key);
                     visit.unwrap(it, object);
                     return visit.read(DeviceAttributes.name(object), VALUE);
@@ -325,7 +325,7 @@ public final class DeviceCustodian implements KeyCustodian {
                             DeviceAttributes.isReadable(it.key()),
                             Fault.ATTRIBUTE_SENSITIVE,
                             "the key is not readable");
-                    return router.call(DeviceVisit.of(module, router, visit -> visit.read(visit.use(it), which)));
+                    return router.call(DeviceAttempt.of(module, router, visit -> visit.read(visit.use(it), which)));
                 }))
                 .orElseGet(() -> software.read(type, material, which));
     }

@@ -112,7 +112,7 @@ record DeviceInventory(CryptoModule module, DeviceRouter router) {
     private int refill(DeviceInstance instance, List<KeyReference> absent, Set<String> missing, Set<String> held) {
         int refilled = 0;
         for (KeyReference reference : absent) {
-            if (router.attempt(instance, DeviceVisit.of(module, router, visit -> visit.store(reference)))
+            if (router.attempt(instance, DeviceAttempt.of(module, router, visit -> visit.store(reference)))
                     .isEmpty()) {
                 require(
                         !instance.isSuspect && DeviceRouter.remainingNanos() > 0,

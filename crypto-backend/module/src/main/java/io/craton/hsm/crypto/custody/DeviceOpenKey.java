@@ -130,7 +130,7 @@ final class DeviceOpenKey extends SoftwareKey {
             boolean isDefault = parameters.equals(PLAIN_ED448) && reference.bits() == ParameterSet.ED448.size();
             Pkcs11Mechanism mechanism =
                     DeviceMechanisms.encode(primitive, isDefault ? MechanismParameters.None.NONE : parameters);
-            return router.call(DeviceVisit.of(module, router, visit -> switch (operation) {
+            return router.call(DeviceAttempt.of(module, router, visit -> switch (operation) {
                 case SIGN -> visit.client.sign(mechanism, visit.use(reference), input);
                 case ENCRYPT -> visit.client.encrypt(mechanism, visit.use(reference), input);
                 case DECRYPT -> decrypt(visit, mechanism, input);
@@ -139,7 +139,7 @@ final class DeviceOpenKey extends SoftwareKey {
             }));
         }
 
-        private byte[] decrypt(DeviceVisit visit, Pkcs11Mechanism mechanism, byte[] input) throws Pkcs11Exception {
+        private byte[] decrypt(DeviceAttempt visit, Pkcs11Mechanism mechanism, byte[] input) throws Pkcs11Exception {
             try {
                 return visit.client.decrypt(mechanism, visit.use(reference), input);
             } catch (Pkcs11Exception e) {
@@ -168,7 +168,7 @@ final class DeviceOpenKey extends SoftwareKey {
                     mechanism != Mechanism.AES_KEY_WRAP || (bytes > SEMIBLOCK_BYTES && bytes % SEMIBLOCK_BYTES == 0),
                     Fault.DATA_LEN_RANGE,
                     "the key needs padding");
-            return router.call(DeviceVisit.of(
+            return router.call(DeviceAttempt.of(
                     module,
                     router,
                     visit -> visit.wrap(
@@ -182,7 +182,7 @@ final class DeviceOpenKey extends SoftwareKey {
         });
     }
 
-    private DeviceKey inDevice(DeviceVisit visit) throws Pkcs11Exception {
+    private DeviceKey inDevice(DeviceAttempt visit) throws Pkcs11Exception {
         return reference.isPresent()
                 ? visit.use(reference.get())
                 : visit.create(

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.operators;
 
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Credentials.AuthorizationResponse;
 import io.craton.hsm.auth.Credentials.ClientCertificate;
@@ -16,7 +17,7 @@ import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.oidc.OidcAuthenticator;
 import io.craton.hsm.auth.oidc.OidcDeviceAuthenticator;
 import io.craton.hsm.auth.signin.BreakGlassAuthenticator;
-import io.craton.hsm.auth.signin.OperatorRegister;
+import io.craton.hsm.auth.signin.OperatorAdministration;
 import io.craton.hsm.auth.signin.SignInService;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.auth.state.OperatorState;
@@ -31,7 +32,6 @@ import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.seal.ClusterKey;
-import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
@@ -181,8 +181,9 @@ public final class OperatorSignInService implements AutoCloseable {
     }
 
     /** Lets security officers view and manage sign-ins. */
-    public OperatorRegister register() {
-        return new OperatorRegister(state, clock, inForce.current().terms().rules());
+    public OperatorAdministration register() {
+        return new OperatorAdministration(
+                state, clock, inForce.current().terms().rules());
     }
 
     /** Tests a provider without signing anyone in. Empty if the provider is unknown or cannot be tested. */
@@ -375,12 +376,12 @@ public final class OperatorSignInService implements AutoCloseable {
      */
     public Optional<Operator> reauthorize(
             OperatorId id, List<X509Certificate> chain, long authenticatedMillis, Predicate<Operator> isAllowed) {
-        OperatorRegister.Entry entry = register().find(id);
+        OperatorAdministration.Entry entry = register().find(id);
         if (entry.lockedUntilMillis().isPresent()) {
             return Optional.empty();
         }
         Optional<Operator> signedIn = entry.sessions().stream()
-                .map(OperatorRegister.SignedIn::session)
+                .map(OperatorAdministration.SignedIn::session)
                 .filter(session -> session.openedMillis() <= authenticatedMillis)
                 .map(SignInSession::operator)
                 .filter(isAllowed)

@@ -2,7 +2,7 @@ package io.craton.hsm.ops.operators;
 
 import io.craton.hsm.auth.settings.AccessRules;
 import io.craton.hsm.auth.settings.ProviderDefinition;
-import io.craton.hsm.auth.signin.SignInService.Terms;
+import io.craton.hsm.auth.signin.SignInService.Settings;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.operators.OperatorSignInService.PasswordProvider;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ final class ProviderPool implements SignInProviders.Source {
             }
         }
         return new SignInProviders(
-                new Terms(cluster, rules), passwords, openId, certificate.map(it -> it.under(rules)));
+                new Settings(cluster, rules), passwords, openId, certificate.map(it -> it.under(rules)));
     }
 
     @Override

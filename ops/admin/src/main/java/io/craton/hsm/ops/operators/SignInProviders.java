@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.operators;
 
-import io.craton.hsm.auth.signin.SignInService.Terms;
+import io.craton.hsm.auth.signin.SignInService.Settings;
 import io.craton.hsm.ops.operators.OperatorSignInService.PasswordProvider;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param certificate empty if this node accepts no client certificates
  */
 record SignInProviders(
-        Terms terms,
+        Settings terms,
         List<PasswordProvider> passwords,
         List<OpenIdProvider> openId,
         Optional<CertificateProvider> certificate) {

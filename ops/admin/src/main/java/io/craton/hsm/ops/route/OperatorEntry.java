@@ -2,9 +2,9 @@ package io.craton.hsm.ops.route;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.Role;
-import io.craton.hsm.auth.signin.OperatorRegister.Entry;
-import io.craton.hsm.auth.signin.OperatorRegister.SignedIn;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.signin.OperatorAdministration.Entry;
+import io.craton.hsm.auth.signin.OperatorAdministration.SignedIn;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.auth.state.SignInSession;
 import java.time.Instant;
 import java.util.List;
@@ -48,7 +48,7 @@ public record OperatorEntry(
             String endsAt) {
         static Session of(SignedIn signedIn) {
             SignInSession session = signedIn.session();
-            SessionTerms terms = session.terms();
+            SessionTimeouts terms = session.timeouts();
             return new Session(
                     signedIn.id(),
                     session.operator().roles().stream()

@@ -13,10 +13,10 @@ import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
 import io.craton.hsm.auth.SignInRefusal;
-import io.craton.hsm.auth.signin.SignInService.Terms;
+import io.craton.hsm.auth.signin.SignInService.Settings;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.auth.state.InMemoryOperatorState;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.auth.state.SignInCommand;
 import io.craton.hsm.auth.totp.TotpCodes;
 import io.craton.hsm.auth.totp.TotpEnrolment;
@@ -81,7 +81,7 @@ class JmxAuthenticatorTest {
     private final InMemoryOperatorState state = new InMemoryOperatorState();
     private final OperatorSignInService signIns = TestSignInServices.of(
             state,
-            new Terms("test", SecondFactorPolicy.DEFAULT, SessionTerms.DEFAULT),
+            new Settings("test", SecondFactorPolicy.DEFAULT, SessionTimeouts.DEFAULT),
             new OperatorSignInService.PasswordProvider(
                     new Directory(),
                     RoleMapping.of(Map.of("anne", Set.of(Role.VIEWER), "olga", Set.of(Role.OPERATOR)))),

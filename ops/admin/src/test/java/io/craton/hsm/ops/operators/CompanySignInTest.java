@@ -2,6 +2,7 @@ package io.craton.hsm.ops.operators;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.MemoryDirectory;
 import io.craton.hsm.auth.Operator;
@@ -14,7 +15,7 @@ import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.ProviderDefinition;
 import io.craton.hsm.auth.signin.DirectorySessions;
-import io.craton.hsm.auth.signin.SignInService.Terms;
+import io.craton.hsm.auth.signin.SignInService.Settings;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.auth.signin.TestClock;
 import io.craton.hsm.auth.state.InMemoryOperatorState;
@@ -23,7 +24,6 @@ import io.craton.hsm.auth.totp.TotpCodes;
 import io.craton.hsm.auth.totp.TotpEnrolment;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.crypto.seal.ClusterKey;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.operators.OperatorSignInService.PasswordProvider;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +62,7 @@ class CompanySignInTest {
     private SignInProviders providers() {
         AccessRules rules = new AccessRules(settings);
         return new SignInProviders(
-                new Terms("test", rules),
+                new Settings("test", rules),
                 List.of(new PasswordProvider(directory, rules.mapping("corp"))),
                 List.of(),
                 Optional.empty());

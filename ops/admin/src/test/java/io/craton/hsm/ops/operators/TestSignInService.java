@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.operators;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Credentials.ClientCertificate;
 import io.craton.hsm.auth.Identity;
@@ -7,11 +8,10 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.SecondFactorPolicy;
-import io.craton.hsm.auth.signin.SignInService.Terms;
+import io.craton.hsm.auth.signin.SignInService.Settings;
 import io.craton.hsm.auth.state.OperatorState;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.crypto.seal.ClusterKey;
-import io.craton.hsm.audit.MemoryTrail;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ public final class TestSignInService {
                 state,
                 ClusterKey.of(new byte[ClusterKey.BYTES]),
                 () -> new SignInProviders(
-                        new Terms("test", SecondFactorPolicy.DEFAULT, SessionTerms.DEFAULT),
+                        new Settings("test", SecondFactorPolicy.DEFAULT, SessionTimeouts.DEFAULT),
                         List.of(),
                         List.of(),
                         Optional.of(certificates)),

@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.operators;
 
-import io.craton.hsm.auth.signin.SignInService.Terms;
+import io.craton.hsm.audit.MemoryTrail;
+import io.craton.hsm.auth.signin.SignInService.Settings;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.crypto.seal.ClusterKey;
-import io.craton.hsm.audit.MemoryTrail;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ public final class TestSignInServices {
 
     /** A service that checks names and passwords with one provider. */
     public static OperatorSignInService of(
-            OperatorState state, Terms terms, OperatorSignInService.PasswordProvider provider, Clock clock) {
+            OperatorState state, Settings terms, OperatorSignInService.PasswordProvider provider, Clock clock) {
         return new OperatorSignInService(
                 state,
                 ClusterKey.of(new byte[32]),

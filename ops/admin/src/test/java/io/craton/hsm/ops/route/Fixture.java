@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.audit.AuditLogService;
+import io.craton.hsm.audit.AuditedHsm;
+import io.craton.hsm.audit.KeyUseAuditMode;
+import io.craton.hsm.audit.MemoryTrail;
+import io.craton.hsm.audit.RecordNames;
+import io.craton.hsm.audit.Recorder;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -22,12 +28,6 @@ import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
-import io.craton.hsm.audit.AuditLogService;
-import io.craton.hsm.audit.AuditedHsm;
-import io.craton.hsm.audit.KeyUses;
-import io.craton.hsm.audit.MemoryTrail;
-import io.craton.hsm.audit.RecordNames;
-import io.craton.hsm.audit.Recorder;
 import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
@@ -77,7 +77,7 @@ public final class Fixture implements NodeAccess, AutoCloseable {
     /** Audits what the routes do on tokens from now on. */
     public void auditIn(MemoryTrail trail) {
         served = new AuditedHsm(
-                hsm, new Recorder(trail, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> "", true)));
+                hsm, new Recorder(trail, Clock.systemUTC(), KeyUseAuditMode.BATCHED, new RecordNames(_ -> "", true)));
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.craton.hsm.raft.LeadershipListener;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.journal.RecoveryTimes;
-import io.craton.hsm.raft.storage.Founding;
+import io.craton.hsm.raft.storage.BootstrapMarker;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -47,7 +47,7 @@ final class BenchNode {
         }
         RenewableTls tls = TestAuthority.tls(TestAuthority.files(directory, "ca", self));
         if (!Files.exists(directory.resolve(self))) {
-            Founding.order(directory.resolve(self));
+            BootstrapMarker.create(directory.resolve(self));
         }
         try (RaftNode node = RaftNode.start(new RaftSettings("bench", self, peers, 1, directory.resolve(self), tls));
                 BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII))) {

@@ -14,7 +14,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.SearchTerms;
+import io.craton.hsm.core.object.SearchDigests;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.StoredObject;
@@ -113,7 +113,7 @@ record BackedUpObjects(
                         return material.seal(keeper(saved), SealContext.of(slot, saved.uid(), true));
                     }
                 }),
-                SearchTerms.of(stored, saved.isPrivate() ? blind : LongUnaryOperator.identity()));
+                SearchDigests.of(stored, saved.isPrivate() ? blind : LongUnaryOperator.identity()));
     }
 
     private KeyMaterial opened(StoredObject saved, SealedMaterial blob) {

@@ -9,7 +9,7 @@ import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.replica.RaftNode;
 import io.craton.hsm.raft.storage.DamagedException;
-import io.craton.hsm.raft.storage.Refounding.Position;
+import io.craton.hsm.raft.storage.ForcedNewCluster.Position;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

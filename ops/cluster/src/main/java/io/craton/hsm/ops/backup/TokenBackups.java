@@ -2,7 +2,7 @@ package io.craton.hsm.ops.backup;
 
 import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.message.WireLimits;
-import io.craton.hsm.actors.token.WholeTokens;
+import io.craton.hsm.actors.token.TokenBackupAccess;
 import io.craton.hsm.core.codec.Check;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.codec.RestoreRecords;
@@ -57,7 +57,7 @@ import java.util.function.UnaryOperator;
  * @param pinIterations for the PINs of a restored token
  */
 public record TokenBackups(
-        WholeTokens tokens,
+        TokenBackupAccess tokens,
         CryptoModule crypto,
         KeyCustodian custodian,
         ClusterKey clusterKey,
@@ -90,7 +90,7 @@ public record TokenBackups(
         }
     }
 
-    /** See {@link WholeTokens#read}. */
+    /** See {@link TokenBackupAccess#read}. */
     public Outcome<Source> read(SlotId slot, ApplicationId user, long deadlineNanos) {
         return tokens.read(slot, user, deadlineNanos).flatMap(this::open);
     }
@@ -245,12 +245,12 @@ public record TokenBackups(
     }
 
     private static final class Steps {
-        private final WholeTokens tokens;
+        private final TokenBackupAccess tokens;
         private final Target target;
         private final ObjectHandle following;
         private Outcome<Outcome.Unit> last = Outcome.OK;
 
-        Steps(WholeTokens tokens, Target target, ObjectHandle following) {
+        Steps(TokenBackupAccess tokens, Target target, ObjectHandle following) {
             this.tokens = tokens;
             this.target = target;
             this.following = following;

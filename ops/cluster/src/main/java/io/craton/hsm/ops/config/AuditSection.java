@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.config;
 
-import io.craton.hsm.audit.KeyUses;
+import io.craton.hsm.audit.KeyUseAuditMode;
 import io.craton.hsm.audit.RetentionPolicy;
 import io.craton.hsm.audit.RetentionPolicy.WhenFull;
 import io.craton.hsm.ops.config.NodeConfiguration.Audit;
@@ -53,13 +53,13 @@ final class AuditSection {
                 section.flag("keep-unconfirmed", false));
     }
 
-    private static KeyUses keyUses(Section section) {
+    private static KeyUseAuditMode keyUses(Section section) {
         boolean wait = section.word("durability", List.of("batched", BEFORE_REPLY), "batched")
                 .equals(BEFORE_REPLY);
         if (!section.flag("key-uses", true)) {
-            return wait ? KeyUses.LEFT_OUT_CHANGES_BEFORE_REPLY : KeyUses.LEFT_OUT;
+            return wait ? KeyUseAuditMode.LEFT_OUT_CHANGES_BEFORE_REPLY : KeyUseAuditMode.LEFT_OUT;
         }
-        return wait ? KeyUses.BEFORE_REPLY : KeyUses.BATCHED;
+        return wait ? KeyUseAuditMode.BEFORE_REPLY : KeyUseAuditMode.BATCHED;
     }
 
     private static Optional<HttpReceiver> receiver(Section section, String key) {

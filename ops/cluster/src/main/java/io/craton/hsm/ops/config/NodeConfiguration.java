@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.config;
 
 import io.craton.hsm.actors.message.MinorityPolicy;
-import io.craton.hsm.audit.KeyUses;
+import io.craton.hsm.audit.KeyUseAuditMode;
 import io.craton.hsm.audit.RetentionPolicy;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SecondFactorPolicy;
@@ -9,7 +9,7 @@ import io.craton.hsm.auth.application.ApplicationLimits;
 import io.craton.hsm.auth.ldap.LdapSettings;
 import io.craton.hsm.auth.oidc.OidcSettings;
 import io.craton.hsm.auth.settings.ApprovalRules;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.secret.PasswordVerifier;
@@ -270,7 +270,7 @@ public record NodeConfiguration(
      * @param witness an HTTP endpoint to publish checkpoints to
      */
     public record Audit(
-            KeyUses keyUses,
+            KeyUseAuditMode keyUses,
             boolean keyLabels,
             RetentionPolicy retention,
             Optional<Syslog> syslog,
@@ -300,7 +300,7 @@ public record NodeConfiguration(
      * @param certificatesNeedCode whether the code is also required with a client certificate
      */
     public record SignIn(
-            SessionTerms terms,
+            SessionTimeouts terms,
             SecondFactorPolicy secondFactor,
             boolean certificatesNeedCode,
             List<Directory> directories,

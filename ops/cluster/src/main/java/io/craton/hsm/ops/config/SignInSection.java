@@ -8,7 +8,7 @@ import io.craton.hsm.auth.ldap.LdapSettings.People;
 import io.craton.hsm.auth.ldap.LdapSettings.Security;
 import io.craton.hsm.auth.ldap.LdapSettings.Server;
 import io.craton.hsm.auth.state.BreakGlass;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.ops.config.NodeConfiguration.Directory;
 import io.craton.hsm.ops.config.NodeConfiguration.OpenId;
 import io.craton.hsm.ops.config.NodeConfiguration.SignIn;
@@ -29,7 +29,7 @@ final class SignInSection {
     private SignInSection() {}
 
     static SignIn read(Section section) {
-        SessionTerms terms = terms(section);
+        SessionTimeouts terms = terms(section);
         SecondFactorPolicy policy = section.has("second-factor")
                 ? new SecondFactorPolicy(
                         RoleLists.roles(section, "second-factor", section.strings("second-factor", "a list of roles")))
@@ -80,16 +80,16 @@ final class SignInSection {
         return name;
     }
 
-    private static SessionTerms terms(Section section) {
+    private static SessionTimeouts terms(Section section) {
         int idle = section.integer("idle-minutes", 2, 720, 15);
         int absolute = section.integer("absolute-minutes", 2, 1_440, 480);
         if (absolute < idle) {
             section.refuse("absolute-minutes", "expected at least idle-minutes (" + idle + ")");
-            return SessionTerms.DEFAULT;
+            return SessionTimeouts.DEFAULT;
         }
         return idle == 0 || absolute == 0
-                ? SessionTerms.DEFAULT
-                : new SessionTerms(
+                ? SessionTimeouts.DEFAULT
+                : new SessionTimeouts(
                         Duration.ofMinutes(idle).toMillis(),
                         Duration.ofMinutes(absolute).toMillis());
     }

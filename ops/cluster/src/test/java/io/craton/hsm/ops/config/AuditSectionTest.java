@@ -3,7 +3,7 @@ package io.craton.hsm.ops.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.craton.hsm.audit.KeyUses;
+import io.craton.hsm.audit.KeyUseAuditMode;
 import io.craton.hsm.audit.RetentionPolicy;
 import io.craton.hsm.audit.RetentionPolicy.WhenFull;
 import io.craton.hsm.ops.config.NodeConfiguration.Audit;
@@ -33,7 +33,7 @@ class AuditSectionTest {
     void forwardsNothingAndBoundsTheLogByDefault() throws Exception {
         assertThat(files.load().audit())
                 .isEqualTo(new Audit(
-                        KeyUses.BATCHED,
+                        KeyUseAuditMode.BATCHED,
                         true,
                         new RetentionPolicy(RetentionPolicy.AUTOMATIC, WhenFull.ALERT_AND_DELETE, false),
                         Optional.empty(),
@@ -44,7 +44,7 @@ class AuditSectionTest {
 
     @ParameterizedTest
     @CsvSource({"durability, batched, BATCHED", "durability, before-reply, BEFORE_REPLY", "key-uses, false, LEFT_OUT"})
-    void readsTheSettingsForKeyUseRecords(String key, String value, KeyUses expected) throws Exception {
+    void readsTheSettingsForKeyUseRecords(String key, String value, KeyUseAuditMode expected) throws Exception {
         assertThat(files.with("audit." + key, value).load().audit().keyUses()).isEqualTo(expected);
     }
 
@@ -52,7 +52,7 @@ class AuditSectionTest {
     void keepsTheDurabilityWhenKeyUsesAreLeftOut() throws Exception {
         NodeFiles both = files.with("audit.durability", "before-reply").with("audit.key-uses", "false");
 
-        assertThat(both.load().audit().keyUses()).isEqualTo(KeyUses.LEFT_OUT_CHANGES_BEFORE_REPLY);
+        assertThat(both.load().audit().keyUses()).isEqualTo(KeyUseAuditMode.LEFT_OUT_CHANGES_BEFORE_REPLY);
     }
 
     @Test

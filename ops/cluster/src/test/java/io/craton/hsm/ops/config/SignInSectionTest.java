@@ -7,7 +7,7 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.ldap.LdapSettings;
 import io.craton.hsm.auth.oidc.OidcSettings;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,7 +50,7 @@ class SignInSectionTest {
     @Test
     void requiresACodeForAllWritingRolesByDefault() throws ConfigurationException {
         NodeConfiguration.SignIn signIn = files.load().signIn();
-        assertThat(signIn.terms()).isEqualTo(SessionTerms.DEFAULT);
+        assertThat(signIn.terms()).isEqualTo(SessionTimeouts.DEFAULT);
         assertThat(signIn.secondFactor()).isEqualTo(SecondFactorPolicy.DEFAULT);
         assertThat(signIn.directories()).isEmpty();
     }

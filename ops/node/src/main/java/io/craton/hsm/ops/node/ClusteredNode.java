@@ -9,7 +9,9 @@ import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.actors.view.OperationUse;
-import io.craton.hsm.auth.signin.OperatorRegister;
+import io.craton.hsm.audit.AuditLogService;
+import io.craton.hsm.audit.DiskReserve;
+import io.craton.hsm.auth.signin.OperatorAdministration;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
@@ -36,8 +38,6 @@ import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.ApprovalService;
-import io.craton.hsm.audit.AuditLogService;
-import io.craton.hsm.audit.DiskReserve;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.backup.TokenBackups;
 import io.craton.hsm.ops.config.NodeConfiguration;
@@ -348,7 +348,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
             if (configuration
                     .admin()
                     .flatMap(admin -> admin.operators().breakGlass())
-                    .filter(new OperatorRegister(parts.operators(), TimeOfDay.CLOCK)::createBreakGlass)
+                    .filter(new OperatorAdministration(parts.operators(), TimeOfDay.CLOCK)::createBreakGlass)
                     .isPresent()) {
                 LOG.info("created the break-glass account");
             }

@@ -16,9 +16,9 @@ import io.craton.hsm.ops.node.restore.LaterChanges;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.RaftStartException;
-import io.craton.hsm.raft.storage.Founding;
-import io.craton.hsm.raft.storage.Refounding;
-import io.craton.hsm.raft.storage.Refounding.Position;
+import io.craton.hsm.raft.storage.BootstrapMarker;
+import io.craton.hsm.raft.storage.ForcedNewCluster;
+import io.craton.hsm.raft.storage.ForcedNewCluster.Position;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +78,7 @@ public final class DisasterRecovery {
                         + previousData + "; to recover from that data again, move " + raft + " away");
             }
             Directories.delete(draft);
-            List<Position> positions = Refounding.fromReplica(source, into(draft));
+            List<Position> positions = ForcedNewCluster.fromReplica(source, into(draft));
             if (apply) {
                 new MemberFile(configuration.node().dataDirectory()).delete();
                 if (source.equals(raft)) {
@@ -138,7 +138,7 @@ public final class DisasterRecovery {
         Path unpacked = raft.resolveSibling("backup.unpacked");
         try (DataDirectory _ = DataDirectory.open(configuration.node().dataDirectory());
                 ClusterKey key = keyFile.load(configuration)) {
-            if (!Founding.hasNoData(raft)) {
+            if (!BootstrapMarker.hasNoData(raft)) {
                 throw new NodeStartException(
                         raft
                                 + " already exists: a backup can only be restored on a node without data. If this node's data is no longer usable, rename that directory and keep it");
@@ -183,7 +183,7 @@ public final class DisasterRecovery {
             throw new NodeStartException("the backup is from a cluster in approved mode; set crypto.profile = fips");
         }
         progress.begin("Loading", backup.toFile().length());
-        Refounding.fromSnapshots(unpacked, into(directory));
+        ForcedNewCluster.fromSnapshots(unpacked, into(directory));
         return manifest;
     }
 

@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.audit.KeyUseAuditMode;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.formats.file.PrivateFile;
-import io.craton.hsm.audit.KeyUses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,11 +23,11 @@ final class KeyUsesMarker {
 
     /** Details for the record of this start. */
     List<Act.Detail> details() {
-        return existed ? List.of(Act.detail("key_uses_before", KeyUses.LEFT_OUT)) : List.of();
+        return existed ? List.of(Act.detail("key_uses_before", KeyUseAuditMode.LEFT_OUT)) : List.of();
     }
 
     /** Call after that record is on disk, and before the node serves applications. */
-    void update(KeyUses keyUses) throws IOException {
+    void update(KeyUseAuditMode keyUses) throws IOException {
         if (keyUses.areRecorded()) {
             Files.deleteIfExists(file);
         } else if (!existed) {

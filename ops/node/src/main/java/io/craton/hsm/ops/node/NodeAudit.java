@@ -1,6 +1,18 @@
 package io.craton.hsm.ops.node;
 
 import io.craton.hsm.actors.agreed.AgreedState;
+import io.craton.hsm.audit.AuditLog;
+import io.craton.hsm.audit.AuditProblem;
+import io.craton.hsm.audit.AuditTreeUpdater;
+import io.craton.hsm.audit.AuditedHsm;
+import io.craton.hsm.audit.ClusterLogs;
+import io.craton.hsm.audit.ExportProgress;
+import io.craton.hsm.audit.LogReplacement;
+import io.craton.hsm.audit.NameCachingHsm;
+import io.craton.hsm.audit.OperatorTrail;
+import io.craton.hsm.audit.RecordNames;
+import io.craton.hsm.audit.Recorder;
+import io.craton.hsm.audit.Retention;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
@@ -19,18 +31,6 @@ import io.craton.hsm.formats.log.AuditFiles;
 import io.craton.hsm.formats.log.AuditLogException;
 import io.craton.hsm.formats.query.LocalLog;
 import io.craton.hsm.formats.query.ProcessNames;
-import io.craton.hsm.audit.AuditLog;
-import io.craton.hsm.audit.AuditProblem;
-import io.craton.hsm.audit.AuditTreeUpdater;
-import io.craton.hsm.audit.AuditedHsm;
-import io.craton.hsm.audit.ClusterLogs;
-import io.craton.hsm.audit.Exports;
-import io.craton.hsm.audit.LogReplacement;
-import io.craton.hsm.audit.NameTracker;
-import io.craton.hsm.audit.OperatorTrail;
-import io.craton.hsm.audit.RecordNames;
-import io.craton.hsm.audit.Recorder;
-import io.craton.hsm.audit.Retention;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
@@ -59,7 +59,7 @@ final class NodeAudit implements AutoCloseable {
     private final AuditLog log;
     private final AuditTreeUpdater tree;
     private final AuditFiles files;
-    private final Exports exports;
+    private final ExportProgress exports;
     private final Retention retention;
     private final AuditReceivers receivers;
     private final Clock clock;
@@ -76,7 +76,7 @@ final class NodeAudit implements AutoCloseable {
             Thread.ofPlatform().daemon().name("craton-audit-keeping").factory());
 
     /** Null until the node serves. */
-    private volatile @Nullable NameTracker latestTracker;
+    private volatile @Nullable NameCachingHsm latestTracker;
 
     /** The error message of the last step; empty if it succeeded. */
     private String failure = "";
@@ -85,7 +85,7 @@ final class NodeAudit implements AutoCloseable {
             AuditLog log,
             AuditTreeUpdater tree,
             AuditFiles files,
-            Exports exports,
+            ExportProgress exports,
             Retention retention,
             AuditReceivers receivers,
             Clock clock,
@@ -135,7 +135,7 @@ final class NodeAudit implements AutoCloseable {
                     log,
                     tree,
                     tree.files(directory, log),
-                    Exports.open(directory),
+                    ExportProgress.open(directory),
                     new Retention(directory, log, clock, configuration.audit().retention()),
                     started.add(AuditReceivers.start(configuration, directory, log, tree::published)),
                     clock,
@@ -259,7 +259,7 @@ final class NodeAudit implements AutoCloseable {
     }
 
     /** Tracks how much of this log has been exported. */
-    Exports exports() {
+    ExportProgress exports() {
         return exports;
     }
 
@@ -274,7 +274,7 @@ final class NodeAudit implements AutoCloseable {
 
     /** Wraps {@code service} so that application requests are audited. */
     HsmService of(HsmService service) {
-        NameTracker tracker = new NameTracker(service, processes);
+        NameCachingHsm tracker = new NameCachingHsm(service, processes);
         latestTracker = tracker;
         return new AuditedHsm(tracker, recorder);
     }
@@ -285,12 +285,12 @@ final class NodeAudit implements AutoCloseable {
     }
 
     private String token(SlotId slot) {
-        NameTracker tracker = latestTracker;
+        NameCachingHsm tracker = latestTracker;
         return tracker == null ? "" : tracker.token(slot);
     }
 
     private String currentToken(SlotId slot) {
-        NameTracker tracker = latestTracker;
+        NameCachingHsm tracker = latestTracker;
         return tracker == null ? "" : tracker.currentToken(slot);
     }
 

@@ -20,8 +20,9 @@ import io.craton.hsm.actors.system.NodeSystemSettings;
 import io.craton.hsm.actors.system.Roster;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.actors.view.OperationUse;
+import io.craton.hsm.audit.AuditTreeUpdater;
 import io.craton.hsm.auth.certificate.UsedCertificates;
-import io.craton.hsm.auth.signin.OperatorRegister;
+import io.craton.hsm.auth.signin.OperatorAdministration;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
@@ -41,6 +42,7 @@ import io.craton.hsm.gateway.GatewayStartException;
 import io.craton.hsm.gateway.NetworkSettings;
 import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.kms.KmsListener;
+import io.craton.hsm.listener.HttpsConnector;
 import io.craton.hsm.ops.admin.NodeCertificates;
 import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.alerts.SharedAlerts;
@@ -48,7 +50,6 @@ import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.attest.AgreedAttestation;
-import io.craton.hsm.audit.AuditTreeUpdater;
 import io.craton.hsm.ops.backup.BackupRuns;
 import io.craton.hsm.ops.backup.BackupSchedule;
 import io.craton.hsm.ops.backup.BackupScheduler;
@@ -57,7 +58,6 @@ import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.FormerKeyRemoval;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
-import io.craton.hsm.listener.HttpsConnector;
 import io.craton.hsm.ops.members.MemberKeyService;
 import io.craton.hsm.ops.members.MembershipEvent;
 import io.craton.hsm.ops.members.PendingMembers;
@@ -290,7 +290,7 @@ final class ServingParts implements AutoCloseable {
                             audited,
                             applications,
                             foundation.operatorSettings(),
-                            new OperatorRegister(operators, TimeOfDay.CLOCK),
+                            new OperatorAdministration(operators, TimeOfDay.CLOCK),
                             audit.operators())
                     .repeatAll(DisasterRecovery.raftDirectory(configuration));
             ServingParts parts = new ServingParts(

@@ -2,8 +2,8 @@ package io.craton.hsm.ops.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.audit.KeyUseAuditMode;
 import io.craton.hsm.core.audit.Act;
-import io.craton.hsm.audit.KeyUses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KeyUsesMarkerTest {
-    private static List<Act.Detail> start(Path data, KeyUses keyUses) throws IOException {
+    private static List<Act.Detail> start(Path data, KeyUseAuditMode keyUses) throws IOException {
         KeyUsesMarker marker = new KeyUsesMarker(data);
         marker.update(keyUses);
         return marker.details();
@@ -19,8 +19,9 @@ class KeyUsesMarkerTest {
 
     @Test
     void aStartSaysIfThePreviousRunLeftOutKeyUses(@TempDir Path data) throws IOException {
-        assertThat(start(data, KeyUses.LEFT_OUT)).isEmpty();
-        assertThat(start(data, KeyUses.BATCHED)).containsExactly(Act.detail("key_uses_before", KeyUses.LEFT_OUT));
-        assertThat(start(data, KeyUses.BATCHED)).isEmpty();
+        assertThat(start(data, KeyUseAuditMode.LEFT_OUT)).isEmpty();
+        assertThat(start(data, KeyUseAuditMode.BATCHED))
+                .containsExactly(Act.detail("key_uses_before", KeyUseAuditMode.LEFT_OUT));
+        assertThat(start(data, KeyUseAuditMode.BATCHED)).isEmpty();
     }
 }

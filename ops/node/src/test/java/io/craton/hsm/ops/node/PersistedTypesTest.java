@@ -3,7 +3,7 @@ package io.craton.hsm.ops.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.agreed.AgreedKind;
-import io.craton.hsm.actors.downing.Hold;
+import io.craton.hsm.actors.downing.DowningLease;
 import io.craton.hsm.actors.downing.LeaseSetup;
 import io.craton.hsm.actors.journal.AgreedSnapshot;
 import io.craton.hsm.actors.journal.PersistedType;
@@ -70,7 +70,7 @@ class PersistedTypesTest {
             new ClientCertificateService.Added(UsedCertificates.NONE),
             new MemberKeyService.Replaced(MemberKeys.NONE),
             new NodeHeaps.Changed(NodeHeaps.NONE),
-            new Hold("lease", "n1", 1),
+            new DowningLease("lease", "n1", 1),
             new AuditTreeEvent.Renewed("n1"),
             new ApprovalEvent.Forgotten(List.of()));
 

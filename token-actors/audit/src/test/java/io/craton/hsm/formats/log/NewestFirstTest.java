@@ -2,12 +2,12 @@ package io.craton.hsm.formats.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.audit.AuditLog;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.formats.record.AuditRecord;
-import io.craton.hsm.audit.AuditLog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,7 +41,7 @@ class NewestFirstTest {
             }
         }
         files.compress(files.list().subList(0, files.list().size() - 1));
-        assertThat(files.list().getLast().toFile().length()).isGreaterThan(NewestFirst.STEP_BYTES);
+        assertThat(files.list().getLast().toFile().length()).isGreaterThan(BackwardLogReader.STEP_BYTES);
     }
 
     /** One record per second; every tenth is different. */

@@ -24,7 +24,7 @@ import org.apache.pekko.coordination.lease.javadsl.Lease;
  */
 public final class AgreedLease extends Lease {
     private final LeaseSettings settings;
-    private final CompletableFuture<AgreedState<DowningLeases, Hold>> holds;
+    private final CompletableFuture<AgreedState<DowningLeases, DowningLease>> holds;
     private final Duration timeout;
     private final Duration lasts;
     private final Clock clock = TimeOfDay.CLOCK;
@@ -53,7 +53,7 @@ public final class AgreedLease extends Lease {
         return inBackground(() -> {
             long asked = System.nanoTime();
             long now = clock.millis();
-            Hold mine = new Hold(settings.leaseName(), settings.ownerName(), now + lasts.toMillis());
+            DowningLease mine = new DowningLease(settings.leaseName(), settings.ownerName(), now + lasts.toMillis());
             boolean isMine = change(state -> state.isFreeFor(mine.owner(), mine.lease(), now)
                     ? new Change<>(List.of(mine), true)
                     : new Change<>(List.of(), false));
@@ -81,9 +81,9 @@ public final class AgreedLease extends Lease {
     @Override
     public CompletionStage<Boolean> release() {
         heldUntilNanos = System.nanoTime();
-        Hold over = new Hold(settings.leaseName(), settings.ownerName(), 0);
+        DowningLease over = new DowningLease(settings.leaseName(), settings.ownerName(), 0);
         return inBackground(() -> change(state -> {
-            Hold latest = state.latest().get(over.lease());
+            DowningLease latest = state.latest().get(over.lease());
             boolean isMine = latest != null && latest.owner().equals(over.owner()) && !latest.equals(over);
             return new Change<>(isMine ? List.of(over) : List.of(), true);
         }));
@@ -94,7 +94,7 @@ public final class AgreedLease extends Lease {
         return System.nanoTime() - heldUntilNanos < 0;
     }
 
-    private boolean change(Function<DowningLeases, Change<Hold, Boolean>> decide) throws Exception {
+    private boolean change(Function<DowningLeases, Change<DowningLease, Boolean>> decide) throws Exception {
         return holds.get(timeout.toMillis(), TimeUnit.MILLISECONDS).change(timeout, decide);
     }
 

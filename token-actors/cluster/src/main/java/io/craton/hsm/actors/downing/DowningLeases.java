@@ -11,8 +11,8 @@ import java.util.TreeMap;
  *
  * @param latest the latest hold of each lease, by lease name
  */
-public record DowningLeases(SortedMap<String, Hold> latest) {
-    public static final AgreedKind<DowningLeases, Hold> KIND = new AgreedKind<>(
+public record DowningLeases(SortedMap<String, DowningLease> latest) {
+    public static final AgreedKind<DowningLeases, DowningLease> KIND = new AgreedKind<>(
             4,
             "actor-leases",
             new DowningLeases(new TreeMap<>()),
@@ -20,21 +20,24 @@ public record DowningLeases(SortedMap<String, Hold> latest) {
             new PersistedType<>(
                     "actor-leases.state", DowningLeases.class, DowningLeasesCodec::encode, DowningLeasesCodec::decode),
             new PersistedType<>(
-                    "actor-leases.event", Hold.class, DowningLeasesCodec::encodeHold, DowningLeasesCodec::decodeHold));
+                    "actor-leases.event",
+                    DowningLease.class,
+                    DowningLeasesCodec::encodeHold,
+                    DowningLeasesCodec::decodeHold));
 
     public DowningLeases {
         latest = Collections.unmodifiableSortedMap(new TreeMap<>(latest));
     }
 
-    DowningLeases after(Hold hold) {
-        SortedMap<String, Hold> next = new TreeMap<>(latest);
+    DowningLeases after(DowningLease hold) {
+        SortedMap<String, DowningLease> next = new TreeMap<>(latest);
         next.put(hold.lease(), hold);
         return new DowningLeases(next);
     }
 
     /** Whether {@code owner} may acquire the lease: no other owner holds it, or the hold has expired. */
     boolean isFreeFor(String owner, String lease, long nowMillis) {
-        Hold hold = latest.get(lease);
+        DowningLease hold = latest.get(lease);
         return hold == null || hold.owner().equals(owner) || hold.untilMillis() <= nowMillis;
     }
 }

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The persisted form of {@link DowningLeases} and {@link Hold}: a version byte; for the state, the number of holds; for
+ * The persisted form of {@link DowningLeases} and {@link DowningLease}: a version byte; for the state, the number of holds; for
  * each hold, the lease and owner names (two-byte length, modified UTF-8) and the expiry time (8 bytes). Equal values
  * have equal encodings. Any other input throws {@link CorruptRecordException}. Stateless.
  */
@@ -23,18 +23,18 @@ final class DowningLeasesCodec {
 
     private DowningLeasesCodec() {}
 
-    static byte[] encodeHold(Hold hold) {
+    static byte[] encodeHold(DowningLease hold) {
         return SmallRecord.write(VERSION, out -> write(out, hold));
     }
 
-    static Hold decodeHold(byte[] bytes) {
+    static DowningLease decodeHold(byte[] bytes) {
         return SmallRecord.read(WHAT, VERSION, bytes, DowningLeasesCodec::readHold);
     }
 
     static byte[] encode(DowningLeases holds) {
         return SmallRecord.write(VERSION, out -> {
             out.writeByte(holds.latest().size());
-            for (Hold hold : holds.latest().values()) {
+            for (DowningLease hold : holds.latest().values()) {
                 write(out, hold);
             }
         });
@@ -44,9 +44,9 @@ final class DowningLeasesCodec {
         return SmallRecord.read(WHAT, VERSION, bytes, in -> {
             int count = in.readUnsignedByte();
             Check.that(count <= MAX_HOLDS, WHAT + ": too many");
-            SortedMap<String, Hold> latest = new TreeMap<>();
+            SortedMap<String, DowningLease> latest = new TreeMap<>();
             for (int i = 0; i < count; i++) {
-                Hold hold = readHold(in);
+                DowningLease hold = readHold(in);
                 Check.that(
                         latest.isEmpty() || latest.lastKey().compareTo(hold.lease()) < 0,
                         WHAT + ": names out of order");
@@ -56,13 +56,13 @@ final class DowningLeasesCodec {
         });
     }
 
-    private static void write(DataOutputStream out, Hold hold) throws IOException {
+    private static void write(DataOutputStream out, DowningLease hold) throws IOException {
         out.writeUTF(hold.lease());
         out.writeUTF(hold.owner());
         out.writeLong(hold.untilMillis());
     }
 
-    private static Hold readHold(DataInputStream in) throws IOException {
-        return new Hold(in.readUTF(), in.readUTF(), in.readLong());
+    private static DowningLease readHold(DataInputStream in) throws IOException {
+        return new DowningLease(in.readUTF(), in.readUTF(), in.readLong());
     }
 }

@@ -3,7 +3,7 @@ package io.craton.hsm.actors.edge;
 import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.device.Devices;
 import io.craton.hsm.actors.edge.object.KeyEncapsulation;
-import io.craton.hsm.actors.edge.object.KeyMaker;
+import io.craton.hsm.actors.edge.object.KeyMaterialFactory;
 import io.craton.hsm.actors.edge.object.KeyPairFactory;
 import io.craton.hsm.actors.edge.object.KeyRequestHandler;
 import io.craton.hsm.actors.edge.object.KeyTransport;
@@ -189,7 +189,7 @@ public final class Edge implements AutoCloseable {
                 applications,
                 consensus.self());
         Custodians custodians = new Custodians(registry, custodian, dispatcher, devices);
-        KeyMaker maker = new KeyMaker(client, registry, custodians);
+        KeyMaterialFactory maker = new KeyMaterialFactory(client, registry, custodians);
         OperationMeter meter = new OperationMeter();
         KeyLoans loans = new KeyLoans(client, sessions, access, crypto, custodians, transit);
         DataPlane data = new DataPlane(

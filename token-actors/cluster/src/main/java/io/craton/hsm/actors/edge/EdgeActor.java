@@ -10,7 +10,7 @@ import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.actors.session.SessionMessage;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.Invalidation;
-import io.craton.hsm.core.lease.LeaseTerms;
+import io.craton.hsm.core.lease.LeaseDurations;
 import io.craton.hsm.core.residency.ResidencyMachine.Event;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -31,7 +31,7 @@ final class EdgeActor extends AbstractBehavior<EdgeMessage> {
 
     static Behavior<EdgeMessage> create(EdgeWiring wiring) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            timers.startTimerWithFixedDelay(EdgeMessage.Renew.RENEW, LeaseTerms.RENEWAL);
+            timers.startTimerWithFixedDelay(EdgeMessage.Renew.RENEW, LeaseDurations.RENEWAL);
             return new EdgeActor(context, wiring);
         }));
     }

@@ -1,7 +1,7 @@
 package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.edge.object.KeyEncapsulation;
-import io.craton.hsm.actors.edge.object.KeyMaker;
+import io.craton.hsm.actors.edge.object.KeyMaterialFactory;
 import io.craton.hsm.actors.edge.object.KeyPairFactory;
 import io.craton.hsm.actors.edge.object.KeyRequestHandler;
 import io.craton.hsm.actors.edge.object.KeyTransport;
@@ -58,7 +58,7 @@ final class EdgeService implements HsmService {
     private final CryptoModule crypto;
     private final Custodians custodians;
     private final ReplicaObjects replica;
-    private final KeyMaker maker;
+    private final KeyMaterialFactory maker;
     private final ClusterKey clusterKey;
     private final SessionRegistry registry;
     private final SessionService sessions;
@@ -82,7 +82,7 @@ final class EdgeService implements HsmService {
             CryptoModule crypto,
             Custodians custodians,
             ReplicaObjects replica,
-            KeyMaker maker,
+            KeyMaterialFactory maker,
             ClusterKey clusterKey,
             SessionRegistry registry,
             SessionService sessions,

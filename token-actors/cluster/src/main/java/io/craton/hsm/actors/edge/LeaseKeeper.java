@@ -7,7 +7,7 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.lease.LeaseTerms;
+import io.craton.hsm.core.lease.LeaseDurations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ final class LeaseKeeper {
         this.incarnation = incarnation;
     }
 
-    /** Call every {@link LeaseTerms#RENEWAL}. */
+    /** Call every {@link LeaseDurations#RENEWAL}. */
     void renewOrRelease() {
         if (closed) {
             return;
@@ -59,7 +59,7 @@ final class LeaseKeeper {
                 renew(token);
             } else if (token.isLeased()) {
                 EdgeToken.Grant grant = token.giveBack();
-                var _ = giveBack(token.slot(), grant.term(), grant.number(), LeaseTerms.RENEWAL);
+                var _ = giveBack(token.slot(), grant.term(), grant.number(), LeaseDurations.RENEWAL);
             }
         }
     }
@@ -71,7 +71,7 @@ final class LeaseKeeper {
             return;
         }
         long asked = System.nanoTime();
-        var _ = ask(token, LeaseTerms.DURATION).whenComplete((reply, failure) -> {
+        var _ = ask(token, LeaseDurations.DURATION).whenComplete((reply, failure) -> {
             pending.release();
             if (reply instanceof Outcome.Done<TokenReply.Renewed>(var renewed)) {
                 token.renewed(renewed, asked);

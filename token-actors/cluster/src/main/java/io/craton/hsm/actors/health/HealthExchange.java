@@ -61,7 +61,7 @@ public final class HealthExchange {
     }
 
     public void send(HealthReport report) {
-        boolean isPadded = sent.incrementAndGet() % PADDED_EVERY == 0 || report.showsNewTrouble();
+        boolean isPadded = sent.incrementAndGet() % PADDED_EVERY == 0 || report.hasNewProblem();
         Envelope envelope = new Envelope(report, isPadded ? PADDING : Octets.EMPTY);
         peers().forEach(node -> others.apply(node).tell(envelope));
     }

@@ -70,7 +70,7 @@ public sealed interface TokenReply extends ClusterMessage {
     /** A page of positions, as in {@code FoundObjects}. A page shorter than requested is the last. */
     record Found(List<ObjectHandle> objects) implements Matches {}
 
-    /** Like {@link Found}, with the terms on which the node may use and cache the handles. */
+    /** Like {@link Found}, with the conditions under which the node may use and cache the handles. */
     record LeasedSearch(List<ObjectHandle> objects, SearchGrant grant) implements SearchReply {}
 
     /** The positions that one step of a long search has found. The next step begins after the handle {@code reached}. */

@@ -10,7 +10,7 @@ import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenState;
-import io.craton.hsm.core.token.Unattended;
+import io.craton.hsm.core.token.UnattendedState;
 import io.craton.hsm.crypto.custody.KeyMaterial;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
@@ -48,7 +48,7 @@ public final class Resealer {
     }
 
     private Optional<Octets> formerUnattendedKey(TokenState state) {
-        return state.unattended().map(Unattended::dataKey).filter(loginKeys::isFormer);
+        return state.unattended().map(UnattendedState::dataKey).filter(loginKeys::isFormer);
     }
 
     /** The number of objects and receipt keys under a former key. */

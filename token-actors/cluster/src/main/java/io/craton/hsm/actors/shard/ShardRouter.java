@@ -72,7 +72,7 @@ public final class ShardRouter<T extends ClusterMessage> implements AutoCloseabl
     }
 
     /** Like {@link #ask}, for background requests: keeps trying until the deadline even without a majority. */
-    public <R> CompletionStage<R> askPatiently(
+    public <R> CompletionStage<R> askInBackground(
             int group, int slot, Function<ActorRef<R>, T> message, long deadlineNanos) {
         return begin(group, slot, message, deadlineNanos, true);
     }

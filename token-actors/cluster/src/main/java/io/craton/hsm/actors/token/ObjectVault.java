@@ -7,7 +7,7 @@ import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.SearchTerms;
+import io.craton.hsm.core.object.SearchDigests;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.NewObject;
@@ -18,7 +18,7 @@ import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenKeys;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
-import io.craton.hsm.core.token.Unattended;
+import io.craton.hsm.core.token.UnattendedState;
 import io.craton.hsm.crypto.custody.KeyMaterial;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.DataKey;
@@ -181,7 +181,7 @@ final class ObjectVault implements AutoCloseable {
 
     /** The object must be readable. */
     private Octets terms(StoredObject object, Attributes attributes) {
-        return SearchTerms.of(
+        return SearchDigests.of(
                 attributes, object.isPrivate() ? Objects.requireNonNull(dataKey)::blind : LongUnaryOperator.identity());
     }
 
@@ -214,7 +214,7 @@ final class ObjectVault implements AutoCloseable {
 
     /** Loads or drops the data key to match the state. Dropping it also drops the private attributes opened with it. */
     private void follow(TokenState state) {
-        Optional<Octets> unattended = state.unattended().map(Unattended::dataKey);
+        Optional<Octets> unattended = state.unattended().map(UnattendedState::dataKey);
         Octets wanted = unattended.or(state::loginKey).orElse(null);
         if (wanted == openedFrom) {
             return;

@@ -5,7 +5,7 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.shard.Busy;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.OwnerId;
-import io.craton.hsm.core.leader.Decided;
+import io.craton.hsm.core.leader.ChangeOutcome;
 import io.craton.hsm.core.leader.TokenLeader;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.TokenCommand;
@@ -51,7 +51,7 @@ record PinHost(
 
     /** The sessions that prevent an initialisation may belong to an application whose end is being held back. */
     @Override
-    public void change(TokenCommand command, BiConsumer<TokenState, Decided> next) {
+    public void change(TokenCommand command, BiConsumer<TokenState, ChangeOutcome> next) {
         leader.change(now -> vault.decide(now, command), (state, decided) -> {
             if (decided.decision().equals(Decision.refused(Fault.SESSION_EXISTS))) {
                 searches.afterHeldChanges(() -> leader.change(now -> vault.decide(now, command), next));

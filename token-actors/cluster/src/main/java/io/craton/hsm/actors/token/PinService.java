@@ -10,7 +10,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.leader.Decided;
+import io.craton.hsm.core.leader.ChangeOutcome;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.time.TimeOfDay;
@@ -21,8 +21,8 @@ import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenState;
-import io.craton.hsm.core.token.Unattended;
 import io.craton.hsm.core.token.UnattendedChange;
+import io.craton.hsm.core.token.UnattendedState;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.DataKey;
@@ -64,7 +64,7 @@ final class PinService implements AutoCloseable {
         void askAgain(ActorRef<TokenReply> replyTo);
 
         /** Decides and persists {@code command}, then continues on the actor's thread with the state after it. */
-        void change(TokenCommand command, BiConsumer<TokenState, Decided> next);
+        void change(TokenCommand command, BiConsumer<TokenState, ChangeOutcome> next);
 
         /** Continues on the actor's thread when {@code work} is done, or runs {@code failed} there. */
         <T> void continueWith(CompletionStage<T> work, BiConsumer<TokenState, T> next, Runnable failed);
@@ -274,7 +274,7 @@ final class PinService implements AutoCloseable {
     }
 
     private void logInWithoutPin(TokenState state, TokenMessage.LogInWithoutPin it, Ticket turn) {
-        Optional<Unattended> unattended = state.unattended();
+        Optional<UnattendedState> unattended = state.unattended();
         if (unattended.isEmpty()) {
             // The state machine refuses, and the reply waits for a leadership check.
             requests.finish(it.cause(), turn, new TokenCommand.LogInWithoutPin(it.cause(), it.session(), Octets.EMPTY));

@@ -136,7 +136,7 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
 
     private void offer(TokenMessage.Question<?> request) {
         offered++;
-        if (!leader.offer(Shares.of(request), state -> requests.begin(state, request))) {
+        if (!leader.offer(QueueShares.of(request), state -> requests.begin(state, request))) {
             Busy.tell(request.replyTo());
         }
     }

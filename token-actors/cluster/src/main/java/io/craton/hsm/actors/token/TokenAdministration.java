@@ -24,7 +24,7 @@ import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenState.Identity;
-import io.craton.hsm.core.token.Unattended;
+import io.craton.hsm.core.token.UnattendedState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +99,7 @@ final class TokenAdministration {
         return pin.triesByOwner().isEmpty() ? pin.withLimit(maxFailedLogins) : pin;
     }
 
-    private ApplicationPinStatus status(OwnerId owner, Unattended.ApplicationPin own) {
+    private ApplicationPinStatus status(OwnerId owner, UnattendedState.ApplicationPin own) {
         return new ApplicationPinStatus(
                 owner,
                 own.application(),

@@ -152,7 +152,7 @@ public final class TokenClient {
 
     private void askUntilAnswered(
             SlotId slot, Function<ActorRef<TokenReply>, TokenMessage> message, CompletableFuture<TokenReply> answer) {
-        var _ = router.<TokenReply>askPatiently(
+        var _ = router.<TokenReply>askInBackground(
                         consensus.groupOf(slot), slot.value(), message, System.nanoTime() + ROUND.toNanos())
                 .whenComplete((reply, failure) -> {
                     if (failure == null) {
@@ -264,7 +264,7 @@ public final class TokenClient {
                 deadlineNanos);
     }
 
-    private static <T> T awaitUnless(BooleanSupplier isHopeless, Future<T> future, long deadlineNanos)
+    private static <T> T awaitUnless(BooleanSupplier shouldGiveUp, Future<T> future, long deadlineNanos)
             throws TimeoutException, ExecutionException {
         while (true) {
             long nextPoll = System.nanoTime() + POLL_INTERVAL.toNanos();
@@ -273,7 +273,7 @@ public final class TokenClient {
                 return await(future, isLast ? deadlineNanos : nextPoll);
             } catch (TimeoutException e) {
                 if (isLast
-                        || isHopeless.getAsBoolean()
+                        || shouldGiveUp.getAsBoolean()
                         || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }

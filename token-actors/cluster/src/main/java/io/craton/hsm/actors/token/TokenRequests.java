@@ -9,7 +9,7 @@ import io.craton.hsm.actors.shard.Tenure;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyClock;
-import io.craton.hsm.core.leader.Decided;
+import io.craton.hsm.core.leader.ChangeOutcome;
 import io.craton.hsm.core.leader.Revocations;
 import io.craton.hsm.core.leader.RevokedAccess;
 import io.craton.hsm.core.leader.TokenLeader;
@@ -36,7 +36,7 @@ final class TokenRequests implements AutoCloseable {
     private final TokenReader reader;
     private final ReadHandler reads;
     private final LimitHandler limits;
-    private final Orphans orphans;
+    private final OrphanDetector orphans;
     private final LoginSecretKeeper loginSecret;
     private final TokenResealing resealing;
 
@@ -80,7 +80,7 @@ final class TokenRequests implements AutoCloseable {
                 (events, then) -> leader.change(
                         now -> new Decision.Accepted<>(events.apply(now), Result.NOTHING),
                         (now, _) -> then.accept(now)));
-        this.orphans = new Orphans(tenure.sinceNanos(), environment.runs());
+        this.orphans = new OrphanDetector(tenure.sinceNanos(), environment.runs());
     }
 
     /** Call before any request. */
@@ -160,7 +160,7 @@ final class TokenRequests implements AutoCloseable {
 
     private void restore(TokenMessage.RestoreToken it) {
         orphans.restoreContinued(System.nanoTime());
-        leader.change(now -> WholeTokens.decide(now, it), answering(true, it.replyTo()));
+        leader.change(now -> TokenBackupAccess.decide(now, it), answering(true, it.replyTo()));
     }
 
     private void reserve(TokenMessage.ReserveEncryptions it) {
@@ -224,11 +224,11 @@ final class TokenRequests implements AutoCloseable {
         change(command, (_, _) -> {});
     }
 
-    private void change(TokenCommand command, BiConsumer<TokenState, Decided> next) {
+    private void change(TokenCommand command, BiConsumer<TokenState, ChangeOutcome> next) {
         leader.change(now -> vault.decide(now, command), next);
     }
 
-    private BiConsumer<TokenState, Decided> answering(boolean mayRevoke, ActorRef<TokenReply> replyTo) {
+    private BiConsumer<TokenState, ChangeOutcome> answering(boolean mayRevoke, ActorRef<TokenReply> replyTo) {
         return (state, decided) -> {
             TokenReply reply = TokenReplies.withDevice(state, TokenReplies.of(decided.decision()));
             leader.answer(decided, mayRevoke, () -> replyTo.tell(reply));

@@ -7,8 +7,8 @@ import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.token.TokenState;
-import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyStatistics;
+import io.craton.hsm.core.usage.RecentKeyUse;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class UsageReader {
         return new TokenReply.Statistics(it.keys().stream()
                 .limit(TokenMessage.ReadStatistics.maxKeys(it.withHistory()))
                 .map(state.usage()::of)
-                .map(key -> it.withHistory() ? key : new KeyStatistics(key.key(), key.totals(), KeyHistory.NONE))
+                .map(key -> it.withHistory() ? key : new KeyStatistics(key.key(), key.totals(), RecentKeyUse.NONE))
                 .toList());
     }
 

@@ -6,7 +6,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.core.usage.UsageReport;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public final class KeyUseCollector implements AutoCloseable {
     private record Subject(ObjectHandle key, KeyUser user) {}
 
     private static final class Outbox {
-        final SequencedMap<Subject, UseCount> waiting = new LinkedHashMap<>();
+        final SequencedMap<Subject, UseTally> waiting = new LinkedHashMap<>();
         long sequence;
 
         /** Incomplete exactly while a report is unacknowledged. */
@@ -124,7 +124,7 @@ public final class KeyUseCollector implements AutoCloseable {
         if (isNew && waiting == MAX_WAITING) {
             dropped.add(taken.count().uses());
         } else {
-            outbox.waiting.merge(subject, taken.count(), UseCount::plus);
+            outbox.waiting.merge(subject, taken.count(), UseTally::plus);
             waiting += isNew ? 1 : 0;
         }
     }
@@ -132,7 +132,7 @@ public final class KeyUseCollector implements AutoCloseable {
     private synchronized void sendNext(SlotId slot, Outbox outbox) {
         List<UsageReport.Entry> entries = new ArrayList<>();
         while (entries.size() < UsageLimits.MAX_REPORT_ENTRIES && !outbox.waiting.isEmpty()) {
-            Map.Entry<Subject, UseCount> next = outbox.waiting.pollFirstEntry();
+            Map.Entry<Subject, UseTally> next = outbox.waiting.pollFirstEntry();
             entries.add(new UsageReport.Entry(next.getKey().key(), next.getValue()));
         }
         waiting -= entries.size();

@@ -7,7 +7,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageReport;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class KeyUseMeter {
     private static final long TAKEN = Long.MIN_VALUE;
 
     /** @param label the key's label at the first of these uses */
-    record Taken(SlotId slot, ObjectHandle key, String label, UseCount count) {}
+    record Taken(SlotId slot, ObjectHandle key, String label, UseTally count) {}
 
     private record Subject(int slot, long key, String user, boolean isOperator) {}
 
@@ -93,7 +93,7 @@ final class KeyUseMeter {
                         new SlotId(subject.slot()),
                         new ObjectHandle(subject.key()),
                         counter.label,
-                        new UseCount(uses, last)));
+                        new UseTally(uses, last)));
             }
         });
         return taken;

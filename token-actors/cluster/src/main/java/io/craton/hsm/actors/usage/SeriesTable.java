@@ -1,7 +1,7 @@
 package io.craton.hsm.actors.usage;
 
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,19 +21,19 @@ final class SeriesTable {
     private record Labels(SlotId slot, String key, String user) {}
 
     /** In the order of their last change. */
-    private final SequencedMap<Labels, UseCount> named = new LinkedHashMap<>();
+    private final SequencedMap<Labels, UseTally> named = new LinkedHashMap<>();
 
-    private final Map<Labels, UseCount> others = new LinkedHashMap<>();
+    private final Map<Labels, UseTally> others = new LinkedHashMap<>();
 
     void add(KeyUseMeter.Taken taken) {
-        UseCount count = taken.count();
+        UseTally count = taken.count();
         Labels labels =
                 new Labels(taken.slot(), taken.label(), count.last().user().name());
-        UseCount known = named.remove(labels);
+        UseTally known = named.remove(labels);
         if (known != null || makeRoom(count.last().atMillis())) {
             named.put(labels, known == null ? count : known.plus(count));
         } else {
-            others.merge(new Labels(taken.slot(), KeyUseSeries.OTHER, KeyUseSeries.OTHER), count, UseCount::plus);
+            others.merge(new Labels(taken.slot(), KeyUseSeries.OTHER, KeyUseSeries.OTHER), count, UseTally::plus);
         }
     }
 
@@ -47,8 +47,8 @@ final class SeriesTable {
 
     /** No two have the same labels, even if an application chose the reserved ones. */
     List<KeyUseSeries> series() {
-        Map<Labels, UseCount> all = new LinkedHashMap<>(named);
-        others.forEach((labels, count) -> all.merge(labels, count, UseCount::plus));
+        Map<Labels, UseTally> all = new LinkedHashMap<>(named);
+        others.forEach((labels, count) -> all.merge(labels, count, UseTally::plus));
         return all.entrySet().stream()
                 .map(it -> new KeyUseSeries(
                         it.getKey().slot(),

@@ -71,7 +71,7 @@ import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
-import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.Constraints;
@@ -111,12 +111,12 @@ import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.core.usage.DailyCounts;
-import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyStatistics;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.RecentKeyUse;
 import io.craton.hsm.core.usage.UsageReport;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -233,12 +233,12 @@ public final class MessageRegistry {
             new Entry(275, TokenReply.Busiest.class),
             new Entry(276, KeyUser.class),
             new Entry(277, UserAndTime.class),
-            new Entry(278, UseCount.class),
+            new Entry(278, UseTally.class),
             new Entry(279, UsageReport.class),
             new Entry(280, UsageReport.Entry.class),
             new Entry(281, KeyStatistics.class),
             new Entry(282, KeyTotals.class),
-            new Entry(283, KeyHistory.class),
+            new Entry(283, RecentKeyUse.class),
             new Entry(284, DailyCounts.class),
             new Entry(285, DailyCounts.Day.class),
             new Entry(286, TokenUsage.class),
@@ -390,7 +390,7 @@ public final class MessageRegistry {
             new Entry(667, KeyCommand.Apply.class),
             new Entry(668, KeyCommand.AddVersion.class),
             new Entry(669, KeyCommand.ReplaceCertificates.class),
-            new Entry(670, VersionTerms.class),
+            new Entry(670, VersionOptions.class),
             new Entry(671, Staging.class),
             new Entry(672, Successor.class),
             new Entry(673, KeyChange.SetState.class),

@@ -11,9 +11,9 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 class DowningLeasesTest {
-    private static final Hold HELD = new Hold("craton-pekko-sbr", "n1:7001", 1_000);
+    private static final DowningLease HELD = new DowningLease("craton-pekko-sbr", "n1:7001", 1_000);
     private static final DowningLeases HOLDS =
-            DowningLeases.KIND.blank().after(HELD).after(new Hold("another", "n2:7001", 0));
+            DowningLeases.KIND.blank().after(HELD).after(new DowningLease("another", "n2:7001", 0));
 
     @Test
     void isFreeForItsOwnerAndForOthersOnceItsTimeIsOver() {

@@ -113,7 +113,7 @@ class EndedSessionTest {
         SessionHandle session = withAnObject();
         cluster.consensus().failToForget(id(session));
         application.close(session);
-        await().atMost(SOON).until(() -> cluster.consensus().vainForgets(id(session)) >= 2);
+        await().atMost(SOON).until(() -> cluster.consensus().failedDeletions(id(session)) >= 2);
         cluster.consensus().forgetAgain(id(session));
         awaitForgotten(session);
     }
@@ -187,7 +187,7 @@ class EndedSessionTest {
         awaitForgotten(session);
         cluster.consensus().failToForget(id(session));
         action.run();
-        await().atMost(SOON).until(() -> cluster.consensus().vainForgets(id(session)) >= 1);
+        await().atMost(SOON).until(() -> cluster.consensus().failedDeletions(id(session)) >= 1);
         cluster.consensus().forgetAgain(id(session));
     }
 

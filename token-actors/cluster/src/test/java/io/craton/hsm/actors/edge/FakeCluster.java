@@ -25,7 +25,7 @@ import io.craton.hsm.actors.shard.ShardMessage;
 import io.craton.hsm.actors.shard.ToSlot;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.TestCluster;
-import io.craton.hsm.actors.token.WholeTokens;
+import io.craton.hsm.actors.token.TokenBackupAccess;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Outcome;
@@ -344,7 +344,7 @@ public final class FakeCluster implements AutoCloseable {
         return Objects.requireNonNull(loginSecrets.get(node));
     }
 
-    WholeTokens wholeTokens(String node) {
+    TokenBackupAccess wholeTokens(String node) {
         return Objects.requireNonNull(nodes.get(node)).wholeTokens();
     }
 

@@ -43,7 +43,7 @@ public final class FakeConsensus {
     private volatile Optional<String> leader = Optional.empty();
     private long term;
     private int checksToFail;
-    private final Map<String, Integer> vainForgets = new HashMap<>();
+    private final Map<String, Integer> failedDeletions = new HashMap<>();
 
     FakeConsensus(List<String> nodes) {
         this.nodes = nodes;
@@ -155,20 +155,20 @@ public final class FakeConsensus {
 
     /** Makes deletions of this id fail from now on, as if there were no leader. */
     synchronized void failToForget(String id) {
-        vainForgets.put(id, 0);
+        failedDeletions.put(id, 0);
     }
 
     /** How many deletions of this id have failed. */
-    synchronized int vainForgets(String id) {
-        return Objects.requireNonNull(vainForgets.get(id));
+    synchronized int failedDeletions(String id) {
+        return Objects.requireNonNull(failedDeletions.get(id));
     }
 
     synchronized void forgetAgain(String id) {
-        vainForgets.remove(id);
+        failedDeletions.remove(id);
     }
 
     private synchronized boolean failsToForget(String id) {
-        return vainForgets.computeIfPresent(id, (_, times) -> times + 1) != null;
+        return failedDeletions.computeIfPresent(id, (_, times) -> times + 1) != null;
     }
 
     /** As after a restore. Token actors notice it when they start. */

@@ -15,7 +15,7 @@ import io.craton.hsm.actors.message.MinorityPolicy;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.NodeSystemSettings;
 import io.craton.hsm.actors.system.TestCluster;
-import io.craton.hsm.actors.token.WholeTokens;
+import io.craton.hsm.actors.token.TokenBackupAccess;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.actors.view.ApplicationView;
 import io.craton.hsm.actors.view.TokenDescription;
@@ -321,7 +321,7 @@ public final class InMemoryNode {
     }
 
     /** What token backups work with. */
-    public record Internals(WholeTokens tokens, CryptoModule crypto, ClusterKey key) {}
+    public record Internals(TokenBackupAccess tokens, CryptoModule crypto, ClusterKey key) {}
 
     public Internals internals() {
         return internals;

@@ -14,7 +14,7 @@ import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.lease.LeaseTerms;
+import io.craton.hsm.core.lease.LeaseDurations;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.MechanismParameters.None;
@@ -118,13 +118,13 @@ class LeasedOperationTest {
     void doesNotWaitForALostNodeWithoutSessions() throws Exception {
         here.close(session);
         // A lease that was renewed just before the cut would last longer than this.
-        Waiting.assertDoesNotWaitFor(LeaseTerms.DURATION.minus(LeaseTerms.RENEWAL), () -> {
+        Waiting.assertDoesNotWaitFor(LeaseDurations.DURATION.minus(LeaseDurations.RENEWAL), () -> {
             cluster.heal("n2");
             SessionHandle last = here.openLoggedIn(slot);
             ObjectHandle leased = here.hmacKey(last, true);
             done(here.sign(last, Mechanism.SHA256_HMAC, leased, PART));
             here.close(last);
-            Awaitility.await().pollDelay(LeaseTerms.RENEWAL.multipliedBy(2)).until(() -> true);
+            Awaitility.await().pollDelay(LeaseDurations.RENEWAL.multipliedBy(2)).until(() -> true);
             cluster.cut("n2");
             return () -> destroy(leased);
         });

@@ -15,7 +15,7 @@ import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.lease.LeaseTerms;
+import io.craton.hsm.core.lease.LeaseDurations;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters.None;
 import io.craton.hsm.core.mechanism.Operation;
@@ -144,7 +144,7 @@ class RevocationTest {
         done(sign(holder, holding));
         done(owner.at().ask(owner.call(), new HsmRequest.DestroyObject(owning, key)));
         Duration took = Duration.ofNanos(System.nanoTime() - started);
-        assertThat(took).isGreaterThan(LeaseTerms.DURATION.minus(LeaseTerms.RENEWAL.multipliedBy(2)));
+        assertThat(took).isGreaterThan(LeaseDurations.DURATION.minus(LeaseDurations.RENEWAL.multipliedBy(2)));
         Duration soon = Duration.ofMillis(300);
         assertRefused(
                 holder.at().ask(holder.call(soon), new HsmRequest.Sign(holding, hmac(), Slice.of(DATA, 0, 3))),
@@ -174,7 +174,7 @@ class RevocationTest {
                 .start(() -> done(owner.at().ask(owner.call(), new HsmRequest.DestroyObject(owning, key))));
         TestApplication reader = new TestApplication(cluster, "n1");
         SessionHandle reading = reader.openLoggedIn(slot);
-        await().atMost(LeaseTerms.DURATION.multipliedBy(3))
+        await().atMost(LeaseDurations.DURATION.multipliedBy(3))
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> {
                     boolean found = reader.find(reading).contains(key);
@@ -199,7 +199,7 @@ class RevocationTest {
         SessionHandle reading = reader.openLoggedIn(slot);
 
         try (ExecutorService background = Executors.newSingleThreadExecutor()) {
-            Waiting.assertDoesNotWaitFor(LeaseTerms.DURATION.dividedBy(2), () -> {
+            Waiting.assertDoesNotWaitFor(LeaseDurations.DURATION.dividedBy(2), () -> {
                 cluster.heal("n3");
                 ObjectHandle gone = background
                         .submit(() -> owner.create(owning, TestApplication.data(goneLabel, true, isPrivate)))
@@ -244,7 +244,7 @@ class RevocationTest {
     }
 
     private void assertDestroysAtOnceAfterHandOver() throws Exception {
-        Waiting.assertDoesNotWaitFor(LeaseTerms.DURATION.dividedBy(2), () -> {
+        Waiting.assertDoesNotWaitFor(LeaseDurations.DURATION.dividedBy(2), () -> {
             ObjectHandle leased = owner.hmacKey(owning, true);
             done(holder.sign(holding, Mechanism.SHA256_HMAC, leased, DATA));
             cluster.consensus().lead(cluster.consensus().leads("n1") ? "n2" : "n1");

@@ -148,7 +148,7 @@ class ShardRouterTest {
     void waitsForAMajorityEvenForBackgroundWrites() throws Exception {
         moving.loseMajority();
         CompletableFuture<Pong> answer = router("n1")
-                .<Pong>askPatiently(
+                .<Pong>askInBackground(
                         1,
                         0,
                         replyTo -> new Ping("hello", replyTo),

@@ -19,7 +19,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.leader.Decided;
+import io.craton.hsm.core.leader.ChangeOutcome;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.token.Decision;
@@ -581,12 +581,12 @@ class PinServiceTest {
         }
 
         @Override
-        public void change(TokenCommand command, BiConsumer<TokenState, Decided> next) {
+        public void change(TokenCommand command, BiConsumer<TokenState, ChangeOutcome> next) {
             Decision<TokenEvent> decision = TokenMachine.decide(state, command);
             if (decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result _)) {
                 events.forEach(this::happened);
             }
-            next.accept(state, new Decided(decision, false));
+            next.accept(state, new ChangeOutcome(decision, false));
         }
 
         @Override

@@ -50,7 +50,7 @@ import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
-import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.Constraints;
@@ -91,13 +91,13 @@ import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.core.usage.DailyCounts;
-import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyStatistics;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.RecentKeyUse;
 import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.core.usage.UsageReport;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -137,7 +137,7 @@ class TravellingMessagesTest {
 
     private final ActorTestKit kit = ActorTestKit.create();
     private static final UserAndTime BY = new UserAndTime(new KeyUser("web", false), 1_000);
-    private static final UseCount USES = new UseCount(3, BY);
+    private static final UseTally USES = new UseTally(3, BY);
     private static final StateChange SUSPENSION = new StateChange(KeyState.SUSPENDED, "test", BY);
 
     private static final Requester REQUESTER = new Requester(
@@ -253,7 +253,7 @@ class TravellingMessagesTest {
                 new KeyCommand.AddVersion(
                         REQUESTER,
                         OBJECT,
-                        Optional.of(new VersionTerms(1, 2, Staging.NEVER)),
+                        Optional.of(new VersionOptions(1, 2, Staging.NEVER)),
                         Optional.of(PLAN),
                         objects),
                 new KeyCommand.ReplaceCertificates(REQUESTER, OBJECT, objects)));
@@ -487,7 +487,7 @@ class TravellingMessagesTest {
                 new TokenReply.Statistics(List.of(new KeyStatistics(
                         OBJECT,
                         new KeyTotals(Optional.of(BY), Optional.of(USES)),
-                        new KeyHistory(new DailyCounts(List.of(new DailyCounts.Day(2, 3))), List.of(USES))))),
+                        new RecentKeyUse(new DailyCounts(List.of(new DailyCounts.Day(2, 3))), List.of(USES))))),
                 new TokenReply.Busiest(new TokenUsage(
                         "token",
                         List.of(new TokenUsage.Key(OBJECT, Optional.of("key"), 3, BY)),
@@ -540,15 +540,15 @@ class TravellingMessagesTest {
     void carriesTheLargestKeyStatistics() {
         UserAndTime by = new UserAndTime(
                 new KeyUser(Character.toString(0x1F511).repeat(UsageLimits.MAX_NAME_CHARACTERS), true), 1);
-        UseCount uses = new UseCount(Long.MAX_VALUE, by);
+        UseTally uses = new UseTally(Long.MAX_VALUE, by);
         KeyTotals totals = new KeyTotals(Optional.of(by), Optional.of(uses));
-        KeyHistory history = new KeyHistory(
+        RecentKeyUse history = new RecentKeyUse(
                 new DailyCounts(Collections.nCopies(UsageLimits.MAX_DAYS, new DailyCounts.Day(1, 1))),
                 Collections.nCopies(UsageLimits.MAX_USERS_OF_KEY, uses));
         assertTravels(new TokenReply.Statistics(Collections.nCopies(
                 TokenMessage.ReadStatistics.maxKeys(true), new KeyStatistics(OBJECT, totals, history))));
         assertTravels(new TokenReply.Statistics(Collections.nCopies(
-                TokenMessage.ReadStatistics.maxKeys(false), new KeyStatistics(OBJECT, totals, KeyHistory.NONE))));
+                TokenMessage.ReadStatistics.maxKeys(false), new KeyStatistics(OBJECT, totals, RecentKeyUse.NONE))));
         assertTravels(new TokenMessage.Change(
                 new TokenCommand.ReportUses(new UsageReport(
                         "n2/0011",

@@ -35,7 +35,7 @@ final class DerivedObjects {
             return Optional.of(KeyRule.HASH_REVEALS_KEY);
         }
         boolean isSecretExport = mechanism.parameters() == Kind.TLS_EXPORT && !KeyUse.isReadable(sources.getFirst());
-        if ((isSecretExport && canBeFoundOut(derived))
+        if ((isSecretExport && isGuessableByteByByte(derived))
                 || sources.stream()
                         .flatMap(source -> templates(mechanism, source))
                         .anyMatch(imposed -> demandsSecrecy(imposed) && evades(imposed, mechanism, derived))) {
@@ -61,13 +61,13 @@ final class DerivedObjects {
     private static boolean evades(Attributes imposed, Mechanism mechanism, Attributes derived) {
         Optional<Long> bytes = derived.number(AttributeType.VALUE_LEN);
         return mechanism.algorithm().containsBaseKey()
-                || canBeFoundOut(derived)
+                || isGuessableByteByByte(derived)
                 || (bytes.orElse(0L) % LENGTH_STEP_BYTES != 0
                         && !bytes.equals(imposed.number(AttributeType.VALUE_LEN)));
     }
 
     /** Short keys are the beginning of longer ones, so an attacker could derive and guess one more byte at a time. */
-    private static boolean canBeFoundOut(Attributes derived) {
+    private static boolean isGuessableByteByByte(Attributes derived) {
         return derived.objectClass().equals(Optional.of(ObjectClass.DATA))
                 || KeyUse.isReadable(derived)
                 || derived.number(AttributeType.VALUE_LEN)

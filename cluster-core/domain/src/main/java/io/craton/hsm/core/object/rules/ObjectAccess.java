@@ -15,14 +15,14 @@ import java.util.Optional;
 final class ObjectAccess {
     private ObjectAccess() {}
 
-    static Reading reading(Attributes object, AttributeType type) {
+    static ReadStatus reading(Attributes object, AttributeType type) {
         if (ObjectSchema.of(object).isKeyMaterial(type)) {
-            return isReadable(object) ? Reading.MATERIAL : Reading.SENSITIVE;
+            return isReadable(object) ? ReadStatus.MATERIAL : ReadStatus.SENSITIVE;
         }
         if (type == AttributeType.VALUE && isWithheldData(object)) {
-            return Reading.SENSITIVE;
+            return ReadStatus.SENSITIVE;
         }
-        return value(object, type).isPresent() ? Reading.VALUE : Reading.ABSENT;
+        return value(object, type).isPresent() ? ReadStatus.VALUE : ReadStatus.ABSENT;
     }
 
     /** A public value as it is returned to the caller. Some attributes of keys are computed from others. */

@@ -72,7 +72,7 @@ public final class ObjectRules {
 
     /** Adds the facts of the key pair to the public key, taking them from the private key. */
     public static Attributes publicKeyOf(Attributes privateKey, Attributes publicKey) {
-        return KeyFacts.withFacts(publicKey, PublicHalf.factsOf(privateKey));
+        return KeyFacts.withFacts(publicKey, PublicKeyAttributes.factsOf(privateKey));
     }
 
     /**
@@ -147,7 +147,7 @@ public final class ObjectRules {
     }
 
     /** C_GetAttributeValue: whether and how the attribute can be read. */
-    public static Reading reading(Attributes object, AttributeType type) {
+    public static ReadStatus reading(Attributes object, AttributeType type) {
         return ObjectAccess.reading(object, type);
     }
 

@@ -1,10 +1,10 @@
 package io.craton.hsm.core.object.rules;
 
-import io.craton.hsm.core.mechanism.Blocked;
 import io.craton.hsm.core.mechanism.LegacyUses;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
+import io.craton.hsm.core.mechanism.ModeRestriction;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.ServedMechanism;
 import io.craton.hsm.core.object.AttributeType;
@@ -107,7 +107,7 @@ public record TokenPolicy(KeyPolicy keyPolicy, List<Exemption> exemptions) {
         return isInApprovedMode
                         && !allows(Exemption.PREHASHED_SIGNING)
                         && MechanismPolicy.blockedInApprovedMode(mechanism, operation)
-                                .equals(Optional.of(Blocked.HASHED_OUTSIDE))
+                                .equals(Optional.of(ModeRestriction.HASHED_OUTSIDE))
                 ? Optional.of(KeyRule.SUPPLIED_HASH)
                 : Optional.empty();
     }

@@ -33,7 +33,7 @@ final class AlwaysAuthenticateTest {
                 .put(AttributeType.EXTRACTABLE, true)
                 .put(AttributeType.SENSITIVE, false)
                 .build();
-        assertThat(ObjectRules.reading(key, AttributeType.PRIVATE_EXPONENT)).isEqualTo(Reading.SENSITIVE);
+        assertThat(ObjectRules.reading(key, AttributeType.PRIVATE_EXPONENT)).isEqualTo(ReadStatus.SENSITIVE);
         assertThat(ObjectRules.checkWrap(key, object(Kind.AES))).contains(KeyRule.KEY_ALWAYS_AUTHENTICATES);
         assertThat(ObjectRules.copied(key, Attributes.NONE)).isEqualTo(Outcome.refused(Fault.ACTION_PROHIBITED));
     }

@@ -34,7 +34,7 @@ final class ApprovedKeyTest {
         assertThat(old.get(AttributeType.VENDOR_FIPS_APPROVED))
                 .isEqualTo(isKey ? Optional.of(AttributeValue.of(false)) : Optional.empty());
         assertThat(ObjectRules.reading(old, AttributeType.VENDOR_FIPS_APPROVED))
-                .isEqualTo(isKey ? Reading.VALUE : Reading.ABSENT);
+                .isEqualTo(isKey ? ReadStatus.VALUE : ReadStatus.ABSENT);
         assertThat(old.matches(NOT_APPROVED)).isEqualTo(isKey);
         assertThat(old.matches(APPROVED)).isFalse();
     }

@@ -25,7 +25,7 @@ final class ObjectAccessTest {
     @ParameterizedTest
     @CsvSource({"true, true, SENSITIVE", "true, false, SENSITIVE", "false, false, SENSITIVE", "false, true, MATERIAL"})
     void keyMaterialIsReadableOnlyIfExtractableAndNotSensitive(
-            boolean sensitive, boolean extractable, Reading reading) {
+            boolean sensitive, boolean extractable, ReadStatus reading) {
         for (Kind kind : Kind.values()) {
             if (kind.objectClass().holdsKeyMaterial()) {
                 Attributes key = object(kind).toBuilder()
@@ -41,12 +41,12 @@ final class ObjectAccessTest {
 
     @Test
     void aValueThatIsNoKeyMaterialIsReadLikeAnyOther() {
-        assertThat(ObjectRules.reading(object(Kind.DATA), AttributeType.VALUE)).isEqualTo(Reading.VALUE);
-        assertThat(ObjectRules.reading(object(Kind.X_509), AttributeType.VALUE)).isEqualTo(Reading.VALUE);
+        assertThat(ObjectRules.reading(object(Kind.DATA), AttributeType.VALUE)).isEqualTo(ReadStatus.VALUE);
+        assertThat(ObjectRules.reading(object(Kind.X_509), AttributeType.VALUE)).isEqualTo(ReadStatus.VALUE);
         assertThat(ObjectRules.reading(object(Kind.EC_PUBLIC), AttributeType.VALUE))
-                .isEqualTo(Reading.ABSENT);
+                .isEqualTo(ReadStatus.ABSENT);
         assertThat(ObjectRules.reading(object(Kind.RSA_PRIVATE), AttributeType.VALUE))
-                .isEqualTo(Reading.ABSENT);
+                .isEqualTo(ReadStatus.ABSENT);
     }
 
     @ParameterizedTest
@@ -74,7 +74,7 @@ final class ObjectAccessTest {
         assertThat(ObjectRules.value(object(Kind.RSA_PRIVATE), AttributeType.ALLOWED_MECHANISMS))
                 .contains(AttributeValue.of(List.of()));
         assertThat(ObjectRules.reading(object(Kind.DATA), AttributeType.ALLOWED_MECHANISMS))
-                .isEqualTo(Reading.ABSENT);
+                .isEqualTo(ReadStatus.ABSENT);
     }
 
     /** libp11 would otherwise take the first public key with the same CKA_ID for the other half of the pair. */
@@ -85,7 +85,7 @@ final class ObjectAccessTest {
         Attributes key = object(Kind.EC_PRIVATE).toBuilder()
                 .put(AttributeType.PUBLIC_KEY_INFO, AttributeValue.of(Octets.ofHex(info + point)))
                 .build();
-        assertThat(ObjectRules.reading(key, AttributeType.EC_POINT)).isEqualTo(Reading.VALUE);
+        assertThat(ObjectRules.reading(key, AttributeType.EC_POINT)).isEqualTo(ReadStatus.VALUE);
         assertThat(ObjectRules.value(key, AttributeType.EC_POINT))
                 .contains(AttributeValue.of(Octets.ofHex("0441" + point)));
     }

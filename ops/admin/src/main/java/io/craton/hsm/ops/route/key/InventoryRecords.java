@@ -8,7 +8,7 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import io.craton.hsm.formats.inventory.InventoryRule;
 import io.craton.hsm.formats.inventory.KeyStrength;
 import io.craton.hsm.keys.KeyDescription;
@@ -84,7 +84,7 @@ final class InventoryRecords {
                                 Math.max(0, Duration.between(it, limits.now()).toDays()))
                         .orElse(null),
                 key.lastUsed().map(Instant::toString).orElse(null),
-                summary.totals().used().map(UseCount::uses).orElse(0L),
+                summary.totals().used().map(UseTally::uses).orElse(0L),
                 key.rotationDue().map(Instant::toString).orElse(null),
                 rules.stream()
                         .filter(rule -> isChecked && rule.matches(key, limits))

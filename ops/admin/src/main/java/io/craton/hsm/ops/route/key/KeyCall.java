@@ -6,8 +6,8 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyStatistics;
+import io.craton.hsm.core.usage.RecentKeyUse;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
@@ -53,7 +53,7 @@ record KeyCall<Q>(ApiCall<Q> api, NodeAccess node, KeyService keys) {
     }
 
     /** The daily uses and recent users of each part of a version. */
-    List<KeyHistory> histories(Key.Version version) {
+    List<RecentKeyUse> histories(Key.Version version) {
         return Refusal.valueOf(admin().keyStatistics().of(keys.slot(), version.handles(), true, api.deadlineNanos()))
                 .values()
                 .stream()

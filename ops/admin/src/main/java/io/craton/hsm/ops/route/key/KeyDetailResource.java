@@ -9,10 +9,10 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.Pkcs11Uri;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
-import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.RecentKeyUse;
 import io.craton.hsm.core.usage.UsageLimits;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyScan;
 import io.craton.hsm.keys.KeyService;
@@ -58,7 +58,7 @@ final class KeyDetailResource {
         List<TokenObject> objects = version.handles().stream().map(keys::object).toList();
         TokenObject main = objects.getFirst();
         KeyEntry entry = KeyRecords.entry(keys, key, version);
-        List<KeyHistory> histories = call.histories(version);
+        List<RecentKeyUse> histories = call.histories(version);
         List<KeyDetails.RecentUser> users = KeyRecords.users(histories).stream()
                 .map(KeyDetailResource::user)
                 .toList();
@@ -116,7 +116,7 @@ final class KeyDetailResource {
                         == 1;
     }
 
-    private static KeyDetails.RecentUser user(UseCount count) {
+    private static KeyDetails.RecentUser user(UseTally count) {
         KeyUser user = count.last().user();
         return new KeyDetails.RecentUser(
                 user.name(), KeyRecords.kind(user), count.uses(), KeyRecords.time(count.last()));
@@ -136,7 +136,7 @@ final class KeyDetailResource {
                 parsed.pem());
     }
 
-    private static List<KeyDetails.UsesOfDay> days(List<KeyHistory> histories, LocalDate today) {
+    private static List<KeyDetails.UsesOfDay> days(List<RecentKeyUse> histories, LocalDate today) {
         return today.minusDays(UsageLimits.MAX_DAYS - 1)
                 .datesUntil(today.plusDays(1))
                 .map(date -> {

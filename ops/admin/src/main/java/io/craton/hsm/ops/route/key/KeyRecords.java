@@ -9,10 +9,10 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitedOperation;
-import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.RecentKeyUse;
 import io.craton.hsm.core.usage.UsageLimits;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyService;
@@ -38,7 +38,7 @@ final class KeyRecords {
     static KeyEntry entry(KeyService keys, Key key, Key.Version version) {
         KeyDescription facts = new KeyDescription(version);
         Optional<UserAndTime> created = version.totals().created();
-        Optional<UseCount> used = version.totals().used();
+        Optional<UseTally> used = version.totals().used();
         return new KeyEntry(
                 KeyWords.handle(version.handle()),
                 facts.kind(),
@@ -67,7 +67,7 @@ final class KeyRecords {
                         .orElse(null),
                 used.map(it -> time(it.last())).orElse(null),
                 used.map(it -> it.last().user().name()).orElse(null),
-                used.map(UseCount::uses).orElse(0L));
+                used.map(UseTally::uses).orElse(0L));
     }
 
     static AvailabilityView availability(KeyService keys, Key.Version version) {
@@ -144,10 +144,10 @@ final class KeyRecords {
     }
 
     /** Who has used a version, the most recent first. */
-    static List<UseCount> users(List<KeyHistory> histories) {
-        Map<KeyUser, UseCount> users = new TreeMap<>();
+    static List<UseTally> users(List<RecentKeyUse> histories) {
+        Map<KeyUser, UseTally> users = new TreeMap<>();
         histories.forEach(history ->
-                history.users().forEach(count -> users.merge(count.last().user(), count, UseCount::plus)));
+                history.users().forEach(count -> users.merge(count.last().user(), count, UseTally::plus)));
         return users.values().stream()
                 .sorted(Comparator.comparingLong(count -> -count.last().atMillis()))
                 .limit(UsageLimits.MAX_USERS_OF_KEY)

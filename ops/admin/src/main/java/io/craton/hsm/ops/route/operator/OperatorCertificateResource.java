@@ -9,7 +9,7 @@ import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.certificate.CertificateRegistry;
 import io.craton.hsm.auth.certificate.CertificateRevocation;
 import io.craton.hsm.auth.certificate.EnrolledCertificate;
-import io.craton.hsm.auth.signin.OperatorRegister;
+import io.craton.hsm.auth.signin.OperatorAdministration;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.Wording;
@@ -225,7 +225,7 @@ public final class OperatorCertificateResource {
     }
 
     private boolean hasSignedIn(OperatorId operator) {
-        OperatorRegister.Entry entry =
+        OperatorAdministration.Entry entry =
                 OptionalServices.ofSignIn(node, signIn -> signIn.register().find(operator));
         return entry.secondFactor() || !entry.sessions().isEmpty();
     }

@@ -2,8 +2,8 @@ package io.craton.hsm.ops.route.operator;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.signin.OperatorRegister;
-import io.craton.hsm.auth.signin.OperatorRegister.Entry;
+import io.craton.hsm.auth.signin.OperatorAdministration;
+import io.craton.hsm.auth.signin.OperatorAdministration.Entry;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -97,7 +97,7 @@ public final class OperatorResource {
     }
 
     private Route<Subject, ActionResult> act(
-            AdminOperation operation, BiFunction<OperatorRegister, OperatorId, ActionResult> act) {
+            AdminOperation operation, BiFunction<OperatorAdministration, OperatorId, ActionResult> act) {
         return new Route<>(
                 operation,
                 Subject.class,
@@ -111,7 +111,10 @@ public final class OperatorResource {
     }
 
     private ActionResult forOperator(
-            ApiCall<?> call, String provider, String name, BiFunction<OperatorRegister, OperatorId, ActionResult> act) {
+            ApiCall<?> call,
+            String provider,
+            String name,
+            BiFunction<OperatorAdministration, OperatorId, ActionResult> act) {
         OperatorId subject = OperatorId.of(provider, name)
                 .orElseThrow(() -> Refusal.malformed("Invalid provider or operator name."));
         ActionResult acted = withRegister(register -> act.apply(register, subject));
@@ -148,7 +151,7 @@ public final class OperatorResource {
         return Optional.of(new OperatorId(part[0], part[1]));
     }
 
-    private <R> R withRegister(Function<OperatorRegister, R> next) {
+    private <R> R withRegister(Function<OperatorAdministration, R> next) {
         try {
             return next.apply(ServingNode.signIn(node).register());
         } catch (OperatorStateUnavailableException e) {

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.edge.InMemoryNode;
-import io.craton.hsm.actors.token.WholeTokens;
+import io.craton.hsm.actors.token.TokenBackupAccess;
 import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
@@ -264,7 +264,7 @@ class TokenBackupTest {
         }
 
         List<VersionRecord> versions() {
-            WholeTokens tokens = keys.node().tokenBackups().orElseThrow().tokens();
+            TokenBackupAccess tokens = keys.node().tokenBackups().orElseThrow().tokens();
             TokenState state = value(tokens.read(session.slot(), application.application(), deadline()))
                     .state();
             return List.copyOf(state.lifecycles().versions().versions().values());

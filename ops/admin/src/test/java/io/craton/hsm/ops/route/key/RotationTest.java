@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.audit.AuditedHsm;
-import io.craton.hsm.audit.KeyUses;
+import io.craton.hsm.audit.KeyUseAuditMode;
 import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.audit.RecordNames;
 import io.craton.hsm.audit.Recorder;
@@ -72,7 +72,7 @@ class RotationTest {
     private final MemoryTrail trail = new MemoryTrail();
     private final HsmService hsm = new AuditedHsm(
             keys.token().service(),
-            new Recorder(trail, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> "demo", true)));
+            new Recorder(trail, Clock.systemUTC(), KeyUseAuditMode.BATCHED, new RecordNames(_ -> "demo", true)));
     private final RotationScheduler.Tokens tokens = new RotationScheduler.Tokens(
             hsm, keys.token().admin()::tokenSlots, keys.node().keyGrants());
     private final RotationScheduler scheduler = new RotationScheduler(() -> Optional.of(tokens), Runnable::run, 0);

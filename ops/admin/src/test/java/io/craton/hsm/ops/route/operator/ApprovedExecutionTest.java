@@ -25,7 +25,7 @@ import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.approval.ChangeRequests;
 import io.craton.hsm.auth.approval.InMemoryApprovalState;
 import io.craton.hsm.auth.settings.ApprovalRules;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.auth.state.SignInCommand;
 import io.craton.hsm.auth.state.SignInLimits;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -414,7 +414,7 @@ class ApprovedExecutionTest {
     private void signIn(Operator operator, long atMillis) {
         try (SessionToken token = SessionToken.random(new SecureRandom())) {
             operators.submit(new SignInCommand.OpenSession(
-                    atMillis, token.hash(), operator, SOURCE, Optional.empty(), SessionTerms.DEFAULT));
+                    atMillis, token.hash(), operator, SOURCE, Optional.empty(), SessionTimeouts.DEFAULT));
         }
     }
 

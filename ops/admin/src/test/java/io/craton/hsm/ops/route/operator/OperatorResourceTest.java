@@ -4,19 +4,19 @@ import static io.craton.hsm.ops.route.Fixture.assertRefused;
 import static io.craton.hsm.ops.route.Fixture.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SessionToken;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.auth.state.SignInCommand;
 import io.craton.hsm.auth.state.SignInLimits;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.operator.ActionResult;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.operators.MemorySettings;
@@ -194,7 +194,7 @@ class OperatorResourceTest {
                 new Operator(id, Set.of(Role.VIEWER), SecondFactorUse.NOT_REQUIRED),
                 "192.0.2.7",
                 Optional.empty(),
-                SessionTerms.DEFAULT));
+                SessionTimeouts.DEFAULT));
         return token;
     }
 
@@ -204,7 +204,7 @@ class OperatorResourceTest {
         for (SignInCommand step : List.of(
                 new SignInCommand.StartSignIn(now, pending, ANNE, Set.of(Role.OPERATOR), "192.0.2.7", Optional.empty()),
                 new SignInCommand.PrepareEnrolment(now, pending, Octets.wrap(new byte[] {1})),
-                new SignInCommand.FinishSignIn(now, pending, 1, token(), SessionTerms.DEFAULT))) {
+                new SignInCommand.FinishSignIn(now, pending, 1, token(), SessionTimeouts.DEFAULT))) {
             var _ = state.submit(step);
         }
     }

@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.cert.policy;
 
 import io.craton.hsm.auth.Role;
-import io.craton.hsm.core.mechanism.Blocked;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
+import io.craton.hsm.core.mechanism.ModeRestriction;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.crypto.ModuleState;
 import io.craton.hsm.crypto.random.TestableEntropy;
@@ -85,7 +85,7 @@ final class PolicyTables {
                 .flatMap(mechanism -> mechanism.operations().stream()
                         .flatMap(operation -> MechanismPolicy.blockedInApprovedMode(mechanism, operation).stream()))
                 .distinct()
-                .map(Blocked::reason)
+                .map(ModeRestriction::reason)
                 .collect(Collectors.joining("; "));
     }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.NoteKey;
-import io.craton.hsm.formats.log.OldestFirst;
+import io.craton.hsm.formats.log.ForwardLogReader;
 import io.craton.hsm.formats.query.CopiedLogs;
 import io.craton.hsm.formats.query.KeyQuery;
 import io.craton.hsm.formats.query.KeyUsageDocument;
@@ -130,7 +130,7 @@ final class VerifiedKeyUsage {
     private void copy(AuditCopy copy, CopiedLogs logs) throws CliException, IOException {
         try {
             boolean keyUses = copy.copyRecordsSince(
-                    query.since().minus(OldestFirst.DISORDER),
+                    query.since().minus(ForwardLogReader.DISORDER),
                     () -> progress.accept("Copied " + copy.bytes() + " bytes from " + copy.node() + "..."));
             logs.add(copy.node(), copy.directory(), keyUses);
         } catch (CliException e) {

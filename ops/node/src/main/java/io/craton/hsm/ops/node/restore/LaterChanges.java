@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.node.restore;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.formats.log.LaterRecords;
+import io.craton.hsm.formats.log.LogTailReader;
 import io.craton.hsm.formats.record.AuditRecord;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ public final class LaterChanges {
     private final Instant backup;
     private final NavigableSet<AuditRecord> listed = new TreeSet<>(ORDER);
     private final List<String> kept = new ArrayList<>();
-    private List<LaterRecords.Coverage> logs = List.of();
+    private List<LogTailReader.Coverage> logs = List.of();
     private long keptBytes;
     private boolean isListCut;
     private boolean hasSkipped;
@@ -44,10 +44,10 @@ public final class LaterChanges {
         this.backup = backup;
     }
 
-    /** @param paths see {@link LaterRecords#read}; may be empty */
+    /** @param paths see {@link LogTailReader#read}; may be empty */
     public static LaterChanges read(List<Path> paths, Instant backup) throws IOException {
         LaterChanges changes = new LaterChanges(backup);
-        changes.logs = LaterRecords.read(
+        changes.logs = LogTailReader.read(
                 paths,
                 backup.minus(MARGIN),
                 record -> changesIn(record).findAny().isPresent(),
@@ -122,7 +122,7 @@ public final class LaterChanges {
         if (hasSkipped) {
             lines.add("warning: there are too many revocations to repeat all of them. " + BY_HAND);
         }
-        for (LaterRecords.Coverage log : logs) {
+        for (LogTailReader.Coverage log : logs) {
             lines.add("Read the log of " + log.node() + " until " + log.until() + ".");
             log.problems().forEach(problem -> lines.add("warning: the log of " + log.node() + ": " + problem));
         }

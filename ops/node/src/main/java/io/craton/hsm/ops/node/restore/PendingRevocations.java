@@ -3,13 +3,14 @@ package io.craton.hsm.ops.node.restore;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Roles;
 import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.certificate.CertificateRevocation;
 import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
-import io.craton.hsm.auth.signin.OperatorRegister;
+import io.craton.hsm.auth.signin.OperatorAdministration;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Grant;
@@ -51,7 +52,6 @@ import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.formats.record.AuditRecord;
 import io.craton.hsm.ops.applications.ApplicationService;
-import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -81,7 +81,7 @@ public record PendingRevocations(
         HsmService hsm,
         ApplicationService applications,
         OperatorSettingsService operators,
-        OperatorRegister signIns,
+        OperatorAdministration signIns,
         OperatorTrail trail) {
     private static final Logger LOG = LoggerFactory.getLogger(PendingRevocations.class);
     private static final String FILE = "revocations";

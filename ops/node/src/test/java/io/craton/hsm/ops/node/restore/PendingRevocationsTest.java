@@ -6,6 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.edge.AgreedCluster;
+import io.craton.hsm.audit.AuditedHsm;
+import io.craton.hsm.audit.KeyUseAuditMode;
+import io.craton.hsm.audit.MemoryTrail;
+import io.craton.hsm.audit.RecordNames;
+import io.craton.hsm.audit.Recorder;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -35,14 +40,9 @@ import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Operation;
-import io.craton.hsm.core.token.Unattended;
+import io.craton.hsm.core.token.UnattendedState;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.applications.ApplicationService;
-import io.craton.hsm.audit.AuditedHsm;
-import io.craton.hsm.audit.KeyUses;
-import io.craton.hsm.audit.MemoryTrail;
-import io.craton.hsm.audit.RecordNames;
-import io.craton.hsm.audit.Recorder;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.KeyFixture;
@@ -202,7 +202,7 @@ class PendingRevocationsTest {
 
             restore();
             assertThat(unattended().orElseThrow().pins().values())
-                    .containsExactly(new Unattended.ApplicationPin("web", Optional.empty()));
+                    .containsExactly(new UnattendedState.ApplicationPin("web", Optional.empty()));
 
             change(oldLog, AdminOperation.TOKEN_SET_UNATTENDED, on.replace("true", "false"));
             change(undo, AdminOperation.TOKEN_SET_UNATTENDED, on);
@@ -235,7 +235,7 @@ class PendingRevocationsTest {
                         body.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private Optional<Unattended> unattended() {
+    private Optional<UnattendedState> unattended() {
         return keys.token().internals().tokens().pin(SLOT).state().unattended();
     }
 
@@ -275,7 +275,7 @@ class PendingRevocationsTest {
             }
         };
         Recorder recorder =
-                new Recorder(oldLog, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> "demo", true));
+                new Recorder(oldLog, Clock.systemUTC(), KeyUseAuditMode.BATCHED, new RecordNames(_ -> "demo", true));
         var _ = new AuditedHsm(oldCluster, recorder).ask(call(), new KeyRequest.Change(KeyScope.of(SLOT), key, change));
     }
 

@@ -7,7 +7,7 @@ import io.craton.hsm.ops.cluster.ApiClient;
 import io.craton.hsm.ops.cluster.DocumentedPage;
 import io.craton.hsm.ops.cluster.TestCluster;
 import io.craton.hsm.ops.cluster.recovery.DisasterIT;
-import io.craton.hsm.raft.storage.Founding;
+import io.craton.hsm.raft.storage.BootstrapMarker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +51,7 @@ class StatefulSignaturesIT {
 
             cluster.craton("kill", "n1");
             Files.move(cluster.home().resolve("n1/data"), cluster.home().resolve("n1/lost"));
-            Founding.order(cluster.home().resolve("n1/data/raft"));
+            BootstrapMarker.create(cluster.home().resolve("n1/data/raft"));
             DisasterIT.rename(cluster, "n1", "restored");
             cluster.craton("restore", "--config", configuration, backup.toString());
             cluster.craton("start", "n1");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.ops.cluster.ApiClient;
 import io.craton.hsm.ops.cluster.LoopClient.Operation;
 import io.craton.hsm.ops.cluster.TestCluster;
-import io.craton.hsm.raft.storage.Founding;
+import io.craton.hsm.raft.storage.BootstrapMarker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ public class DisasterIT {
 
             Files.move(cluster.home().resolve("n1/data"), cluster.home().resolve("n1/lost"));
             // As in a directory that 'init' has prepared.
-            Founding.order(cluster.home().resolve("n1/data/raft"));
+            BootstrapMarker.create(cluster.home().resolve("n1/data/raft"));
             rename(cluster, "n1", "restored");
             cluster.craton("restore", "--config", configuration(cluster, "n1"), backup.toString());
             cluster.craton("start", "n1");

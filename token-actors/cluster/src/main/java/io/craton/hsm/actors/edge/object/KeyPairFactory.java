@@ -27,10 +27,11 @@ import java.util.function.Function;
 public final class KeyPairFactory {
     private final ObjectFactory factory;
     private final ObjectResolver access;
-    private final KeyMaker maker;
+    private final KeyMaterialFactory maker;
     private final ObjectPlacement placement;
 
-    public KeyPairFactory(ObjectFactory factory, ObjectResolver access, KeyMaker maker, ObjectPlacement placement) {
+    public KeyPairFactory(
+            ObjectFactory factory, ObjectResolver access, KeyMaterialFactory maker, ObjectPlacement placement) {
         this.factory = factory;
         this.access = access;
         this.maker = maker;
@@ -75,7 +76,7 @@ public final class KeyPairFactory {
         Pace pace = mechanism.pace(Operation.GENERATE_KEY_PAIR);
         Outcome<List<ObjectHandle>> before = pace == Pace.QUICK && !maker.usesDevice(session)
                 ? Outcome.done(List.of())
-                : placement.madeBefore(call, session, onToken, isTogether ? 2 : 1);
+                : placement.createdEarlier(call, session, onToken, isTogether ? 2 : 1);
         if (!(before instanceof Outcome.Done<List<ObjectHandle>>(List<ObjectHandle> made))) {
             return before.asRefusal();
         }

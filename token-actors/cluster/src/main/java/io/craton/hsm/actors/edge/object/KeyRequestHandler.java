@@ -35,7 +35,7 @@ import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.Successor;
-import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.limit.LimitStatus;
@@ -141,11 +141,12 @@ public final class KeyRequestHandler {
                 rotate(
                         call,
                         it,
-                        Optional.of(new VersionTerms(it.ifVersion(), it.overlapMillis(), it.staging(), it.edits())));
+                        Optional.of(new VersionOptions(it.ifVersion(), it.overlapMillis(), it.staging(), it.edits())));
             case KeyRequest.RotateIfDue it -> rotate(call, it, Optional.empty());
             case KeyRequest.AddVersion it -> addVersion(call, it);
             case KeyRequest.Unwrap it ->
-                mayFollow(call, it).flatMap(_ -> unwrapped.withDrafts(call, it, drafts -> store(call, it, drafts)));
+                checkMayAddVersion(call, it)
+                        .flatMap(_ -> unwrapped.withDrafts(call, it, drafts -> store(call, it, drafts)));
             case KeyRequest.Adopt it -> adopt(call, it);
             case KeyRequest.ReplaceCertificates it -> replaceCertificates(call, it);
         };
@@ -279,10 +280,10 @@ public final class KeyRequestHandler {
         return needsLifecycle ? Denial.LIFECYCLE_NOT_GRANTED : Denial.CHANGE_NOT_GRANTED;
     }
 
-    private Outcome<KeyChangeResult> rotate(Call call, KeyRequest.Changing request, Optional<VersionTerms> terms) {
+    private Outcome<KeyChangeResult> rotate(Call call, KeyRequest.Changing request, Optional<VersionOptions> options) {
         KeyScope scope = request.scope();
         KeyQuestion question = new KeyQuestion.PlanSuccessor(
-                request.key(), terms, placement.ids().next());
+                request.key(), options, placement.ids().next());
         Outcome<KeyQuestion.Answer> asked = find(call, request).flatMap(_ -> ask(call, scope, question));
         if (!(asked instanceof Outcome.Done<KeyQuestion.Answer>(KeyQuestion.Answer answer))) {
             return asked.asRefusal();
@@ -294,7 +295,7 @@ public final class KeyRequestHandler {
         return successors
                 .generate(call, scope, plan)
                 .map(objects -> new KeyCommand.AddVersion(
-                        requester(call, scope), request.key(), terms, Optional.of(plan), objects, isStaged))
+                        requester(call, scope), request.key(), options, Optional.of(plan), objects, isStaged))
                 .flatMap(command -> change(call, request, command, Denial.LIFECYCLE_NOT_GRANTED));
     }
 
@@ -313,10 +314,10 @@ public final class KeyRequestHandler {
         if (request.templates().isEmpty()) {
             return Outcome.refused(Fault.ARGUMENTS_BAD);
         }
-        VersionTerms terms =
-                new VersionTerms(request.ifVersion(), request.overlapMillis(), request.staging(), request.edits());
+        VersionOptions options =
+                new VersionOptions(request.ifVersion(), request.overlapMillis(), request.staging(), request.edits());
         return find(call, request)
-                .flatMap(key -> mayFollow(call, request.scope(), key))
+                .flatMap(key -> checkMayAddVersion(call, request.scope(), key))
                 .map(key -> request.templates().stream()
                         .map(it -> labelled(it, key.current()))
                         .toList())
@@ -324,7 +325,8 @@ public final class KeyRequestHandler {
                         call,
                         request.session(),
                         templates,
-                        drafts -> addVersion(call, request, new KeyRequest.Predecessor(request.key(), terms), drafts)));
+                        drafts ->
+                                addVersion(call, request, new KeyRequest.Predecessor(request.key(), options), drafts)));
     }
 
     private Outcome<KeyChangeResult> addVersion(
@@ -332,24 +334,24 @@ public final class KeyRequestHandler {
         KeyCommand command = new KeyCommand.AddVersion(
                 requester(call, request.scope()),
                 after.key(),
-                Optional.of(after.terms()),
+                Optional.of(after.options()),
                 Optional.empty(),
                 placement.sealed(request.scope().slot(), placement.ids().completed(drafts)));
         return change(call, request, command, Denial.LIFECYCLE_NOT_GRANTED);
     }
 
     /** The leader decides, but by then a device would have created the next version. */
-    private Outcome<Key> mayFollow(Call call, KeyScope scope, Key key) {
+    private Outcome<Key> checkMayAddVersion(Call call, KeyScope scope, Key key) {
         boolean isAllowed = registry.token(scope.slot()).device().isEmpty()
                 || call.policy()
                         .permits(Right.LIFECYCLE, scope.slot(), key.main().attributes());
         return isAllowed ? Outcome.done(key) : Outcome.refused(Fault.ACTION_PROHIBITED, Denial.LIFECYCLE_NOT_GRANTED);
     }
 
-    private Outcome<?> mayFollow(Call call, KeyRequest.Unwrap request) {
+    private Outcome<?> checkMayAddVersion(Call call, KeyRequest.Unwrap request) {
         return request.predecessor()
-                .<Outcome<?>>map(it ->
-                        find(call, request.scope(), it.key()).flatMap(key -> mayFollow(call, request.scope(), key)))
+                .<Outcome<?>>map(it -> find(call, request.scope(), it.key())
+                        .flatMap(key -> checkMayAddVersion(call, request.scope(), key)))
                 .orElse(Outcome.OK);
     }
 

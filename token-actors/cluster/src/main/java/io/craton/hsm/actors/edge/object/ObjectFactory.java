@@ -54,7 +54,7 @@ public final class ObjectFactory {
     /** Only says which mode the node is in, and what that mode serves. */
     private final KeyCustodian software;
 
-    private final KeyMaker maker;
+    private final KeyMaterialFactory maker;
     private final ObjectPlacement placement;
 
     public ObjectFactory(
@@ -64,7 +64,7 @@ public final class ObjectFactory {
             CryptoModule crypto,
             Custodians custodians,
             KeyCustodian software,
-            KeyMaker maker,
+            KeyMaterialFactory maker,
             ObjectPlacement placement) {
         this.registry = registry;
         this.sessions = sessions;
@@ -158,7 +158,7 @@ public final class ObjectFactory {
                         && !(maker.usesDevice(session) && wanted.keyType().isPresent())
                 ? make.get()
                 : placement
-                        .madeBefore(call, session, wanted.flag(AttributeType.TOKEN), 1)
+                        .createdEarlier(call, session, wanted.flag(AttributeType.TOKEN), 1)
                         .flatMap(made -> made.isEmpty() ? make.get() : Outcome.done(made.getFirst()));
     }
 
@@ -329,12 +329,12 @@ public final class ObjectFactory {
                 .flatMap(here -> access.grants().checkCopy(call, here, original))
                 .flatMap(_ -> ObjectRules.copied(original.attributes(), changes))
                 .flatMap(it -> maker.mayCopy(call, slot, original, it))
-                .flatMap(it -> access.states().mayBecome(call, slot, original, it))
+                .flatMap(it -> access.states().checkChange(call, slot, original, it))
                 .flatMap(it -> access.states().copied(call, slot, source, original, it));
         if (!(wanted instanceof Outcome.Done<Attributes>(Attributes copy))) {
             return wanted.asRefusal();
         }
-        return sessions.mayBecome(call, session, original.attributes(), copy)
+        return sessions.checkChange(call, session, original.attributes(), copy)
                 .flatMap(_ -> checked(call, session, copy))
                 .flatMap(_ -> access.states().announceCopy(call, slot, source, copy))
                 .map(_ -> new Draft(noteMode(call, copy), original.material()))
@@ -443,7 +443,7 @@ public final class ObjectFactory {
         }
         return access.grants()
                 .checkCreate(call, session, attributes)
-                .flatMap(_ -> sessions.mayMake(call, handle, attributes))
+                .flatMap(_ -> sessions.checkCreation(call, handle, attributes))
                 .map(_ -> attributes);
     }
 

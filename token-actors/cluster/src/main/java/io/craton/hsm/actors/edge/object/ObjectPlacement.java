@@ -134,7 +134,7 @@ public final class ObjectPlacement {
      *
      * @param count how many objects the request creates there
      */
-    Outcome<List<ObjectHandle>> madeBefore(Call call, SessionHandle session, boolean onToken, int count) {
+    Outcome<List<ObjectHandle>> createdEarlier(Call call, SessionHandle session, boolean onToken, int count) {
         Outcome<Result> result = onToken
                 ? sessions.ask(call, session.slot(), new TokenCommand.FindResult(sessions.cause(call)))
                 : registry.execute(call, session, new SessionCommand.FindResult(sessions.request(call)));

@@ -27,7 +27,7 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
-import io.craton.hsm.core.object.rules.Reading;
+import io.craton.hsm.core.object.rules.ReadStatus;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.session.CommittedVersion;
 import io.craton.hsm.core.session.PresentedReceipts;
@@ -193,7 +193,8 @@ public final class ObjectService {
     }
 
     private static boolean isContent(Attributes object, AttributeType type) {
-        return ObjectRules.reading(object, type) == Reading.MATERIAL || (type == AttributeType.VALUE && isData(object));
+        return ObjectRules.reading(object, type) == ReadStatus.MATERIAL
+                || (type == AttributeType.VALUE && isData(object));
     }
 
     private static boolean isData(Attributes object) {
@@ -351,13 +352,13 @@ public final class ObjectService {
 
     private Outcome<Attributes> changed(Call call, SessionHandle session, EdgeObject object, Attributes changes) {
         return changed(call, session, object.attributes(), changes)
-                .flatMap(after -> access.states().mayBecome(call, session.slot(), object, after));
+                .flatMap(after -> access.states().checkChange(call, session.slot(), object, after));
     }
 
     private Outcome<Attributes> changed(Call call, SessionHandle session, Attributes before, Attributes changes) {
         return ObjectRules.changed(before, changes)
                 .flatMap(after ->
-                        sessions.mayBecome(call, session, before, after).map(_ -> after));
+                        sessions.checkChange(call, session, before, after).map(_ -> after));
     }
 
     private Outcome<Outcome.Unit> tokenChange(Call call, SessionHandle session, TokenCommand command) {

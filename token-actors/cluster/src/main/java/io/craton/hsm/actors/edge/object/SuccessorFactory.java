@@ -29,11 +29,15 @@ public final class SuccessorFactory {
     private final ObjectFactory factory;
     private final ObjectPlacement placement;
     private final Custodians custodians;
-    private final KeyMaker maker;
+    private final KeyMaterialFactory maker;
     private final Sealer transit;
 
     public SuccessorFactory(
-            ObjectFactory factory, ObjectPlacement placement, Custodians custodians, KeyMaker maker, Sealer transit) {
+            ObjectFactory factory,
+            ObjectPlacement placement,
+            Custodians custodians,
+            KeyMaterialFactory maker,
+            Sealer transit) {
         this.factory = factory;
         this.placement = placement;
         this.custodians = custodians;

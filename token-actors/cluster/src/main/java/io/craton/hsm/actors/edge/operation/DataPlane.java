@@ -185,7 +185,7 @@ public final class DataPlane {
         if (!(found instanceof Outcome.Done<KeyCustodian>(KeyCustodian custodian))) {
             return found.asRefusal();
         }
-        List<UseCount> counts = due(use, custodian, object);
+        List<UseReservation> counts = due(use, custodian, object);
         UsageBudget.Index index = use.charge().index(key).orElse(null);
         if (index == null) {
             return run(
@@ -195,15 +195,15 @@ public final class DataPlane {
                     counts,
                     () -> work.apply(key, use.spec().parameters()));
         }
-        List<UseCount> withIndex =
+        List<UseReservation> withIndex =
                 Stream.concat(counts.stream(), Stream.of(index)).toList();
         return run(use.call(), use.slot(), pace, withIndex, () -> work.apply(key, index.leaf()));
     }
 
     /** The budget for encryptions comes first, because it may turn out to be used up only when it is taken. */
-    private List<UseCount> due(Use use, KeyCustodian custodian, EdgeObject object) {
-        List<UseCount> uses = use.charge().due(object, use.spec());
-        UseCount encryption = budget.due(
+    private List<UseReservation> due(Use use, KeyCustodian custodian, EdgeObject object) {
+        List<UseReservation> uses = use.charge().due(object, use.spec());
+        UseReservation encryption = budget.due(
                         use.call(),
                         use.slot(),
                         custodian,
@@ -219,11 +219,11 @@ public final class DataPlane {
                 : Stream.concat(Stream.of(encryption), uses.stream()).toList();
     }
 
-    /** See {@link UseCount#compute}. */
-    <T> Outcome<T> run(Call call, SlotId slot, Pace pace, List<UseCount> counts, Supplier<Outcome<T>> work) {
+    /** See {@link UseReservation#compute}. */
+    <T> Outcome<T> run(Call call, SlotId slot, Pace pace, List<UseReservation> counts, Supplier<Outcome<T>> work) {
         return counts.isEmpty()
                 ? custodians.run(call, slot, pace, work)
-                : UseCount.compute(call, counts, it -> custodians.run(call, slot, pace, it), work);
+                : UseReservation.compute(call, counts, it -> custodians.run(call, slot, pace, it), work);
     }
 
     Outcome<OpenKey> key(SlotId slot, EdgeObject object) {

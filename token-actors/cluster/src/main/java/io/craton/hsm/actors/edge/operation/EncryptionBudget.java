@@ -63,7 +63,7 @@ public final class EncryptionBudget {
     }
 
     /** Present for an AES-GCM or ChaCha20 encryption. Refused later: KEY_EXHAUSTED, once the key has reached its limit. */
-    Optional<UseCount> due(
+    Optional<UseReservation> due(
             Call call, SlotId slot, KeyCustodian custodian, EdgeObject key, Operation operation, Mechanism mechanism) {
         if (!EncryptionLedger.isCounted(operation, mechanism)
                 || key.attributes().keyType().filter(mechanism::accepts).isEmpty()) {
@@ -73,7 +73,7 @@ public final class EncryptionBudget {
     }
 
     /** It waits only after an attempt has failed, because a session key usually needs no block of its own. */
-    private final class Encryption implements UseCount {
+    private final class Encryption implements UseReservation {
         private final Call call;
         private final CountedKey counted;
         private final KeyCustodian custodian;

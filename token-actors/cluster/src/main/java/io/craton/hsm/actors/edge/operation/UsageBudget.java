@@ -90,13 +90,14 @@ public final class UsageBudget {
         }
 
         /** What the call has yet to pay to the limits of the key. Refused later: KEY_EXHAUSTED. */
-        List<UseCount> due(EdgeObject key, OperationSpec use) {
+        List<UseReservation> due(EdgeObject key, OperationSpec use) {
             if (key.limits().isEmpty()) {
                 return List.of();
             }
             return counters(key, operation, use, bytes).stream()
                     .filter(it -> !paid.contains(it))
-                    .<UseCount>map(it -> new Uses(call, new Counted(slot, handle, it), key, it.units(bytes), paid::add))
+                    .<UseReservation>map(
+                            it -> new Uses(call, new Counted(slot, handle, it), key, it.units(bytes), paid::add))
                     .toList();
         }
 
@@ -109,7 +110,7 @@ public final class UsageBudget {
     }
 
     /** The uses that a computation takes from one limit. */
-    private final class Uses implements UseCount {
+    private final class Uses implements UseReservation {
         private final Call call;
         private final Counted counted;
         private final EdgeObject key;
@@ -165,7 +166,7 @@ public final class UsageBudget {
     }
 
     /** The one-time key of a stateful signature. The token commits it, so it is gone even if no permit follows. */
-    final class Index implements UseCount {
+    final class Index implements UseReservation {
         private final Call call;
         private final SlotId slot;
         private final ObjectHandle key;
@@ -214,7 +215,7 @@ public final class UsageBudget {
     }
 
     /** What the next part of an operation has to pay to a limit in bytes. */
-    List<UseCount> dueForPart(Call call, SlotId slot, ActiveOperation operation, int bytes) {
+    List<UseReservation> dueForPart(Call call, SlotId slot, ActiveOperation operation, int bytes) {
         LimitedOperation counter = LimitedOperation.PROTECT_BYTES;
         if (operation.operation() == Operation.DIGEST) {
             return List.of();

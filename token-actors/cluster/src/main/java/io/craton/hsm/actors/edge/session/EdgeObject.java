@@ -19,7 +19,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
-import io.craton.hsm.core.object.rules.Reading;
+import io.craton.hsm.core.object.rules.ReadStatus;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.crypto.custody.KeyMaterial;
@@ -259,6 +259,6 @@ public final class EdgeObject implements AutoCloseable {
 
     /** Whether applications can read the value of this secret key. */
     public boolean isReadable() {
-        return ObjectRules.reading(attributes(), AttributeType.VALUE) == Reading.MATERIAL;
+        return ObjectRules.reading(attributes(), AttributeType.VALUE) == ReadStatus.MATERIAL;
     }
 }

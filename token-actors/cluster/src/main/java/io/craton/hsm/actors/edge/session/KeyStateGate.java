@@ -79,7 +79,7 @@ public final class KeyStateGate {
     }
 
     /** Checks a copy of a key, or a change of a session key. Refused: ATTRIBUTE_READ_ONLY. */
-    public Outcome<Attributes> mayBecome(Call call, SlotId slot, EdgeObject key, Attributes after) {
+    public Outcome<Attributes> checkChange(Call call, SlotId slot, EdgeObject key, Attributes after) {
         if (!LimitedOperation.anyGained(key.attributes(), after)) {
             return Outcome.done(after);
         }

@@ -25,7 +25,7 @@ final class ObjectIndex {
 
     private final Map<Key, NavigableSet<ObjectHandle>> handles = new HashMap<>();
 
-    static boolean helpsWith(Attributes wanted) {
+    static boolean canAnswer(Attributes wanted) {
         return INDEXED.stream().anyMatch(wanted::has);
     }
 

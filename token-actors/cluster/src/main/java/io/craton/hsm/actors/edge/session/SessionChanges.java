@@ -214,7 +214,7 @@ public final class SessionChanges implements SessionListener {
                     .receipts()
                     .map(ReceiptState::key)
                     .flatMap(stored -> keys.reseal(handle, stored))
-                    .ifPresent(buffer::sealKeyAgain);
+                    .ifPresent(buffer::resealKey);
             List<StoredObject> sealed =
                     seals.some(handle.slot(), buffer.state().objects().values());
             if (thenSnapshot || !sealed.isEmpty()) {

@@ -33,7 +33,7 @@ public final class SessionIndex {
     /** The handles that can match {@code wanted}. */
     synchronized Collection<ObjectHandle> candidates(Attributes wanted) {
         Map<ObjectHandle, StoredObject> current = objects.get();
-        if (current.size() < MIN_OBJECTS || !ObjectIndex.helpsWith(wanted)) {
+        if (current.size() < MIN_OBJECTS || !ObjectIndex.canAnswer(wanted)) {
             return current.keySet();
         }
         if (!isComplete) {

@@ -85,7 +85,7 @@ public final class SessionRegistry {
      * {@link EmptySessions}.
      */
     public Outcome<List<EdgeSession>> all(Call call, SlotId slot) {
-        return listSessions(call, slot).flatMap(_ -> bringAll(inGoodTime(call), slot));
+        return listSessions(call, slot).flatMap(_ -> moveAllHere(withEarlierDeadline(call), slot));
     }
 
     /** Like {@link #all}, but may leave out sessions that have never had an object. */
@@ -94,7 +94,7 @@ public final class SessionRegistry {
     }
 
     /** A client that gets no answer by its deadline moves again, and all copies here would be stale. */
-    private static Call inGoodTime(Call call) {
+    private static Call withEarlierDeadline(Call call) {
         return call.until(call.deadlineNanos() - call.remainingNanos() / 4);
     }
 
@@ -115,13 +115,13 @@ public final class SessionRegistry {
         return state.objects().isEmpty() && state.receipts().isEmpty();
     }
 
-    private Outcome<List<EdgeSession>> bringAll(Call call, SlotId slot) {
+    private Outcome<List<EdgeSession>> moveAllHere(Call call, SlotId slot) {
         discoverEmpty(call, slot);
         Queue<SessionHandle> waiting = new ConcurrentLinkedQueue<>(missing(call, slot));
         AtomicBoolean lacksMemory = new AtomicBoolean();
         try (ExecutorService arrivals = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = Math.min(waiting.size(), MAX_PARALLEL_ARRIVALS); i > 0; i--) {
-                arrivals.execute(() -> bring(call, waiting, lacksMemory));
+                arrivals.execute(() -> moveHere(call, waiting, lacksMemory));
             }
         }
         if (lacksMemory.get()) {
@@ -150,7 +150,7 @@ public final class SessionRegistry {
     }
 
     /** Moves one session after another. Those that have arrived by the deadline stay, and the next call continues. */
-    private void bring(Call call, Queue<SessionHandle> waiting, AtomicBoolean lacksMemory) {
+    private void moveHere(Call call, Queue<SessionHandle> waiting, AtomicBoolean lacksMemory) {
         while (call.remainingNanos() > 0 && !lacksMemory.get() && waiting.poll() instanceof SessionHandle handle) {
             Outcome<EdgeSession> arrived = session(call, handle).flatMap(session -> awaitReady(session, call));
             if (arrived.isRefused(Fault.DEVICE_MEMORY)) {

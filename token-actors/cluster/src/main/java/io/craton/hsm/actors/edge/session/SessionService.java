@@ -137,14 +137,14 @@ public final class SessionService {
         if (!registry.isKnownSlot(slot)) {
             return Outcome.refused(Fault.SLOT_ID_INVALID);
         }
-        return mayChooseLabel(call, slot, label)
+        return checkLabelChange(call, slot, label)
                 .flatMap(_ -> newPins.seal(slot, soPin))
                 .flatMap(pin -> change(
                         call, slot, replyTo -> new TokenMessage.InitializeToken(cause(call), pin, label, replyTo)));
     }
 
     /** Labels are names in the whole cluster, so an application that has only some tokens cannot rename one. */
-    private Outcome<Outcome.Unit> mayChooseLabel(Call call, SlotId slot, String label) {
+    private Outcome<Outcome.Unit> checkLabelChange(Call call, SlotId slot, String label) {
         if (call.policy().slots().isAll()) {
             return Outcome.OK;
         }
@@ -346,19 +346,20 @@ public final class SessionService {
      * Checks a change or copy of an object: the key policy, the trust attributes (which only the security officer may
      * set), and that every node can read the result.
      */
-    public Outcome<Outcome.Unit> mayBecome(Call call, SessionHandle handle, Attributes before, Attributes after) {
-        return entrusted(call, handle, before, after)
+    public Outcome<Outcome.Unit> checkChange(Call call, SessionHandle handle, Attributes before, Attributes after) {
+        return checkTrustAttributes(call, handle, before, after)
                 .flatMap(_ -> Outcome.enforce(KeyDates.checkChange(before, after)))
                 .flatMap(_ -> policies.enforce(
                         call, handle.slot(), it -> it.keyPolicy().checkChange(before, after)));
     }
 
     /** Checks that the application may create this object. */
-    public Outcome<Outcome.Unit> mayMake(Call call, SessionHandle handle, Attributes object) {
-        return entrusted(call, handle, Attributes.NONE, object);
+    public Outcome<Outcome.Unit> checkCreation(Call call, SessionHandle handle, Attributes object) {
+        return checkTrustAttributes(call, handle, Attributes.NONE, object);
     }
 
-    private Outcome<Outcome.Unit> entrusted(Call call, SessionHandle handle, Attributes before, Attributes after) {
+    private Outcome<Outcome.Unit> checkTrustAttributes(
+            Call call, SessionHandle handle, Attributes before, Attributes after) {
         if (!before.flag(AttributeType.TRUSTED) && !after.flag(AttributeType.TRUSTED)) {
             return Outcome.OK;
         }

@@ -12,7 +12,7 @@ import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.lease.LeaseTerms;
+import io.craton.hsm.core.lease.LeaseDurations;
 import io.craton.hsm.core.lease.SearchCache;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.object.Attributes;
@@ -158,7 +158,9 @@ public final class TokenSearch {
         private void renewInBackground() {
             long asked = System.nanoTime();
             var _ = tokens.askLater(
-                            session.handle().slot(), asked + LeaseTerms.SEARCH_DURATION.toNanos(), request(true, true))
+                            session.handle().slot(),
+                            asked + LeaseDurations.SEARCH_DURATION.toNanos(),
+                            request(true, true))
                     .thenApply(reply -> accept(reply, asked));
         }
 

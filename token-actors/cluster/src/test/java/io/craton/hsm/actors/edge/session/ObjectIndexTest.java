@@ -27,9 +27,9 @@ class ObjectIndexTest {
 
     @Test
     void helpsOnlyWithLabelAndId() {
-        assertThat(ObjectIndex.helpsWith(labelled(COMMON))).isTrue();
-        assertThat(ObjectIndex.helpsWith(Attributes.NONE)).isFalse();
-        assertThat(ObjectIndex.helpsWith(
+        assertThat(ObjectIndex.canAnswer(labelled(COMMON))).isTrue();
+        assertThat(ObjectIndex.canAnswer(Attributes.NONE)).isFalse();
+        assertThat(ObjectIndex.canAnswer(
                         Attributes.builder().put(ObjectClass.DATA).build()))
                 .isFalse();
     }

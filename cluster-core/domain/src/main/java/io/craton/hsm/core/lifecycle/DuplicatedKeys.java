@@ -1,0 +1,34 @@
+package io.craton.hsm.core.lifecycle;
+
+import io.craton.hsm.core.catalog.TokenTable;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.table.Table;
+import java.util.Optional;
+
+/**
+ * Which token keys have had their value put into something else, so that their own attributes and counters no longer
+ * describe every use of it. Nothing takes this back. Immutable.
+ *
+ * @param copied the existing keys that were copied, or made part of a derived key
+ * @param backedUpTo the newest object of any token backup; handles only increase
+ */
+public record DuplicatedKeys(Table<ObjectHandle, Boolean> copied, Optional<ObjectHandle> backedUpTo) {
+    public static final DuplicatedKeys NONE = new DuplicatedKeys(TokenTable.COPIED.byHandle(), Optional.empty());
+
+    /** @param isBackup true for a token backup of this object and all older ones, false for a copy of this key */
+    public DuplicatedKeys with(ObjectHandle object, boolean isBackup) {
+        if (!isBackup) {
+            return new DuplicatedKeys(copied.plus(object, true), backedUpTo);
+        }
+        return isInBackup(object, backedUpTo) ? this : new DuplicatedKeys(copied, Optional.of(object));
+    }
+
+    public static boolean isInBackup(ObjectHandle object, Optional<ObjectHandle> backedUpTo) {
+        return backedUpTo.filter(newest -> newest.compareTo(object) >= 0).isPresent();
+    }
+
+    /** What remains after the object was destroyed. */
+    public DuplicatedKeys without(ObjectHandle object) {
+        return new DuplicatedKeys(copied.minus(object), backedUpTo);
+    }
+}

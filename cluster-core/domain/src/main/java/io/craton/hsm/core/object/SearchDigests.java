@@ -1,0 +1,140 @@
+package io.craton.hsm.core.object;
+
+import io.craton.hsm.core.Octets;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The short digests by which objects are indexed. Different values can have the same term, so a search checks the
+ * objects that it finds.
+ */
+public final class SearchDigests {
+    /** The ordinal is part of stored terms. */
+    private enum Kind {
+        ID,
+        LABEL,
+        PUBLIC_KEY,
+        TRUSTED,
+        UNWRAPPING,
+        CLASS,
+        /** A label without the suffix of a version. */
+        STEM,
+        /** A unique ID or a term of the metadata. */
+        METADATA,
+        SUBJECT,
+        KEY_UID,
+        PERMANENT_NAME,
+        PLACEHOLDER_SUBJECT
+    }
+
+    /** Of the terms of one object: one of each kind, and those of its metadata. */
+    public static final int MAX_BYTES = Long.BYTES * (Kind.values().length + ObjectMetadata.MAX_TERMS);
+
+    private SearchDigests() {}
+
+    /**
+     * The terms that are stored with an object.
+     *
+     * @param blind a keyed hash for a private object, whose label must not be guessable without the token's data key
+     */
+    public static Octets of(Attributes object, LongUnaryOperator blind) {
+        Stream<Long> stem = value(object, AttributeType.LABEL)
+                .filter(label -> !VersionLabels.stemOf(label).equals(label))
+                .map(label -> term(Kind.STEM, 0, VersionLabels.stemOf(label)))
+                .stream();
+        long[] terms = Stream.of(
+                        choices(object, false).stream().flatMap(List::stream),
+                        stem,
+                        ObjectMetadata.of(object).terms().stream().map(SearchDigests::ofMetadata))
+                .flatMap(Function.identity())
+                .mapToLong(blind::applyAsLong)
+                .toArray();
+        ByteBuffer all = ByteBuffer.allocate(terms.length * Long.BYTES);
+        all.asLongBuffer().put(terms);
+        return Octets.wrap(all.array());
+    }
+
+    /** The ways to search for a template, the most selective first. Every match has a term of each of these lists. */
+    public static List<List<Long>> choices(Attributes wanted) {
+        return choices(wanted, VersionLabels.namesVersion(wanted));
+    }
+
+    /** @param anyVersion whether the label also finds the objects that have it with a suffix */
+    private static List<List<Long>> choices(Attributes wanted, boolean anyVersion) {
+        List<List<Long>> choices = new ArrayList<>();
+        Optional<ObjectClass> objectClass = wanted.objectClass();
+        value(wanted, AttributeType.UNIQUE_ID)
+                .ifPresent(it -> choices.add(List.of(ofMetadata(ObjectMetadata.term(it)))));
+        value(wanted, AttributeType.VENDOR_KEY_UID).ifPresent(it -> choices.add(List.of(term(Kind.KEY_UID, 0, it))));
+        value(wanted, AttributeType.VENDOR_PERMANENT_NAME)
+                .ifPresent(it -> choices.add(List.of(term(Kind.PERMANENT_NAME, 0, it))));
+        value(wanted, AttributeType.VENDOR_SUBJECT)
+                .ifPresent(it -> choices.add(List.of(term(Kind.PLACEHOLDER_SUBJECT, 0, it))));
+        value(wanted, AttributeType.ID).ifPresent(it -> choices.add(List.of(term(Kind.ID, 0, it))));
+        value(wanted, AttributeType.LABEL)
+                .ifPresent(it -> choices.add(
+                        anyVersion
+                                ? List.of(term(Kind.LABEL, 0, it), term(Kind.STEM, 0, it))
+                                : List.of(term(Kind.LABEL, 0, it))));
+        value(wanted, AttributeType.PUBLIC_KEY_INFO)
+                .ifPresent(info -> choices.add(objectClass
+                        .map(Stream::of)
+                        .orElseGet(() -> Stream.of(ObjectClass.values()))
+                        .map(it -> ofPublicKey(it, info))
+                        .toList()));
+        if (objectClass.equals(Optional.of(ObjectClass.CERTIFICATE))) {
+            value(wanted, AttributeType.SUBJECT).ifPresent(it -> choices.add(List.of(term(Kind.SUBJECT, 0, it))));
+        }
+        if (wanted.flag(AttributeType.TRUSTED)) {
+            choices.add(List.of(term(Kind.TRUSTED, 0, Octets.EMPTY)));
+        }
+        if (wanted.flag(AttributeType.UNWRAP) && objectClass.equals(Optional.of(ObjectClass.PRIVATE_KEY))) {
+            choices.add(List.of(term(Kind.UNWRAPPING, 0, Octets.EMPTY)));
+        }
+        wanted.bytes(AttributeType.LABEL)
+                .filter(Octets::isEmpty)
+                .ifPresent(it -> choices.add(List.of(term(Kind.LABEL, 0, it))));
+        wanted.bytes(AttributeType.ID)
+                .filter(Octets::isEmpty)
+                .ifPresent(it -> choices.add(List.of(term(Kind.ID, 0, it))));
+        objectClass.ifPresent(it -> choices.add(List.of(term(Kind.CLASS, it.id(), Octets.EMPTY))));
+        return choices;
+    }
+
+    /** The terms of the objects that have a label, with or without the suffix of a version, or as their permanent name. */
+    public static List<Long> ofKeyName(Octets name) {
+        return List.of(term(Kind.LABEL, 0, name), term(Kind.STEM, 0, name), term(Kind.PERMANENT_NAME, 0, name));
+    }
+
+    /** The terms of a value that may be a label, a unique ID or a name in the metadata. */
+    public static List<Long> ofName(Octets name) {
+        return List.of(term(Kind.LABEL, 0, name), ofMetadata(ObjectMetadata.term(name)));
+    }
+
+    /** Includes the class, because anyone can create many public keys with the value of one private key. */
+    public static long ofPublicKey(ObjectClass objectClass, Octets info) {
+        return term(Kind.PUBLIC_KEY, objectClass.id(), info);
+    }
+
+    /** Applications choose these numbers, so they must not pass for terms of another kind. */
+    private static long ofMetadata(long chosen) {
+        return term(Kind.METADATA, chosen, Octets.EMPTY);
+    }
+
+    private static Optional<Octets> value(Attributes attributes, AttributeType type) {
+        return attributes.bytes(type).filter(it -> !it.isEmpty());
+    }
+
+    private static long term(Kind kind, long number, Octets value) {
+        return ObjectMetadata.term(Octets.wrap(ByteBuffer.allocate(1 + Long.BYTES + value.length())
+                .put((byte) kind.ordinal())
+                .putLong(number)
+                .put(value.toByteArray())
+                .array()));
+    }
+}

@@ -1,0 +1,109 @@
+package io.craton.hsm.audit;
+
+import static io.craton.hsm.core.audit.Act.detail;
+
+import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.Act.Detail;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitedOperation;
+import java.util.ArrayList;
+import java.util.List;
+
+/** How the audit log names the changes of keys. A restore repeats revocations from these records. */
+final class KeyAuditDetails {
+    private KeyAuditDetails() {}
+
+    static Act of(KeyRequest.Changing request, String action) {
+        Act act = switch (request) {
+            case KeyRequest.Change it -> of(it.change());
+            case KeyRequest.Rotate it ->
+                Act.of(action, detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
+                        .with(details(it.edits()));
+            case KeyRequest.AddVersion it ->
+                Act.of(action, detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
+                        .with(details(it.edits()));
+            case KeyRequest.RotateIfDue _, KeyRequest.ReplaceCertificates _ -> Act.of(action);
+        };
+        return act.with(List.of(detail("slot", request.scope().slot().value()), detail("key", request.key())));
+    }
+
+    private static Act of(KeyChange change) {
+        return switch (change) {
+            case KeyChange.SetState it ->
+                Act.of("SetKeyState", detail("state", it.to().word()), detail("reason", it.reason()));
+            case KeyChange.RepeatState it ->
+                Act.of("RepeatKeyState", detail("state", it.change().to().word()));
+            case KeyChange.SetLimits it -> limits(it.change());
+            case KeyChange.AllocateUses it ->
+                Act.of("AllocateKeyUses", detail("use", it.operation().label()), detail("units", it.units()));
+            case KeyChange.UseCopy it ->
+                Act.of(
+                        "UseKeyCopy",
+                        detail(
+                                "use",
+                                LimitedOperation.of(it.operation())
+                                        .map(LimitedOperation::label)
+                                        .orElse("")),
+                        detail("mechanism", it.mechanism()));
+            case KeyChange.CompleteRotation it ->
+                Act.of("CompleteRotation", detail("overlap_millis", it.overlapMillis()), detail("force", it.force()));
+            case KeyChange.UndoRotation it -> Act.of("UndoRotation", detail("overlap_millis", it.overlapMillis()));
+            case KeyChange.Rename it -> Act.of("RenameKey", detail("new_name", it.name()));
+            case KeyChange.SetSchedule it ->
+                Act.of(
+                        "SetRotationSchedule",
+                        detail("every_millis", it.everyMillis()),
+                        detail("overlap_millis", it.overlapMillis()));
+            case KeyChange.RemoveSchedule _ -> Act.of("RemoveRotationSchedule");
+            case KeyChange.ScheduleDeletion it ->
+                Act.of(
+                        "ScheduleKeyDeletion",
+                        detail("delay_millis", it.delayMillis()),
+                        detail("disables", it.disables()));
+            case KeyChange.SetHold it ->
+                Act.of(
+                        it.isPlaced() ? "DisableKey" : "EnableKey",
+                        detail("hold", it.hold().word()));
+            case KeyChange.Edit it -> Act.of("EditKey").with(details(it.edits()));
+            case KeyChange.RepeatEdit it -> Act.of("RepeatKeyEdit", EditDetail.of(it.edit()));
+            case KeyChange.CancelDeletion it -> Act.of("CancelKeyDeletion", detail("disables", it.disables()));
+            case KeyChange.Destroy it -> Act.of("DestroyKey", detail("all_versions", it.allVersions()));
+            case KeyChange.DestroyIfDue _, KeyChange.Purge _ -> Act.of("DestroyKey", detail("all_versions", true));
+        };
+    }
+
+    private static List<Detail> details(List<KeyEdit> edits) {
+        return edits.stream().limit(KeyEdit.MAX_AT_ONCE).map(EditDetail::of).toList();
+    }
+
+    private static Act limits(LimitChange change) {
+        Detail operation = detail("use", change.operation().label());
+        return change instanceof LimitChange.SetLimits
+                ? Act.of(
+                        "SetKeyLimits",
+                        operation,
+                        detail("limits", change.applyTo(KeyLimits.NONE).text()))
+                : Act.of("RemoveKeyLimits", operation);
+    }
+
+    /** What the record of a successful change adds. */
+    static List<Detail> result(KeyRequest.Changing request, KeyChangeResult changed) {
+        List<Detail> details = new ArrayList<>();
+        if (!changed.objects().isEmpty()) {
+            details.add(detail("objects", new Act.Handles(changed.objects())));
+        }
+        if (!(request instanceof KeyRequest.Change || request instanceof KeyRequest.ReplaceCertificates)) {
+            changed.key().map(key -> key.versions().getLast()).ifPresent(newest -> {
+                details.add(detail("version", newest.number()));
+                details.add(detail("staged", newest.stage() == Key.Stage.STAGED));
+            });
+        }
+        return details;
+    }
+}
