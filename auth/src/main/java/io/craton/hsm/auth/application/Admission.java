@@ -4,7 +4,7 @@ import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.hsm.Peer;
 import java.security.MessageDigest;
 
-/** An admitted peer, and the entry that says what it may do. */
+/** An admitted peer, and the registered application whose grants apply to it. */
 public record Admission(Peer.Named peer, RegisteredApplication application) implements AllowList.Verdict {
     /** Whether the sessions and tickets of {@code owner} belong to this peer. */
     public boolean continues(Peer owner) {

@@ -7,7 +7,10 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** What a connection proves about its process. The {@link AllowList} decides which application that is. */
+/**
+ * The identity of a client process, as its connection proves it. The {@link AllowList} decides which application that
+ * is.
+ */
 public sealed interface ClientIdentity {
     record Local(LocalUser user) implements ClientIdentity {}
 

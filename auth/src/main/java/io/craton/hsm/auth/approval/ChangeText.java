@@ -4,7 +4,7 @@ import io.craton.hsm.core.id.SlotSet;
 import java.math.BigInteger;
 
 /**
- * The parts of {@link ChangeRequest#text}, which has one on each line.
+ * The parsed form of {@link ChangeRequest#text}, which has one part on each line.
  *
  * @param request the method, path and fields, without secrets
  * @param description what the change does, in words

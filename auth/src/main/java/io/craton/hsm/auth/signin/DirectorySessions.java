@@ -26,9 +26,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Asks a directory again about its signed-in operators. Their sessions get their current groups, or end if they could no
- * longer sign in. Every node does this, and the replicated time of the last answer keeps them from repeating each other's
- * work. Without an answer, a session lasts for {@link SignInLimits#MAX_UNCONFIRMED_MILLIS}. Thread-safe.
+ * Checks signed-in operators against their directory again. Their sessions get their current groups, or end if they
+ * could no longer sign in. Every node does this, and the replicated time of the last answer keeps them from repeating
+ * each other's work. Without an answer, a session lasts for {@link SignInLimits#MAX_UNCONFIRMED_MILLIS}. Thread-safe.
  */
 public final class DirectorySessions {
     /** The age of an answer at which the directory is asked again. */

@@ -1,7 +1,7 @@
 package io.craton.hsm.auth.state;
 
 /**
- * The attempts for a name or from a source that were not followed by a success.
+ * The failed sign-in attempts for a name or from a source.
  *
  * @param lastMillis time of the last attempt
  */

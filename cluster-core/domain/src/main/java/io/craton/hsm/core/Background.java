@@ -6,8 +6,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Executors for short tasks that belong to no thread. They replace the default of {@link CompletableFuture}, the common
- * pool, which has one thread on two cores and which any parallel stream can occupy. Thread-safe.
+ * Executors for short background tasks. They replace the default of {@link CompletableFuture}, the common pool, which
+ * has one thread on two cores and which any parallel stream can occupy. Thread-safe.
  */
 public final class Background {
     /** Runs each task on a new virtual thread. */

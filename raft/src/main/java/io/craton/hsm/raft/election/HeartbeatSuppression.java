@@ -1,8 +1,8 @@
 package io.craton.hsm.raft.election;
 
 /**
- * Decides whether {@code SharedHeartbeats} stand in for the heartbeats that Ratis sends to one follower of one group in
- * one term. They do while the follower is up to date and acknowledges them. Thread-safe; the caller supplies the time.
+ * Decides whether {@code SharedHeartbeats} replace the heartbeats that Ratis sends to one follower of one group in one
+ * term. They do while the follower is up to date and acknowledges them. Thread-safe; the caller supplies the time.
  */
 public final class HeartbeatSuppression {
     /** The longest sleep of the thread that replicates to a covered follower. New entries end it early. */

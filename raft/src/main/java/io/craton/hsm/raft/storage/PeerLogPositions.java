@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this node knows about the logs of the others, in the file {@code peers} of its Raft directory. Losing it loses
+ * The last known positions of the other nodes' logs, in the file {@code peers} of the Raft directory. Losing it loses
  * only evidence, so a disk that fails here stops nothing. Thread-safe; only {@link #save} blocks.
  */
 public final class PeerLogPositions {

@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learns the names of processes and the labels of tokens from the calls that pass through it. A label is read again at
- * each login, and in the background while the token is in use. Thread-safe.
+ * Caches the names of processes and the labels of tokens for the audit log, from the calls that pass through it. A
+ * label is read again at each login, and in the background while the token is in use. Thread-safe.
  */
 public final class NameCachingHsm extends ForwardingHsm {
     /** A label that is older than this is still used, and is read again in the background. */

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * An audited operation and its details. It never contains a secret. Of attributes, it contains only flags, labels and
- * IDs.
+ * The action in an audit record: the name of an operation, and its details. It never contains a secret. Of attributes,
+ * it contains only flags, labels and IDs.
  *
  * @param name the PKCS#11 name if there is one, for example {@code Sign}
  * @param approved whether it is an approved service if it succeeds (FIPS 140-3 IG 2.4.C)

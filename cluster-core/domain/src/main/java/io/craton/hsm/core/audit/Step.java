@@ -3,7 +3,7 @@ package io.craton.hsm.core.audit;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Something that a request has done on a token, as a part of the request's record.
+ * One operation on a token, as the audit record of the request that caused it lists it.
  *
  * @param result as in {@link AuditEntry}
  * @param count how often the request did the same with the same result, as in a batch

@@ -3,7 +3,7 @@ package io.craton.hsm.core.device;
 import io.craton.hsm.core.Octets;
 
 /**
- * What the cluster knows about a key in a device without a PIN.
+ * The record of a key in a device, which the cluster can read without a PIN.
  *
  * @param label chosen by the cluster, and never used for another key
  * @param description what the custodian needs to find the key, and to put it on a replaced device

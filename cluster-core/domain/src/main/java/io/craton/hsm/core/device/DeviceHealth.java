@@ -3,7 +3,7 @@ package io.craton.hsm.core.device;
 import java.util.Set;
 
 /**
- * What a node last learned about a device.
+ * The health of a device when a node last checked it.
  *
  * @param isUp whether the node reaches the device, itself or through another node
  * @param lostKeys the {@linkplain DeviceEntry#label labels} of keys that no instance had at the last comparison

@@ -1,6 +1,6 @@
 package io.craton.hsm.core.fault;
 
-/** Why this node cannot carry out a request that is in order. PKCS#11 has no codes of its own for these causes. */
+/** Why this node cannot carry out a valid request. PKCS#11 has no codes of its own for these causes. */
 public enum NodeRefusal implements Reason.WithFault {
     QUEUE_FULL(Fault.DEVICE_MEMORY, "The application has too many operations waiting on this node. Try again later."),
 

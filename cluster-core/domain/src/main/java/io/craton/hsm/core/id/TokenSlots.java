@@ -5,7 +5,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The slots that are worth asking. All others are empty. A listed slot can be empty too, if its token was deleted.
+ * The slots that may hold a token. All others are empty. A listed slot can be empty too, if its token was deleted.
  *
  * @param found in the groups whose leaders have answered, in ascending order
  * @param silent in the other groups, as far as this node knows, but at least one slot of each such group

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A page of the scheduled rotations and deletions of a token whose time has come.
+ * A page of a token's scheduled rotations and deletions that are due.
  *
  * @param token its label
  * @param nextInMillis the time until something else is due; empty if nothing is planned

@@ -3,7 +3,7 @@ package io.craton.hsm.core.key;
 import java.util.List;
 
 /**
- * Says that the objects of a request are one new key. The token then refuses them if another key has their label or ID,
+ * Marks the objects of a request as one new key. The token then refuses them if another key has their label or ID,
  * which PKCS#11 does not require, and keys without an ID get a random one.
  *
  * @param firstVersion above 1 for a key whose older versions were destroyed in another system. The label must then not

@@ -4,7 +4,7 @@ import io.craton.hsm.core.device.DeviceBinding;
 import java.util.Optional;
 
 /**
- * What the main part of a version depends on, besides its own attributes, state and limits.
+ * The facts that decide whether a version can be used, besides its own attributes, state and limits.
  *
  * @param device present if its value is in a device
  * @param hasLimitedOriginal whether it is a copy of a key that has usage limits

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a token knows about its keys besides their attributes. It is not sealed under the data key, so the leader can
- * read and change it without a PIN. Immutable.
+ * The states, versions, limits and other records that a token has about its keys besides their attributes. It is not
+ * sealed under the data key, so the leader can read and change it without a PIN. Immutable.
  */
 public record KeyLifecycles(
         PartLedger parts,

@@ -3,7 +3,7 @@ package io.craton.hsm.core.key;
 import io.craton.hsm.core.id.ObjectHandle;
 
 /**
- * A part of a list in the order of handles. The token examines a limited number of objects for it, so it may be short
+ * A page of a list in the order of handles. The token examines a limited number of objects for it, so it may be short
  * or empty without being the last. Its position needs no state, and stays valid while the token changes.
  */
 public interface TokenPage {

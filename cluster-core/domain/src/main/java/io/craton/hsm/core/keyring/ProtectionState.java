@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The protection that the cluster has agreed on, and what each node has made of it. Immutable.
+ * The key file protection that the cluster has agreed on, and each node's progress in applying it. Immutable.
  *
  * @param reports by node
  */

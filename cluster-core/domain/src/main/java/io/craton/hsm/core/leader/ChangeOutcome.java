@@ -5,7 +5,7 @@ import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenEvent;
 
 /**
- * The result of a change.
+ * The token's decision about a change.
  *
  * @param revoked whether it revoked access, so that its reply must wait for the lease holders
  */

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * The nodes that have kept a revocation waiting. Such a node gets its next lease only when it has applied that
- * revocation, and as much time has passed again as it made the token wait. Otherwise a node that can send but not
+ * The lease holders that were late in confirming a revocation. Such a node gets its next lease only when it has applied
+ * that revocation, and as much time has passed again as it made the token wait. Otherwise a node that can send but not
  * receive, or whose link flaps, would delay every revocation, and with them all searches. Only availability depends on
  * this.
  *

@@ -3,7 +3,7 @@ package io.craton.hsm.core.lease;
 import java.util.List;
 
 /**
- * The terms on which a node may use a leader's answer to a search.
+ * The conditions under which a node may use a leader's answer to a search.
  *
  * @param version the version of the node's cache that the answer belongs to; it only increases within a term
  * @param isConfirmed whether the leader confirmed its leadership after the request. Such an answer also grants a

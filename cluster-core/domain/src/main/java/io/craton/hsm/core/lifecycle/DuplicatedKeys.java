@@ -6,8 +6,8 @@ import io.craton.hsm.core.table.Table;
 import java.util.Optional;
 
 /**
- * Which token keys have had their value put into something else, so that their own attributes and counters no longer
- * describe every use of it. Nothing takes this back. Immutable.
+ * The token keys whose value was copied into another object or a backup, so that their own attributes and counters no
+ * longer describe every use of it. Nothing takes this back. Immutable.
  *
  * @param copied the existing keys that were copied, or made part of a derived key
  * @param backedUpTo the newest object of any token backup; handles only increase

@@ -3,8 +3,8 @@ package io.craton.hsm.core.limit;
 import io.craton.hsm.core.id.ObjectHandle;
 
 /**
- * A node gives up its block of uses, and may ask for the next one. For each key and operation, a node repeats one
- * request until it is answered, and uses nothing in the meantime.
+ * A request with which a node returns its block of uses, and may ask for the next one. For each key and operation, a
+ * node repeats one request until it is answered, and uses nothing in the meantime.
  *
  * @param holder see {@link UseBlock#holder}
  * @param sequence increases with each request of the holder

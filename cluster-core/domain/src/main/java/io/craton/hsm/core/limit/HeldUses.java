@@ -4,8 +4,8 @@ import io.craton.hsm.core.id.ObjectHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's side of the counting for one key and operation, without clocks and I/O. It holds at most one block, and
- * none while a request is unanswered. Not thread-safe.
+ * The block of permitted uses that a node holds for one key and operation, without clocks and I/O. It holds at most one
+ * block, and none while a request is unanswered. Not thread-safe.
  */
 public final class HeldUses {
     /** What a node asks for if it knows nothing about the demand. */

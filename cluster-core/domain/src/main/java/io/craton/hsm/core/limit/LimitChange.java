@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** An operator changes the limits of one operation of a key. Idempotent. The number of one-time keys cannot change. */
+/**
+ * An operator's change of the limits of one operation of a key. Idempotent. The number of one-time keys cannot change.
+ */
 public sealed interface LimitChange {
     LimitedOperation operation();
 

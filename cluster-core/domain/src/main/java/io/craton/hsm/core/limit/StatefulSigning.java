@@ -1,6 +1,6 @@
 package io.craton.hsm.core.limit;
 
-/** What every interface tells operators about signing with HSS and XMSS keys. */
+/** The messages about signing with HSS and XMSS keys that all interfaces show to operators. */
 public final class StatefulSigning {
     /** Shown before an operator turns it on. */
     public static final String RISK =

@@ -1,8 +1,8 @@
 package io.craton.hsm.core.mechanism;
 
 /**
- * What approved mode uses an algorithm for. This determines the operations that {@link ApprovedMode} allows, and the
- * type of the security function in the security policy.
+ * The purpose for which approved mode uses an algorithm. This determines the operations that {@link ApprovedMode}
+ * allows, and the type of the security function in the security policy.
  */
 public enum ApprovedUse {
     HASH,

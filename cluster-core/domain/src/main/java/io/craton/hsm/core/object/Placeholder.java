@@ -3,8 +3,8 @@ package io.craton.hsm.core.object;
 import java.util.Optional;
 
 /**
- * What a data object without a value stands for. Its name is unique among the keys of its token, and grants, audit records
- * and backups cover it like any other object.
+ * The kind of entry that a data object without a value represents. Its name is unique among the keys of its token, and
+ * grants, audit records and backups cover it like any other object.
  */
 public enum Placeholder {
     /** Another name of a key. Its subject is the {@linkplain StableIdentity#uidOf UID} of that key, with which it ends. */

@@ -3,7 +3,7 @@ package io.craton.hsm.core.session;
 import io.craton.hsm.core.Octets;
 
 /**
- * What a session that has used {@linkplain Receipt receipts} records about them. Immutable.
+ * The additional state of a session that has used {@linkplain Receipt receipts}. Immutable.
  *
  * @param key the key that seals its receipts, sealed under the cluster key
  * @param moves the application's moves when the present copy was made; older requests cannot change the session

@@ -3,7 +3,8 @@ package io.craton.hsm.core.table;
 import java.util.List;
 
 /**
- * What one replica had stored for an actor at one instant. It keeps deleted data on the disk until it is closed.
+ * A consistent view of one actor's snapshot and events in a replica. It keeps deleted data on the disk until it is
+ * closed.
  *
  * @param history the latest snapshot, if any, followed by the later events
  * @param records the records of that snapshot

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What brings stored records up to date.
+ * The writes and deletions that bring stored records up to date.
  *
  * @param cleared the ids of the tables whose records are all deleted first
  * @param records the new value of each key, or empty to delete it; the first byte of a key is the id of its table

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The decisions that keep a token's {@link DeviceLedger} true. Pure. */
+/** The decisions that keep a token's {@link DeviceLedger} consistent with its objects. Pure. */
 public final class DeviceDecisions {
     private DeviceDecisions() {}
 

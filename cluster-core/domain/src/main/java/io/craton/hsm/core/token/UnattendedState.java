@@ -8,8 +8,8 @@ import java.util.function.UnaryOperator;
 import org.pcollections.PSortedMap;
 
 /**
- * What only an unattended token has (ADR 41). It is part of the token's identity, so it ends when the token is
- * initialised or deleted, and no token backup contains it. Immutable.
+ * The additional state of an unattended token (ADR 41). It is part of the token's identity, so it ends when the token
+ * is initialised or deleted, and no token backup contains it. Immutable.
  *
  * @param dataKey the data key, sealed under the cluster key alone
  * @param pins the applications that do not use the user PIN; at most {@link TokenLimits#MAX_APPLICATION_PINS}. A later

@@ -3,7 +3,7 @@ package io.craton.hsm.core.usage;
 import java.util.Optional;
 
 /**
- * What is kept about every object for its whole life.
+ * The statistics that are kept for the whole life of an object.
  *
  * @param created empty if the object is older than the statistics
  * @param used empty if no use has been reported

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What records say about a token object.
+ * The names of a token object and whether it was destroyed, according to the audit log.
  *
  * @param token a label of its token; empty if no record has one
  * @param id its CKA_ID in hexadecimal; empty if no record has one

@@ -38,8 +38,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Finds out what works with a device, because lists of mechanisms are not reliable. It goes the way of an application's
- * request, with temporary keys that it destroys again.
+ * Probes which operations a device supports, because lists of mechanisms are not reliable. It goes the way of an
+ * application's request, with temporary keys that it destroys again.
  */
 public final class DeviceCheck {
 

@@ -3,7 +3,7 @@ package io.craton.hsm.ops.backup;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** How far the work on a cluster backup has come. One thread works at a time; any thread may ask. */
+/** The progress of a cluster backup. One thread works at a time; any thread may ask. */
 public final class BackupProgress {
     static final long STEP_BYTES = 128L << 20;
 

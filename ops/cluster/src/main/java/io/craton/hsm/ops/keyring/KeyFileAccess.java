@@ -6,7 +6,7 @@ import io.craton.hsm.crypto.seal.OpenKeyFile;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import java.util.Optional;
 
-/** How a process gets at the keys in its cluster key file. Close it to wipe the keys of a protected file. */
+/** Gives a process access to the keys in its cluster key file. Close it to wipe the keys of a protected file. */
 public record KeyFileAccess(Optional<OpenKeyFile> opened, KeyDevice.Finder devices) implements AutoCloseable {
     /** For a file that is not protected. */
     public static KeyFileAccess plain(NodeConfiguration configuration) {

@@ -7,7 +7,7 @@ import io.craton.hsm.actors.message.Consensus;
 import java.util.function.BiFunction;
 
 /**
- * The definition of an agreed state.
+ * The definition of an {@link AgreedState}.
  *
  * @param number identifies the state within the meta group, from 0; never reused
  * @param name part of its persistence id

@@ -20,9 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the expired intents of one slot, and destroys in the device what its tombstones name. It works on a thread of its
- * own, which exists once the slot has had a pending key. A committed tombstone is final, so the reconciler of a deposed
- * leader does no harm. Only the token actor calls its methods, which never block.
+ * Cleans up the device of one slot: ends the intents to create a key that have expired, and destroys the keys that have
+ * a tombstone. It works on a thread of its own, which exists once the slot has had a pending key. A committed tombstone
+ * is final, so the reconciler of a deposed leader does no harm. Only the token actor calls its methods, which never
+ * block.
  */
 public final class DeviceReconciler implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DeviceReconciler.class);

@@ -75,8 +75,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Wires up a node's edge: its leases, its sessions, and the service that applications reach through a gateway.
- * Thread-safe.
+ * Wires up a node's edge, the part that serves applications: its leases, its sessions, and the service behind the
+ * gateway. Thread-safe.
  */
 public final class Edge implements AutoCloseable {
     /** The edge actor's name, the same on every node so that leaders can find it. */

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Function;
 
-/** What is stored of an agreed state. */
+/** The stored form of an agreed state. */
 public record AgreedSnapshot<S>(S state, RecentChanges recent) {
     /** The recent changes, the length and text of the state's manifest, and the state. */
     byte[] encode(PersistedType<?> stateType) {

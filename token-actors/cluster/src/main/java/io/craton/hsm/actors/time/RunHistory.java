@@ -15,9 +15,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * When each run of a node was last known to be alive, as far as any node knows. The nodes tell each other, so the
- * knowledge outlasts a change of leader and the restart of a node. Times are values of {@link System#nanoTime}.
- * Thread-safe.
+ * Tracks when each run (one process) of a node was last known to be alive, as far as any node knows. The nodes tell
+ * each other, so the knowledge outlasts a change of leader and the restart of a node. Times are values of
+ * {@link System#nanoTime}. Thread-safe.
  */
 public final class RunHistory {
     public static final Duration INTERVAL = Duration.ofSeconds(10);

@@ -37,9 +37,9 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One token, for one leadership term of its group. It connects a {@link TokenLeader} to messages, timers and the
- * journal. It takes every message from its mailbox at once, also during a write: a request is admitted to the leader's
- * queue or answered with {@link Busy}, and nothing else is ever refused or held back.
+ * The actor of one token, for one leadership term of its group. It connects a {@link TokenLeader} to messages, timers
+ * and the journal. It takes every message from its mailbox at once, also during a write: a request is admitted to the
+ * leader's queue or answered with {@link Busy}, and nothing else is ever refused or held back.
  */
 public final class TokenActor extends AbstractBehavior<TokenMessage> {
     private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(30);

@@ -86,7 +86,10 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState> {
                 || (event instanceof TokenEvent.Resealed it && it.isEmpty());
     }
 
-    /** No further event may follow these, and the stored keys must not go into every later backup. */
+    /**
+     * Whether the event discards keys. A snapshot must then delete their records now: the token may stay idle
+     * afterwards, and every later backup would still contain them.
+     */
     private static boolean dropsKeys(TokenState before, TokenEvent event) {
         return switch (event) {
             case TokenEvent.TokenInitialized _,

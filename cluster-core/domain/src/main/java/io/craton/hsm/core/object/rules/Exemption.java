@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Something that a token does only if its {@link TokenPolicy} allows it, because a program needs it. */
+/** A behaviour that is normally forbidden, and that a {@link TokenPolicy} can allow for programs that need it. */
 public enum Exemption {
     /** Has no effect in approved mode. */
     SHA1_SIGNING("sha1-signing", "signatures with SHA-1"),

@@ -1,6 +1,6 @@
 package io.craton.hsm.core.object.rules;
 
-/** The result of reading one attribute of an object (PKCS#11 3.2, section 5.7.5). */
+/** Whether an attribute of an object can be read (PKCS#11 3.2, section 5.7.5). */
 public enum ReadStatus {
     /** A public value, which {@link ObjectRules#value} returns. */
     VALUE,

@@ -340,7 +340,7 @@ public final class KeyRequestHandler {
         return change(call, request, command, Denial.LIFECYCLE_NOT_GRANTED);
     }
 
-    /** The leader decides, but by then a device would have created the next version. */
+    /** Checks the grant early if the token has a device, which would otherwise create a key that the leader refuses. */
     private Outcome<Key> checkMayAddVersion(Call call, KeyScope scope, Key key) {
         boolean isAllowed = registry.token(scope.slot()).device().isEmpty()
                 || call.policy()

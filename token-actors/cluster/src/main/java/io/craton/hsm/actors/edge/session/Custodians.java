@@ -22,8 +22,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Finds the custodian of a token, and admits work for it. Each device has its own permits, so that a slow one delays only
- * its tokens. The methods that take a slot are for callers that have found their session. Thread-safe.
+ * Finds the {@link KeyCustodian} of a token, and limits the concurrent work on it. Each device has its own permits, so
+ * that a slow one delays only its tokens. The methods that take a slot are for callers that have found their session.
+ * Thread-safe.
  */
 public final class Custodians {
     private final SessionRegistry registry;
