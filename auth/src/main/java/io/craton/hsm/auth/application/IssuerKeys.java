@@ -79,12 +79,16 @@ public final class IssuerKeys {
      */
     public static void check(JwtIssuer issuer) {
         if (!issuer.jwks().isEmpty()) {
-            var _ = parse(issuer.jwks());
+            requireUsableKeys(issuer.jwks());
         } else if (!OidcSettings.isSafe(URI.create(issuer.jwksUrl().isEmpty() ? issuer.issuer() : issuer.jwksUrl()))) {
             throw new IllegalArgumentException(
                     "keys are fetched only over https; give a JWKS URL with https, or the keys themselves");
         }
-        var _ = CertificatesPem.read(issuer.authorities());
+        CertificatesPem.requireValid(issuer.authorities());
+    }
+
+    private static void requireUsableKeys(String jwks) {
+        parse(jwks);
     }
 
     private static List<JWK> parse(String jwks) {

@@ -153,7 +153,7 @@ public final class OperatorAdministration {
 
     /** Replaces the break-glass password, enables the account and ends its sessions. */
     public void rotateBreakGlass(PasswordVerifier verifier) {
-        var _ = done(state.submit(new SignInCommand.RotateBreakGlass(clock.millis(), verifier)));
+        requireAccepted(state.submit(new SignInCommand.RotateBreakGlass(clock.millis(), verifier)));
     }
 
     /** Deletes the break-glass password, and ends the account's sessions. */
@@ -161,11 +161,15 @@ public final class OperatorAdministration {
         return done(state.submit(new SignInCommand.DisableBreakGlass(clock.millis())));
     }
 
+    /** Whether anything has changed. */
     private static boolean done(CommandResult<SignInEvent, Fault> decision) {
-        return switch (decision) {
-            case CommandResult.Accepted(List<SignInEvent> events) -> !events.isEmpty();
-            case CommandResult.Refused(Fault fault) ->
-                throw new IllegalStateException("unexpected refusal to revoke access: " + fault);
-        };
+        requireAccepted(decision);
+        return !decision.events().isEmpty();
+    }
+
+    private static void requireAccepted(CommandResult<SignInEvent, Fault> decision) {
+        if (decision instanceof CommandResult.Refused(Fault fault)) {
+            throw new IllegalStateException("unexpected refusal to revoke access: " + fault);
+        }
     }
 }

@@ -59,7 +59,7 @@ public final class SignInService {
      * @param rules applied to sessions each time they are used
      */
     public record Settings(String cluster, SecondFactorPolicy policy, SessionTimeouts sessions, AccessRules rules) {
-        /** Settings with which a session keeps the roles with which it was opened. */
+        /** Without access rules: a session keeps the roles with which it was opened. */
         public Settings(String cluster, SecondFactorPolicy policy, SessionTimeouts sessions) {
             this(cluster, policy, sessions, new AccessRules(OperatorSettings.BLANK));
         }

@@ -217,7 +217,7 @@ public final class JournalCodec {
 
     private static byte[] records(ByteBuffer in) {
         byte[] batch = Bytes.getBlock(in);
-        var _ = RecordBatch.decode(batch);
+        RecordBatch.requireWellFormed(batch);
         return batch;
     }
 

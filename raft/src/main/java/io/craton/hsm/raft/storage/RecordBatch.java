@@ -66,6 +66,10 @@ public final class RecordBatch {
         return batches;
     }
 
+    static void requireWellFormed(byte[] batch) {
+        decode(batch);
+    }
+
     /** Fails as {@link Bytes} does if the batch is malformed. */
     static List<Change> decode(byte[] batch) {
         List<Change> changes = new ArrayList<>();

@@ -83,7 +83,7 @@ public final class VoteFiles {
         } else if (!Disk.entries(directory).stream().allMatch(file -> file.endsWith(VOTE + ".tmp"))) {
             throw new DamagedException("the file " + vote + " is missing, although a log exists");
         }
-        var _ = recordedMembers(directory);
+        requireIntactMembers(directory);
     }
 
     /** Ratis writes the first vote of a new replica itself. Its file begins with a comment and has no checksum. */
@@ -98,6 +98,10 @@ public final class VoteFiles {
             return false;
         }
         return vote.getProperty("term", "").matches("[0-9]{1,18}") && vote.getProperty("votedFor") != null;
+    }
+
+    private static void requireIntactMembers(Path directory) throws IOException {
+        recordedMembers(directory);
     }
 
     private static Optional<byte[]> recordedMembers(Path directory) throws IOException {

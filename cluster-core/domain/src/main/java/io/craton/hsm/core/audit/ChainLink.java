@@ -25,4 +25,9 @@ public record ChainLink(String node, long sequence, Octets previous) {
                 text.expect(",\"" + SEQUENCE + "\":").number(','),
                 text.expect("\"" + PREVIOUS + "\":\"").hash('"'));
     }
+
+    /** Fails as {@link #of(byte[])} does. */
+    public static void requireIn(byte[] line) {
+        of(line);
+    }
 }

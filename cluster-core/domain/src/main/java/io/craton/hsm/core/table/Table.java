@@ -120,7 +120,7 @@ public final class Table<K, V> extends AbstractMap<K, V> {
     }
 
     /** Fails as {@link #find} does if this table has an unreadable record under the stored key. */
-    public void check(Octets stored) {
+    public void requireReadable(Octets stored) {
         if (Byte.toUnsignedInt(stored.at(0)) == layout.id()) {
             var _ = read(stored).map(it -> value(stored, it));
         }

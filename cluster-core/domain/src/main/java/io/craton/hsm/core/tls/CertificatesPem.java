@@ -13,6 +13,11 @@ public final class CertificatesPem {
 
     private CertificatesPem() {}
 
+    /** Fails as {@link #read} does. */
+    public static void requireValid(String pem) {
+        read(pem);
+    }
+
     /** @throws IllegalArgumentException if the text is neither empty nor a list of certificates */
     public static List<X509Certificate> read(String pem) {
         if (pem.isEmpty()) {

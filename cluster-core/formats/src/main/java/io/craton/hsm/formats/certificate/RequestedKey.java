@@ -21,8 +21,8 @@ public final class RequestedKey {
                     .orElseThrow(RequestedKey::invalid);
             Der.Reader request = new Der.Reader(der).enter(Der.SEQUENCE).enter(Der.SEQUENCE);
             // The version and the subject.
-            var _ = request.enter(Der.INTEGER);
-            var _ = request.enter(Der.SEQUENCE);
+            request.enter(Der.INTEGER);
+            request.enter(Der.SEQUENCE);
             PublicKey key =
                     parse(new X509EncodedKeySpec(request.whole(Der.SEQUENCE).toByteArray()));
             if (key instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() < LocalIssuer.RSA_BITS) {

@@ -41,7 +41,7 @@ public sealed interface Proof {
             implements Proof {
         /** @throws CorruptRecordException if the line is not a valid record */
         public OfRecord {
-            var _ = ChainLink.of(line.getBytes(StandardCharsets.UTF_8));
+            ChainLink.requireIn(line.getBytes(StandardCharsets.UTF_8));
             inAnchor = List.copyOf(inAnchor);
             inTree = List.copyOf(inTree);
         }

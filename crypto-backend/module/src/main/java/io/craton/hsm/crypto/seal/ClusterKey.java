@@ -309,7 +309,7 @@ public final class ClusterKey implements AutoCloseable {
             throw notWritable();
         }
         if (method.usesDevice()) {
-            ProtectedKeyFile.test(devices.of(method));
+            ProtectedKeyFile.requireUsable(devices.of(method));
         }
     }
 

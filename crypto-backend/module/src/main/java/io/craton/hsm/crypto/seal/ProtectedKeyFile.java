@@ -124,7 +124,7 @@ public final class ProtectedKeyFile {
     }
 
     /** Checks that a device can protect a file. */
-    static void test(KeyDevice device) throws IOException {
+    static void requireUsable(KeyDevice device) throws IOException {
         try (Secret key = SecretMemory.ofProcess().take(StorageCrypto.random(ClusterKey.BYTES))) {
             var _ = wrap(key, device);
         }

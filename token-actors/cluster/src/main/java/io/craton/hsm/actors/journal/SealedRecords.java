@@ -92,7 +92,7 @@ public final class SealedRecords {
     public void requireReadable(List<? extends Table<?, ?>> tables) {
         Octets suspect = unreadable.get(id);
         if (suspect != null) {
-            tables.forEach(table -> table.check(suspect));
+            tables.forEach(table -> table.requireReadable(suspect));
             unreadable.remove(id);
         }
     }
