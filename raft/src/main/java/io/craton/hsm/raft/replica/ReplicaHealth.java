@@ -34,7 +34,10 @@ final class ReplicaHealth {
         }
     }
 
-    /** A file has failed a check. The replica can still vote, because a damaged record is never mistaken for data. */
+    /**
+     * A file has failed a check. The replica can still vote, because a damaged record is never mistaken for data. It
+     * hands over its leadership, and is rebuilt as soon as the other voters are a healthy majority.
+     */
     synchronized void reportDamage(String reason) {
         if (damage == null) {
             damage = reason;

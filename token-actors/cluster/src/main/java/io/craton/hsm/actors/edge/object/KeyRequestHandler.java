@@ -314,19 +314,16 @@ public final class KeyRequestHandler {
         if (request.templates().isEmpty()) {
             return Outcome.refused(Fault.ARGUMENTS_BAD);
         }
-        VersionOptions options =
-                new VersionOptions(request.ifVersion(), request.overlapMillis(), request.staging(), request.edits());
+        KeyRequest.Predecessor after = new KeyRequest.Predecessor(
+                request.key(),
+                new VersionOptions(request.ifVersion(), request.overlapMillis(), request.staging(), request.edits()));
         return find(call, request)
                 .flatMap(key -> checkMayAddVersion(call, request.scope(), key))
                 .map(key -> request.templates().stream()
                         .map(it -> labelled(it, key.current()))
                         .toList())
                 .flatMap(templates -> factory.withDrafts(
-                        call,
-                        request.session(),
-                        templates,
-                        drafts ->
-                                addVersion(call, request, new KeyRequest.Predecessor(request.key(), options), drafts)));
+                        call, request.session(), templates, drafts -> addVersion(call, request, after, drafts)));
     }
 
     private Outcome<KeyChangeResult> addVersion(
