@@ -2,6 +2,7 @@ package io.craton.hsm.auth.signin;
 
 import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Authenticator.Identification;
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.Credentials;
 import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.Identity;
@@ -22,10 +23,10 @@ import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.auth.state.PendingSignIn;
 import io.craton.hsm.auth.state.SecondFactor;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.auth.state.SignInCommand;
-import io.craton.hsm.auth.state.SignInDecision;
-import io.craton.hsm.auth.state.SignInDecision.Fault;
+import io.craton.hsm.auth.state.SignInCommand.Fault;
+import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.auth.state.SignInSession;
 import io.craton.hsm.auth.state.SignInState;
 import io.craton.hsm.auth.totp.Totp;
@@ -48,7 +49,7 @@ import java.util.stream.Collectors;
  */
 public final class SignInService {
     private final OperatorState state;
-    private final Terms terms;
+    private final Settings settings;
     private final TotpSecrets secrets;
     private final Clock clock;
     private final SecureRandom random;
@@ -57,13 +58,13 @@ public final class SignInService {
      * @param cluster the name that authenticator apps show
      * @param rules applied to sessions each time they are used
      */
-    public record Terms(String cluster, SecondFactorPolicy policy, SessionTerms sessions, AccessRules rules) {
-        /** Terms under which a session keeps the roles with which it was opened. */
-        public Terms(String cluster, SecondFactorPolicy policy, SessionTerms sessions) {
+    public record Settings(String cluster, SecondFactorPolicy policy, SessionTimeouts sessions, AccessRules rules) {
+        /** Without access rules: a session keeps the roles with which it was opened. */
+        public Settings(String cluster, SecondFactorPolicy policy, SessionTimeouts sessions) {
             this(cluster, policy, sessions, new AccessRules(OperatorSettings.BLANK));
         }
 
-        public Terms(String cluster, AccessRules rules) {
+        public Settings(String cluster, AccessRules rules) {
             this(
                     cluster,
                     rules.settings().policy().secondFactor(),
@@ -72,9 +73,10 @@ public final class SignInService {
         }
     }
 
-    public SignInService(OperatorState state, Terms terms, TotpSecrets secrets, Clock clock, SecureRandom random) {
+    public SignInService(
+            OperatorState state, Settings settings, TotpSecrets secrets, Clock clock, SecureRandom random) {
         this.state = state;
-        this.terms = terms;
+        this.settings = settings;
         this.secrets = secrets;
         this.clock = clock;
         this.random = random;
@@ -83,7 +85,7 @@ public final class SignInService {
     /** Checks the first factor. The caller closes {@code credentials}. */
     public <C extends Credentials> SignIn signIn(
             Authenticator<C> provider, RoleMapping mapping, C credentials, SourceAddress source) {
-        return signIn(provider, mapping, terms.policy(), credentials, source);
+        return signIn(provider, mapping, settings.policy(), credentials, source);
     }
 
     /** Checks the first factor, with a specific policy for the second factor. */
@@ -138,16 +140,16 @@ public final class SignInService {
         boolean exempt = identity.id().equals(BreakGlass.ID);
         SignInState now = state.current();
         boolean enrolled = now.secondFactor(identity.id()).isPresent();
-        Membership groups = Membership.of(terms.rules().revision(), identity.groups(), mapping, now.roomForGroups());
+        Membership groups = Membership.of(settings.rules().revision(), identity.groups(), mapping, now.roomForGroups());
         if (!exempt && (enrolled || policy.requires(roles))) {
             return askForCode(identity, roles, groups, enrolled, source);
         }
         Operator operator = new Operator(
                 identity.id(), roles, exempt ? SecondFactorUse.EXEMPT : SecondFactorUse.NOT_REQUIRED, groups);
         SessionToken token = SessionToken.random(random);
-        SignInDecision decision = state.submit(new SignInCommand.OpenSession(
-                clock.millis(), token.hash(), operator, source.text(), identity.session(), terms.sessions()));
-        return decision instanceof SignInDecision.Refused(Fault fault)
+        CommandResult<SignInEvent, Fault> decision = state.submit(new SignInCommand.OpenSession(
+                clock.millis(), token.hash(), operator, source.text(), identity.session(), settings.sessions()));
+        return decision instanceof CommandResult.Refused(Fault fault)
                 ? SignIn.refused(reasonOf(fault), operator.id() + ": " + fault)
                 : new SignIn.Accepted(operator, token);
     }
@@ -155,9 +157,9 @@ public final class SignInService {
     private SignIn askForCode(
             Identity identity, Set<Role> roles, Membership groups, boolean enrolled, SourceAddress source) {
         SessionToken pending = SessionToken.random(random);
-        SignInDecision decision = state.submit(new SignInCommand.StartSignIn(
+        CommandResult<SignInEvent, Fault> decision = state.submit(new SignInCommand.StartSignIn(
                 clock.millis(), pending.hash(), identity.id(), roles, source.text(), identity.session(), groups));
-        if (decision instanceof SignInDecision.Refused(Fault fault)) {
+        if (decision instanceof CommandResult.Refused(Fault fault)) {
             return SignIn.refused(reasonOf(fault), identity.id() + ": " + fault);
         }
         return enrolled ? new SignIn.SecondFactorNeeded(pending) : new SignIn.EnrolmentNeeded(pending);
@@ -176,10 +178,10 @@ public final class SignInService {
         OperatorId operator = signIn.get().operator();
         byte[] secret = Totp.newSecret(random);
         try {
-            SignInDecision decision = state.submit(
+            CommandResult<SignInEvent, Fault> decision = state.submit(
                     new SignInCommand.PrepareEnrolment(clock.millis(), hash, secrets.seal(operator, secret)));
-            return decision instanceof SignInDecision.Accepted
-                    ? Optional.of(TotpEnrolment.of(terms.cluster(), operator, secret))
+            return decision instanceof CommandResult.Accepted<?, ?>
+                    ? Optional.of(TotpEnrolment.of(settings.cluster(), operator, secret))
                     : Optional.empty();
         } finally {
             Arrays.fill(secret, (byte) 0);
@@ -206,7 +208,7 @@ public final class SignInService {
         Optional<OperatorId> name = signIn.map(PendingSignIn::operator);
         if (state.submit(
                         new SignInCommand.CountCode(clock.millis(), signIn.get().operator(), source.text()))
-                instanceof SignInDecision.Refused) {
+                instanceof CommandResult.Refused<?, ?>) {
             return lockedOut(name, source);
         }
         OptionalLong step = stepOf(signIn.get(), code);
@@ -214,9 +216,9 @@ public final class SignInService {
             return SignIn.refused(Reason.WRONG_CODE, signIn.get().operator() + ": wrong or used code");
         }
         SessionToken session = SessionToken.random(random);
-        SignInDecision decision = state.submit(new SignInCommand.FinishSignIn(
-                clock.millis(), hash, step.getAsLong(), session.hash(), terms.sessions()));
-        if (decision instanceof SignInDecision.Refused(Fault fault)) {
+        CommandResult<SignInEvent, Fault> decision = state.submit(new SignInCommand.FinishSignIn(
+                clock.millis(), hash, step.getAsLong(), session.hash(), settings.sessions()));
+        if (decision instanceof CommandResult.Refused(Fault fault)) {
             return SignIn.refused(reasonOf(fault), signIn.get().operator() + ": " + fault);
         }
         return new SignIn.Accepted(signIn.get().completed(), session);
@@ -246,7 +248,7 @@ public final class SignInService {
         // The session is checked first, because using it would hide that it has exceeded a shortened idle limit.
         return peek(token)
                 .filter(_ -> state.submit(new SignInCommand.UseSession(clock.millis(), token.hash()))
-                        instanceof SignInDecision.Accepted);
+                        instanceof CommandResult.Accepted<?, ?>);
     }
 
     /** Like {@link #operator}, but does not reset the idle timer. */
@@ -256,7 +258,7 @@ public final class SignInService {
 
     private Optional<SignInSession> session(SignInState now, Octets token) {
         long atMillis = clock.millis();
-        return now.session(token, atMillis).flatMap(session -> terms.rules().apply(session, atMillis));
+        return now.session(token, atMillis).flatMap(session -> settings.rules().apply(session, atMillis));
     }
 
     /** Returns the token hashes whose sessions have ended. */
@@ -272,34 +274,34 @@ public final class SignInService {
 
     /** Ends the sessions that a provider has logged out, on all nodes. */
     public void end(SignInCommand.EndProviderSessions ended) {
-        if (state.submit(ended) instanceof SignInDecision.Refused(Fault fault)) {
+        if (state.submit(ended) instanceof CommandResult.Refused(Fault fault)) {
             throw new IllegalStateException("ending sessions is never refused: " + fault);
         }
     }
 
     /** Deletes expired sessions and pending sign-ins. */
     public void sweep() {
-        if (state.submit(new SignInCommand.Sweep(clock.millis())) instanceof SignInDecision.Refused(Fault fault)) {
+        if (state.submit(new SignInCommand.Sweep(clock.millis())) instanceof CommandResult.Refused(Fault fault)) {
             throw new IllegalStateException("a sweep is never refused: " + fault);
         }
     }
 
     public void signOut(SessionToken token) {
-        SignInDecision decision = state.submit(new SignInCommand.EndSession(token.hash()));
-        if (decision instanceof SignInDecision.Refused(Fault fault)) {
+        CommandResult<SignInEvent, Fault> decision = state.submit(new SignInCommand.EndSession(token.hash()));
+        if (decision instanceof CommandResult.Refused(Fault fault)) {
             throw new IllegalStateException("ending a session is never refused: " + fault);
         }
     }
 
     private boolean isLockedOut(Optional<OperatorId> name, SourceAddress source) {
         return state.submit(new SignInCommand.CountAttempt(clock.millis(), name, source.text()))
-                instanceof SignInDecision.Refused;
+                instanceof CommandResult.Refused<?, ?>;
     }
 
     /** Polling is normal in the device flow and must not count as a failure. */
     private void returnAttempt(SourceAddress source) {
         if (state.submit(new SignInCommand.ReturnAttempt(source.text()))
-                instanceof SignInDecision.Refused(Fault fault)) {
+                instanceof CommandResult.Refused(Fault fault)) {
             throw new IllegalStateException("returning an attempt is never refused: " + fault);
         }
     }

@@ -195,7 +195,8 @@ class ArchitectureTest {
     void keepsFrameworksAndProvidersOutOfTheCore() {
         noClasses()
                 .that(resideInAPackage(ROOT + "core..")
-                        .and(not(resideInAnyPackage(ROOT + "core.tls..", ROOT + "core.outbound.."))))
+                        .and(not(resideInAnyPackage(
+                                ROOT + "core.tls..", ROOT + "core.outbound..", ROOT + "core.file.."))))
                 // Only benchmarks make it write its file.
                 .and(not(equivalentTo(StageClock.class)))
                 .should()
@@ -329,6 +330,12 @@ class ArchitectureTest {
         assertThat(files.remove("io/craton/hsm/crypto/engine")).isNotNull();
         assertThat(files)
                 .allSatisfy((name, count) -> assertThat(count).as(name).isLessThanOrEqualTo(MAX_FILES_IN_PACKAGE));
+    }
+
+    /** Delete such a class, or move it to the tests. */
+    @Test
+    void hasNoProductionClassThatOnlyTestsUse() throws IOException {
+        assertThat(new ProductionSources().unreachable()).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.craton.hsm.auth.application.ClientIdentity;
 import io.craton.hsm.auth.application.Quota;
 import io.craton.hsm.auth.application.RefusedClient;
 import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.RetryMark;
@@ -119,7 +120,7 @@ final class Connection implements Runnable {
             client.reportCutOff();
         }
         boolean open = !isProbe && handshake(frames, sender);
-        Optional<Spin> spin = client.spin();
+        Optional<BusyPoll> spin = client.spin();
         while (open && arrived(frames)) {
             open = answer(frames, sender);
             if (open && spin.isPresent()) {
@@ -176,9 +177,7 @@ final class Connection implements Runnable {
         return switch (list.admit(identity, ApplicationInterface.PKCS11)) {
             case AllowList.Rejection(Optional<String> name, String reason, boolean _) -> {
                 service.refusals().log(client.description(), reason);
-                service.settings()
-                        .admission()
-                        .rejected(new RefusedClient(client.origin(), name, identity.credential(), reason));
+                reportRejected(new RefusedClient(client.origin(), name, identity.credential(), reason));
                 yield new HandshakeHandler.Result.Refusal(Ckr.ACTION_PROHIBITED);
             }
             case Admission _
@@ -204,6 +203,14 @@ final class Connection implements Runnable {
                 yield service.handshake(handshake, admission);
             }
         };
+    }
+
+    /** The audit log takes the name of the interface from the trace. */
+    private void reportRejected(RefusedClient refused) {
+        new RequestTrace(ApplicationInterface.PKCS11.text()).during(() -> {
+            service.settings().admission().rejected(refused);
+            return refused;
+        });
     }
 
     private boolean finishHandshake(

@@ -3,6 +3,7 @@ package io.craton.hsm.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.audit.Act;
@@ -23,7 +24,6 @@ import io.craton.hsm.core.hsm.CallNames;
 import io.craton.hsm.core.hsm.EncapsulatedKey;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
@@ -135,7 +135,7 @@ class AuditedHsmTest {
     private final List<Object> done = new ArrayList<>();
     private final List<Pin> pins = new ArrayList<>();
     private Outcome<?> next = Outcome.OK;
-    private KeyUses keyUses = KeyUses.BATCHED;
+    private KeyUseAuditMode keyUses = KeyUseAuditMode.BATCHED;
     private ObjectHandle object = KEY;
 
     private HsmService audited() {
@@ -220,7 +220,7 @@ class AuditedHsmTest {
                 Map.entry(
                         MechanismParameters.Password.class,
                         new MechanismParameters.Password(Hash.SHA_256, Octets.EMPTY, 1)),
-                Map.entry(Input.class, Input.of(new byte[1])),
+                Map.entry(Slice.class, Slice.of(new byte[1])),
                 Map.entry(Call.class, CALL),
                 Map.entry(ApplicationId.class, APPLICATION),
                 Map.entry(ApplicationTicket.class, new ApplicationTicket(APPLICATION, Octets.EMPTY)),
@@ -288,7 +288,7 @@ class AuditedHsmTest {
     @ParameterizedTest
     @MethodSource("requests")
     void recordsTheReasonOfEveryDeniedRequestButNotAFlood(Class<?> type) throws Exception {
-        keyUses = KeyUses.LEFT_OUT;
+        keyUses = KeyUseAuditMode.LEFT_OUT;
         Call call = new Call(Principal.application("web", AccessPolicy.NONE), APPLICATION, 5, 5, Long.MAX_VALUE, 0);
         next = Outcome.refused(Fault.SESSION_HANDLE_INVALID, Denial.SLOT_NOT_GRANTED);
         HsmService audited = audited();
@@ -337,7 +337,7 @@ class AuditedHsmTest {
         HsmRequest<?> inSession = request(type);
         assertThat(waitsForTheDisk(inSession, Outcome.refused(Fault.DEVICE_ERROR)))
                 .isTrue();
-        for (KeyUses setting : KeyUses.values()) {
+        for (KeyUseAuditMode setting : KeyUseAuditMode.values()) {
             keyUses = setting;
             assertThat(waitsForTheDisk(inSession, result(inSession)))
                     .isEqualTo(setting.name().endsWith("BEFORE_REPLY"));
@@ -440,7 +440,7 @@ class AuditedHsmTest {
         List<AttributeType> asked = List.of(AttributeType.KEY_TYPE, AttributeType.VALUE);
         Pin value = new Pin();
         next = Outcome.done(List.of(new AttributeAnswer.Absent(), new AttributeAnswer.Material(value)));
-        keyUses = KeyUses.LEFT_OUT;
+        keyUses = KeyUseAuditMode.LEFT_OUT;
         assertThat(audited().ask(CALL, new HsmRequest.GetAttributes(SESSION, KEY, asked)))
                 .isEqualTo(next);
         assertThat(trail.entries)
@@ -480,9 +480,9 @@ class AuditedHsmTest {
 
     @Test
     void omitsOnlyKeyUsesWhenConfigured() {
-        keyUses = KeyUses.LEFT_OUT;
+        keyUses = KeyUseAuditMode.LEFT_OUT;
         OperationSpec use = new OperationSpec(Mechanism.ECDSA, MechanismParameters.None.NONE, KEY);
-        assertThat(audited().ask(CALL, new HsmRequest.Sign(SESSION, use, Input.of(new byte[1]))))
+        assertThat(audited().ask(CALL, new HsmRequest.Sign(SESSION, use, Slice.of(new byte[1]))))
                 .isEqualTo(next);
         assertThat(trail.entries).isEmpty();
         audited().ask(CALL, new HsmRequest.DestroyObject(SESSION, KEY));
@@ -525,7 +525,7 @@ class AuditedHsmTest {
         audited().ask(call, new HsmRequest.FinishOperation(SESSION, 1));
         call.indicator().note(false);
         next = Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED, ModeRefusal.KEY_NOT_OF_APPROVED_MODE);
-        audited().ask(call, new HsmRequest.Sign(SESSION, signing, Input.of(new byte[1])));
+        audited().ask(call, new HsmRequest.Sign(SESSION, signing, Slice.of(new byte[1])));
 
         assertThat(trail.entries).extracting(entry -> entry.act().approved()).containsExactly(true, false);
         assertThat(trail.entries.getLast().act().details()).contains(Act.detail("mode", "key-not-of-approved-mode"));

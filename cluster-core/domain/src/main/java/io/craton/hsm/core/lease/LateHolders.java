@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * The nodes that have kept a revocation waiting. Such a node gets its next lease only when it has applied that
- * revocation, and as much time has passed again as it made the token wait. Otherwise a node that can send but not
+ * The lease holders that were late in confirming a revocation. Such a node gets its next lease only when it has applied
+ * that revocation, and as much time has passed again as it made the token wait. Otherwise a node that can send but not
  * receive, or whose link flaps, would delay every revocation, and with them all searches. Only availability depends on
  * this.
  *
@@ -30,7 +30,7 @@ public final class LateHolders {
         Wait wait = waits.merge(node, new Wait(stamp, nowNanos), (old, now) -> old.stamp() == stamp ? old : now);
         long waitedNanos = nowNanos - wait.sinceNanos();
         if (waitedNanos >= LATE.toNanos()) {
-            bars.put(node, new Bar(stamp, nowNanos + Math.min(waitedNanos, LeaseTerms.DURATION.toNanos())));
+            bars.put(node, new Bar(stamp, nowNanos + Math.min(waitedNanos, LeaseDurations.DURATION.toNanos())));
         }
     }
 

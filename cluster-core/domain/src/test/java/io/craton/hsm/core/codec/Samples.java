@@ -57,7 +57,7 @@ import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLedger;
 import io.craton.hsm.core.usage.UsageReport;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.List;
 import java.util.Optional;
@@ -101,9 +101,9 @@ final class Samples {
             new TokenEvent.ObjectDestroyed(CAUSE, OBJECT.handle()),
             new TokenEvent.ApplicationEvicted(APPLICATION, CAUSE.request()),
             new TokenEvent.SessionEvicted(APPLICATION, SESSION, CAUSE.request()),
-            new TokenEvent.SealedAgain(List.of(OBJECT), Optional.of(Octets.ofHex("10c1")), Optional.empty()),
-            new TokenEvent.SealedAgain(List.of(), Optional.empty(), Optional.empty()),
-            new TokenEvent.SealedAgain(List.of(), Optional.empty(), Optional.of(Octets.ofHex("da7a"))),
+            new TokenEvent.Resealed(List.of(OBJECT), Optional.of(Octets.ofHex("10c1")), Optional.empty()),
+            new TokenEvent.Resealed(List.of(), Optional.empty(), Optional.empty()),
+            new TokenEvent.Resealed(List.of(), Optional.empty(), Optional.of(Octets.ofHex("da7a"))),
             new TokenEvent.LoggedIn(CAUSE, Role.USER, Octets.ofHex("10c1"), true),
             new TokenEvent.UnattendedChanged(CAUSE, new UnattendedChange.Enabled(Octets.ofHex("da7a")), true),
             new TokenEvent.UnattendedChanged(CAUSE, new UnattendedChange.Disabled(), false),
@@ -156,7 +156,7 @@ final class Samples {
                     3,
                     List.of(new UsageReport.Entry(
                             OBJECT.handle(),
-                            new UseCount(7, new UserAndTime(new KeyUser("web", false), 200_000_000)))))),
+                            new UseTally(7, new UserAndTime(new KeyUser("web", false), 200_000_000)))))),
             new TokenEvent.LimitsChanged(new LimitEvent.EpochBegan(2)),
             new TokenEvent.LimitsChanged(new LimitEvent.StatefulSigningSet(true)),
             new TokenEvent.LimitsChanged(new LimitEvent.KeyUpdated(
@@ -263,7 +263,7 @@ final class Samples {
             new SessionEvent.ObjectDestroyed(new SessionRequest(43), SESSION_OBJECT.handle()),
             new SessionEvent.PrivateObjectsDestroyed(),
             new SessionEvent.Ended(),
-            new SessionEvent.SealedAgain(List.of(SESSION_OBJECT)),
+            new SessionEvent.Resealed(List.of(SESSION_OBJECT)),
             new SessionEvent.ObjectDestroyed(new SessionRequest(44, Optional.of(FINGERPRINT)), SESSION_OBJECT.handle()),
             new SessionEvent.ChangesMerged(
                     Optional.of("node2"),

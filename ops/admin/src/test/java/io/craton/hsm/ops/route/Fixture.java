@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.audit.AuditedHsm;
-import io.craton.hsm.audit.KeyUses;
+import io.craton.hsm.audit.KeyUseAuditMode;
 import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.audit.RecordNames;
 import io.craton.hsm.audit.Recorder;
@@ -80,7 +80,7 @@ public final class Fixture extends FakeNode implements AutoCloseable {
     /** Audits what the routes do on tokens from now on. */
     public void auditIn(MemoryTrail trail) {
         served = new AuditedHsm(
-                hsm, new Recorder(trail, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> "", true)));
+                hsm, new Recorder(trail, Clock.systemUTC(), KeyUseAuditMode.BATCHED, new RecordNames(_ -> "", true)));
     }
 
     /**

@@ -12,6 +12,7 @@ import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
@@ -21,7 +22,6 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.hsm.Principal;
@@ -290,7 +290,7 @@ public final class KeyFixture implements AutoCloseable {
     public void sign(String application, String key, Mechanism mechanism, int times) {
         OperationSpec use =
                 new OperationSpec(mechanism, MechanismParameters.None.NONE, new ObjectHandle(Long.parseLong(key)));
-        as(application, times, handle -> new HsmRequest.Sign(handle, use, Input.of(new byte[32])));
+        as(application, times, handle -> new HsmRequest.Sign(handle, use, Slice.of(new byte[32])));
     }
 
     public static JsonNode done(Reply reply) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.core.file.AtomicFiles;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.formats.file.Directories;
@@ -15,9 +16,9 @@ import io.craton.hsm.ops.node.restore.LaterChanges;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.RaftStartException;
-import io.craton.hsm.raft.storage.Founding;
-import io.craton.hsm.raft.storage.Refounding;
-import io.craton.hsm.raft.storage.Refounding.Position;
+import io.craton.hsm.raft.storage.BootstrapMarker;
+import io.craton.hsm.raft.storage.ForcedNewCluster;
+import io.craton.hsm.raft.storage.ForcedNewCluster.Position;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,13 +78,13 @@ public final class DisasterRecovery {
                         + previousData + "; to recover from that data again, move " + raft + " away");
             }
             Directories.delete(draft);
-            List<Position> positions = Refounding.fromReplica(source, into(draft));
+            List<Position> positions = ForcedNewCluster.fromReplica(source, into(draft));
             if (apply) {
                 new MemberFile(configuration.node().dataDirectory()).delete();
                 if (source.equals(raft)) {
-                    Directories.move(raft, previousData);
+                    AtomicFiles.move(raft, previousData);
                 }
-                Directories.move(draft, raft);
+                AtomicFiles.move(draft, raft);
             } else {
                 Directories.delete(draft);
             }
@@ -137,7 +138,7 @@ public final class DisasterRecovery {
         Path unpacked = raft.resolveSibling("backup.unpacked");
         try (DataDirectory _ = DataDirectory.open(configuration.node().dataDirectory());
                 ClusterKey key = keyFile.load(configuration)) {
-            if (!Founding.hasNoData(raft)) {
+            if (!BootstrapMarker.hasNoData(raft)) {
                 throw new NodeStartException(
                         raft
                                 + " already exists: a backup can only be restored on a node without data. If this node's data is no longer usable, rename that directory and keep it");
@@ -150,7 +151,7 @@ public final class DisasterRecovery {
             restored.changes().saveTo(draft);
             new MemberFile(configuration.node().dataDirectory()).delete();
             Directories.delete(raft);
-            Directories.move(draft, raft);
+            AtomicFiles.move(draft, raft);
             Directories.delete(unpacked);
             return restored;
         } catch (IOException e) {
@@ -182,7 +183,7 @@ public final class DisasterRecovery {
             throw new NodeStartException("the backup is from a cluster in approved mode; set crypto.profile = fips");
         }
         progress.begin("Loading", backup.toFile().length());
-        Refounding.fromSnapshots(unpacked, into(directory));
+        ForcedNewCluster.fromSnapshots(unpacked, into(directory));
         return manifest;
     }
 

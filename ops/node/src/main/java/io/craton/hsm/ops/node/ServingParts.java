@@ -14,7 +14,7 @@ import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.NodeSystemException;
 import io.craton.hsm.actors.system.NodeSystemSettings;
 import io.craton.hsm.actors.system.Roster;
-import io.craton.hsm.auth.signin.OperatorRegister;
+import io.craton.hsm.auth.signin.OperatorAdministration;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.time.TimeOfDay;
@@ -221,7 +221,7 @@ final class ServingParts implements AutoCloseable {
                             audited,
                             applications,
                             foundation.operatorSettings(),
-                            new OperatorRegister(operators, TimeOfDay.CLOCK),
+                            new OperatorAdministration(operators, TimeOfDay.CLOCK),
                             audit.operators())
                     .repeatAll(DisasterRecovery.raftDirectory(configuration));
             AttestationService attestation = new AttestationService(
@@ -282,8 +282,8 @@ final class ServingParts implements AutoCloseable {
 
     /** The first node to get here creates the account for the whole cluster, if its configuration has a verifier. */
     private void ensureBreakGlass() {
-        OperatorRegister register =
-                new OperatorRegister(new AgreedOperators(agreed.state(AgreedOperators.KIND)), TimeOfDay.CLOCK);
+        OperatorAdministration register =
+                new OperatorAdministration(new AgreedOperators(agreed.state(AgreedOperators.KIND)), TimeOfDay.CLOCK);
         try {
             if (configuration
                     .admin()

@@ -3,7 +3,7 @@ package io.craton.hsm.actors.edge;
 import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.device.Devices;
 import io.craton.hsm.actors.edge.object.KeyEncapsulation;
-import io.craton.hsm.actors.edge.object.KeyMaker;
+import io.craton.hsm.actors.edge.object.KeyMaterialFactory;
 import io.craton.hsm.actors.edge.object.KeyPairFactory;
 import io.craton.hsm.actors.edge.object.KeyRequestHandler;
 import io.craton.hsm.actors.edge.object.KeyTransport;
@@ -75,8 +75,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Wires up a node's edge: its leases, its sessions, and the service that applications reach through a gateway.
- * Thread-safe.
+ * Wires up a node's edge, the part that serves applications: its leases, its sessions, and the service behind the
+ * gateway. Thread-safe.
  */
 public final class Edge implements AutoCloseable {
     /** The edge actor's name, the same on every node so that leaders can find it. */
@@ -189,7 +189,7 @@ public final class Edge implements AutoCloseable {
                 applications,
                 consensus.self());
         Custodians custodians = new Custodians(registry, custodian, dispatcher, devices);
-        KeyMaker maker = new KeyMaker(client, registry, custodians);
+        KeyMaterialFactory maker = new KeyMaterialFactory(client, registry, custodians);
         OperationMeter meter = new OperationMeter();
         KeyLoans loans = new KeyLoans(client, sessions, access, crypto, custodians, transit);
         DataPlane data = new DataPlane(

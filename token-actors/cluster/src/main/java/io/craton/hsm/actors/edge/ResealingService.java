@@ -9,6 +9,7 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.seal.Resealer;
 import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
@@ -57,14 +58,14 @@ public final class ResealingService {
             boolean needsSnapshot = journals.contains(TokenJournal.persistenceId(consensus, slot, group));
             List<SessionHandle> own = sessions.stream()
                     .filter(session -> session.slot().equals(slot))
-                    .limit(TokenMessage.SealAgain.MAX_SESSIONS)
+                    .limit(TokenMessage.Reseal.MAX_SESSIONS)
                     .toList();
-            TokenReply reply =
-                    tokens.ask(slot, deadline, replyTo -> new TokenMessage.SealAgain(needsSnapshot, own, replyTo));
-            if (!(reply instanceof TokenReply.SealedAgain(long ofToken))) {
+            Outcome<TokenReply.Resealed> reply =
+                    tokens.ask(slot, deadline, replyTo -> new TokenMessage.Reseal(needsSnapshot, own, replyTo));
+            if (!(reply instanceof Outcome.Done<TokenReply.Resealed>(var resealed))) {
                 return OptionalLong.empty();
             }
-            left += ofToken;
+            left += resealed.left();
         }
         return OptionalLong.of(left);
     }
@@ -76,7 +77,7 @@ public final class ResealingService {
      * @return the number of objects still under a former key
      */
     public long sessions(int group, Collection<String> journals) {
-        tokens.directory().slotsOf(group).forEach(slot -> registry.token(slot).sealAgain());
+        tokens.directory().slotsOf(group).forEach(slot -> registry.token(slot).reseal());
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         for (Map.Entry<SessionHandle, ApplicationId> left :
                 registry.residencies().elsewhere().entrySet()) {
@@ -97,7 +98,7 @@ public final class ResealingService {
                         journals.contains(SessionActor.persistenceId(consensus, session.handle(), group));
                 long objects = seals.count(session.state());
                 if (thenSnapshot || objects > 0) {
-                    session.changes().sealAgain(seals, thenSnapshot);
+                    session.changes().reseal(seals, thenSnapshot);
                 }
                 left += objects;
             }

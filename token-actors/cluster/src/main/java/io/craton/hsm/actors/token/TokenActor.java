@@ -37,9 +37,9 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One token, for one leadership term of its group. It connects a {@link TokenLeader} to messages, timers and the
- * journal. It takes every message from its mailbox at once, also during a write: a request is admitted to the leader's
- * queue or answered with {@link Busy}, and nothing else is ever refused or held back.
+ * The actor of one token, for one leadership term of its group. It connects a {@link TokenLeader} to messages, timers
+ * and the journal. It takes every message from its mailbox at once, also during a write: a request is admitted to the
+ * leader's queue or answered with {@link Busy}, and nothing else is ever refused or held back.
  */
 public final class TokenActor extends AbstractBehavior<TokenMessage> {
     private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(30);
@@ -126,7 +126,7 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
     /** Every case returns quickly, and none may read the token's state, because a write may be in progress. */
     private Behavior<TokenMessage> on(TokenMessage message) {
         switch (message) {
-            case TokenMessage.Asked it -> offer(it);
+            case TokenMessage.Question<?> it -> offer(it);
             case TokenMessage.ConfirmRevocation it -> revocations.confirmed(it.node(), it.stamp(), it.settledStamp());
             case TokenMessage.ConfirmInvalidation it -> searches.confirmed(it);
             case TokenMessage.Internal it -> it.task().run();
@@ -134,9 +134,9 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
         return isDone ? Behaviors.stopped() : this;
     }
 
-    private void offer(TokenMessage.Asked request) {
+    private void offer(TokenMessage.Question<?> request) {
         offered++;
-        if (!leader.offer(Shares.of(request), state -> requests.begin(state, request))) {
+        if (!leader.offer(QueueShares.of(request), state -> requests.begin(state, request))) {
             Busy.tell(request.replyTo());
         }
     }

@@ -83,10 +83,13 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState> {
         return workBytes + work(before, event)
                         >= Math.max(writes < WRITES ? TokenFootprint.UNSAVED_BYTES : 0, headBytes)
                 || dropsKeys(before, event)
-                || (event instanceof TokenEvent.SealedAgain it && it.isEmpty());
+                || (event instanceof TokenEvent.Resealed it && it.isEmpty());
     }
 
-    /** No further event may follow these, and the stored keys must not go into every later backup. */
+    /**
+     * Whether the event discards keys. A snapshot must then delete their records now: the token may stay idle
+     * afterwards, and every later backup would still contain them.
+     */
     private static boolean dropsKeys(TokenState before, TokenEvent event) {
         return switch (event) {
             case TokenEvent.TokenInitialized _,

@@ -113,7 +113,7 @@ class EndedSessionTest {
         SessionHandle session = withAnObject();
         cluster.consensus().failToForget(id(session));
         application.close(session);
-        await().atMost(SOON).until(() -> cluster.consensus().vainForgets(id(session)) >= 2);
+        await().atMost(SOON).until(() -> cluster.consensus().failedDeletions(id(session)) >= 2);
         cluster.consensus().forgetAgain(id(session));
         awaitForgotten(session);
     }
@@ -136,7 +136,7 @@ class EndedSessionTest {
         SessionHandle ended = withAnObject();
         assertDeletedAgainBy(
                 ended,
-                () -> cluster.ask(slot, replyTo -> new TokenMessage.SealAgain(false, List.of(open, ended), replyTo)));
+                () -> cluster.ask(slot, replyTo -> new TokenMessage.Reseal(false, List.of(open, ended), replyTo)));
         assertThat(cluster.log().hasForgotten(id(open))).isFalse();
     }
 
@@ -187,7 +187,7 @@ class EndedSessionTest {
         awaitForgotten(session);
         cluster.consensus().failToForget(id(session));
         action.run();
-        await().atMost(SOON).until(() -> cluster.consensus().vainForgets(id(session)) >= 1);
+        await().atMost(SOON).until(() -> cluster.consensus().failedDeletions(id(session)) >= 1);
         cluster.consensus().forgetAgain(id(session));
     }
 

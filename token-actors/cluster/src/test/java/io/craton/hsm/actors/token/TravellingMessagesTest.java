@@ -14,6 +14,7 @@ import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.actors.view.TokenUsage;
+import io.craton.hsm.actors.wire.Cases;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.device.Arrangement;
@@ -49,7 +50,7 @@ import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
-import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.Constraints;
@@ -90,13 +91,13 @@ import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.core.usage.DailyCounts;
-import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyStatistics;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.RecentKeyUse;
 import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.core.usage.UsageReport;
-import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UseTally;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -106,7 +107,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -115,7 +115,7 @@ import org.apache.pekko.serialization.SerializationExtension;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Every message between nodes survives serialization unchanged. */
+/** Messages between nodes survive serialization unchanged. {@code MessageRegistryTest} checks that none is missing. */
 class TravellingMessagesTest {
     private static final DeviceBinding DEVICE = new DeviceBinding("luna", Arrangement.SHARED);
     private static final SlotId SLOT = new SlotId(5);
@@ -137,7 +137,7 @@ class TravellingMessagesTest {
 
     private final ActorTestKit kit = ActorTestKit.create();
     private static final UserAndTime BY = new UserAndTime(new KeyUser("web", false), 1_000);
-    private static final UseCount USES = new UseCount(3, BY);
+    private static final UseTally USES = new UseTally(3, BY);
     private static final StateChange SUSPENSION = new StateChange(KeyState.SUSPENDED, "test", BY);
 
     private static final Requester REQUESTER = new Requester(
@@ -186,20 +186,17 @@ class TravellingMessagesTest {
     }
 
     @Test
-    void carriesEveryQuestionToATokenWrappedForItsSlot() {
+    void carriesQuestionsToATokenWrappedForItsSlot() {
         for (TokenMessage message : questions()) {
             assertTravels(message);
             assertTravels(new ToSlot(SLOT.value(), message));
         }
         assertThat(questions()).allMatch(question -> MessageSize.bytesOf(question) > 0);
-        assertThat(classesOf(questions())).isEqualTo(concrete(TokenMessage.class, TokenMessage.Internal.class));
     }
 
     @Test
-    void carriesEveryAnswerOfAToken() {
-        List<TokenReply> answers = answers();
-        answers.forEach(this::assertTravels);
-        assertThat(classesOf(answers)).isEqualTo(concrete(TokenReply.class));
+    void carriesTheAnswersOfAToken() {
+        answers().forEach(this::assertTravels);
     }
 
     @Test
@@ -256,15 +253,15 @@ class TravellingMessagesTest {
                 new KeyCommand.AddVersion(
                         REQUESTER,
                         OBJECT,
-                        Optional.of(new VersionTerms(1, 2, Staging.NEVER)),
+                        Optional.of(new VersionOptions(1, 2, Staging.NEVER)),
                         Optional.of(PLAN),
                         objects),
                 new KeyCommand.ReplaceCertificates(REQUESTER, OBJECT, objects)));
         changes.forEach(change -> commands.add(new KeyCommand.Apply(REQUESTER, OBJECT, change)));
 
         commands.forEach(command -> assertTravels(new TokenMessage.ChangeKey(command, replyTo)));
-        assertThat(classesOf(changes)).isEqualTo(concrete(KeyChange.class));
-        assertThat(classesOf(commands)).isEqualTo(concrete(KeyCommand.class));
+        assertThat(classesOf(changes)).isEqualTo(Cases.of(KeyChange.class));
+        assertThat(classesOf(commands)).isEqualTo(Cases.of(KeyCommand.class));
     }
 
     @Test
@@ -299,8 +296,8 @@ class TravellingMessagesTest {
 
         questions.forEach(it -> assertTravels(new TokenMessage.AskAboutKeys(REQUESTER, it, replyTo)));
         answers.forEach(it -> assertTravels(new TokenReply.KeysRead(it)));
-        assertThat(classesOf(questions)).isEqualTo(concrete(KeyQuestion.class));
-        assertThat(classesOf(answers)).isEqualTo(concrete(KeyQuestion.Answer.class));
+        assertThat(classesOf(questions)).isEqualTo(Cases.of(KeyQuestion.class));
+        assertThat(classesOf(answers)).isEqualTo(Cases.of(KeyQuestion.Answer.class));
     }
 
     @Test
@@ -347,7 +344,7 @@ class TravellingMessagesTest {
         }
         Set<Class<?>> all = classesOf(own);
         all.addAll(classesOf(travelling()));
-        assertThat(all).isEqualTo(concrete(TokenCommand.class));
+        assertThat(all).isEqualTo(Cases.of(TokenCommand.class));
     }
 
     @Test
@@ -390,7 +387,7 @@ class TravellingMessagesTest {
                         List.of("slot=0 label=web allow=use"),
                         true),
                 new TokenMessage.RestoreToken(Octets.wrap(new byte[] {1}), OBJECT, replyTo),
-                new TokenMessage.SealAgain(true, List.of(SESSION), replyTo),
+                new TokenMessage.Reseal(true, List.of(SESSION), replyTo),
                 new TokenMessage.NeedsLoginSecret(BLOB, replyTo),
                 new TokenMessage.ReadSession(APPLICATION, SESSION, replyTo),
                 new TokenMessage.AttachSession(APPLICATION, SESSION, "n2/0011", true, replyTo),
@@ -473,7 +470,7 @@ class TravellingMessagesTest {
                 new TokenReply.KeyDone(new KeyChangeResult(Optional.of(KEY), List.of(OBJECT))),
                 new TokenReply.KeysRead(new KeyQuestion.Found(KEY)),
                 new TokenReply.LeasedKeyState(OBJECT, KeyValidity.UNRESTRICTED, true, 3, 4),
-                new TokenReply.SealedAgain(3),
+                new TokenReply.Resealed(3),
                 new TokenReply.LookedUp(
                         new KeyQuestion.Searched(new SearchPage(List.of(), OBJECT, true)),
                         new TokenReply.LeasedObject(
@@ -490,7 +487,7 @@ class TravellingMessagesTest {
                 new TokenReply.Statistics(List.of(new KeyStatistics(
                         OBJECT,
                         new KeyTotals(Optional.of(BY), Optional.of(USES)),
-                        new KeyHistory(new DailyCounts(List.of(new DailyCounts.Day(2, 3))), List.of(USES))))),
+                        new RecentKeyUse(new DailyCounts(List.of(new DailyCounts.Day(2, 3))), List.of(USES))))),
                 new TokenReply.Busiest(new TokenUsage(
                         "token",
                         List.of(new TokenUsage.Key(OBJECT, Optional.of("key"), 3, BY)),
@@ -543,15 +540,15 @@ class TravellingMessagesTest {
     void carriesTheLargestKeyStatistics() {
         UserAndTime by = new UserAndTime(
                 new KeyUser(Character.toString(0x1F511).repeat(UsageLimits.MAX_NAME_CHARACTERS), true), 1);
-        UseCount uses = new UseCount(Long.MAX_VALUE, by);
+        UseTally uses = new UseTally(Long.MAX_VALUE, by);
         KeyTotals totals = new KeyTotals(Optional.of(by), Optional.of(uses));
-        KeyHistory history = new KeyHistory(
+        RecentKeyUse history = new RecentKeyUse(
                 new DailyCounts(Collections.nCopies(UsageLimits.MAX_DAYS, new DailyCounts.Day(1, 1))),
                 Collections.nCopies(UsageLimits.MAX_USERS_OF_KEY, uses));
         assertTravels(new TokenReply.Statistics(Collections.nCopies(
                 TokenMessage.ReadStatistics.maxKeys(true), new KeyStatistics(OBJECT, totals, history))));
         assertTravels(new TokenReply.Statistics(Collections.nCopies(
-                TokenMessage.ReadStatistics.maxKeys(false), new KeyStatistics(OBJECT, totals, KeyHistory.NONE))));
+                TokenMessage.ReadStatistics.maxKeys(false), new KeyStatistics(OBJECT, totals, RecentKeyUse.NONE))));
         assertTravels(new TokenMessage.Change(
                 new TokenCommand.ReportUses(new UsageReport(
                         "n2/0011",
@@ -594,15 +591,5 @@ class TravellingMessagesTest {
         Set<Class<?>> classes = new HashSet<>();
         messages.forEach(message -> classes.add(message.getClass()));
         return classes;
-    }
-
-    private static Set<Class<?>> concrete(Class<?> sealed, Class<?>... except) {
-        Set<Class<?>> found = new HashSet<>();
-        for (Class<?> permitted : sealed.getPermittedSubclasses()) {
-            if (Stream.of(except).noneMatch(permitted::equals)) {
-                found.addAll(permitted.isSealed() ? concrete(permitted, except) : Set.of(permitted));
-            }
-        }
-        return found;
     }
 }

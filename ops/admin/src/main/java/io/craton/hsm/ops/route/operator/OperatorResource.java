@@ -2,11 +2,11 @@ package io.craton.hsm.ops.route.operator;
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
-import io.craton.hsm.auth.signin.OperatorRegister;
-import io.craton.hsm.auth.signin.OperatorRegister.Entry;
-import io.craton.hsm.auth.signin.OperatorRegister.SignedIn;
+import io.craton.hsm.auth.signin.OperatorAdministration;
+import io.craton.hsm.auth.signin.OperatorAdministration.Entry;
+import io.craton.hsm.auth.signin.OperatorAdministration.SignedIn;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.auth.state.SignInSession;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Effect;
@@ -92,7 +92,8 @@ public final class OperatorResource {
     }
 
     private Route<OperatorName, ActionResult> act(
-            Endpoint<OperatorName, ActionResult> endpoint, BiFunction<OperatorRegister, OperatorId, ActionResult> act) {
+            Endpoint<OperatorName, ActionResult> endpoint,
+            BiFunction<OperatorAdministration, OperatorId, ActionResult> act) {
         return Route.of(
                 endpoint,
                 call -> forOperator(
@@ -104,7 +105,10 @@ public final class OperatorResource {
     }
 
     private ActionResult forOperator(
-            ApiCall<?> call, String provider, String name, BiFunction<OperatorRegister, OperatorId, ActionResult> act) {
+            ApiCall<?> call,
+            String provider,
+            String name,
+            BiFunction<OperatorAdministration, OperatorId, ActionResult> act) {
         OperatorId subject = OperatorId.of(provider, name)
                 .orElseThrow(() -> Refusal.malformed("Invalid provider or operator name."));
         ActionResult acted = withRegister(register -> act.apply(register, subject));
@@ -139,7 +143,7 @@ public final class OperatorResource {
         return Optional.of(new OperatorId(part[0], part[1]));
     }
 
-    private <R> R withRegister(Function<OperatorRegister, R> next) {
+    private <R> R withRegister(Function<OperatorAdministration, R> next) {
         try {
             return next.apply(node.serving().signIn().register());
         } catch (OperatorStateUnavailableException e) {
@@ -167,7 +171,7 @@ public final class OperatorResource {
 
     private static OperatorEntry.Session session(SignedIn signedIn) {
         SignInSession session = signedIn.session();
-        SessionTerms terms = session.terms();
+        SessionTimeouts terms = session.timeouts();
         return new OperatorEntry.Session(
                 signedIn.id(),
                 session.operator().roles().stream().sorted().map(Role::label).toList(),

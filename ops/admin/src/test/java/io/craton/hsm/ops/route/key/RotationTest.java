@@ -5,11 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.audit.AuditedHsm;
-import io.craton.hsm.audit.KeyUses;
+import io.craton.hsm.audit.KeyUseAuditMode;
 import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.audit.RecordNames;
 import io.craton.hsm.audit.Recorder;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.fault.Fault;
@@ -19,7 +20,6 @@ import io.craton.hsm.core.hsm.ForwardingHsm;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
@@ -72,7 +72,7 @@ class RotationTest {
     private final MemoryTrail trail = new MemoryTrail();
     private final HsmService hsm = new AuditedHsm(
             keys.token().service(),
-            new Recorder(trail, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> "demo", true)));
+            new Recorder(trail, Clock.systemUTC(), KeyUseAuditMode.BATCHED, new RecordNames(_ -> "demo", true)));
     private final RotationScheduler.Tokens tokens = new RotationScheduler.Tokens(
             hsm, keys.token().admin()::tokenSlots, keys.node().serving().keyGrants());
     private final RotationScheduler scheduler = new RotationScheduler(() -> Optional.of(tokens), Runnable::run, 0);
@@ -120,7 +120,7 @@ class RotationTest {
 
         keys.logIn();
         assertThat(mac(first)).isEqualTo(Outcome.refused(KeyRule.KEY_DEACTIVATED));
-        assertThat(keys.ask(session -> new HsmRequest.Verify(session, hmac(first), Input.of(new byte[8]), mac))
+        assertThat(keys.ask(session -> new HsmRequest.Verify(session, hmac(first), Slice.of(new byte[8]), mac))
                         .isDone())
                 .isTrue();
         assertThat(mac(second).isDone()).isTrue();
@@ -425,7 +425,7 @@ class RotationTest {
         assertThat(KeyLimits.of(attributes(KeyWords.handle(second))).oneTimeKeys())
                 .isEqualTo(32);
         OperationSpec use = new OperationSpec(Mechanism.HSS, MechanismParameters.None.NONE, second);
-        assertThat(keys.ask(session -> new HsmRequest.Sign(session, use, Input.of(new byte[8])))
+        assertThat(keys.ask(session -> new HsmRequest.Sign(session, use, Slice.of(new byte[8])))
                         .isDone())
                 .isTrue();
     }
@@ -489,7 +489,7 @@ class RotationTest {
 
         assertThat(column(first, "label")).containsExactly("mac", "mac.v2");
         assertThat(column(first, "state")).containsExactly("active", "deactivated");
-        assertThat(keys.ask(session -> new HsmRequest.Verify(session, hmac(second), Input.of(new byte[8]), mac))
+        assertThat(keys.ask(session -> new HsmRequest.Verify(session, hmac(second), Slice.of(new byte[8]), mac))
                         .isDone())
                 .isTrue();
         assertThat(refusal(AdminOperation.KEY_ROTATION_UNDO, "mac", Map.of())).contains("can be undone only");
@@ -713,7 +713,7 @@ class RotationTest {
     }
 
     private Outcome<byte[]> mac(String key) {
-        return keys.ask(session -> new HsmRequest.Sign(session, hmac(key), Input.of(new byte[8])));
+        return keys.ask(session -> new HsmRequest.Sign(session, hmac(key), Slice.of(new byte[8])));
     }
 
     private static OperationSpec hmac(String key) {

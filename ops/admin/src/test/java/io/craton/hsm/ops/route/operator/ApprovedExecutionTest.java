@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Authenticator;
+import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.Credentials.ClientCertificate;
 import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.Operator;
@@ -18,13 +19,13 @@ import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.TestPki;
 import io.craton.hsm.auth.approval.ApprovalCommand;
-import io.craton.hsm.auth.approval.ApprovalDecision;
+import io.craton.hsm.auth.approval.ApprovalEvent;
 import io.craton.hsm.auth.approval.ApprovalState;
 import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.approval.ChangeRequests;
 import io.craton.hsm.auth.approval.InMemoryApprovalState;
 import io.craton.hsm.auth.settings.ApprovalRules;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.auth.state.SignInCommand;
 import io.craton.hsm.auth.state.SignInLimits;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -414,7 +415,7 @@ class ApprovedExecutionTest {
     private void signIn(Operator operator, long atMillis) {
         try (SessionToken token = SessionToken.random(new SecureRandom())) {
             operators.submit(new SignInCommand.OpenSession(
-                    atMillis, token.hash(), operator, SOURCE, Optional.empty(), SessionTerms.DEFAULT));
+                    atMillis, token.hash(), operator, SOURCE, Optional.empty(), SessionTimeouts.DEFAULT));
         }
     }
 
@@ -440,7 +441,7 @@ class ApprovedExecutionTest {
     /** The shared state, with {@link #storedText} applied to every request that is read. */
     private final class TamperedState implements ApprovalState {
         @Override
-        public ApprovalDecision submit(ApprovalCommand command) {
+        public CommandResult<ApprovalEvent, ApprovalCommand.Fault> submit(ApprovalCommand command) {
             return approvals.submit(command);
         }
 

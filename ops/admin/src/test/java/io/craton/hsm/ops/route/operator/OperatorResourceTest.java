@@ -10,7 +10,7 @@ import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SessionToken;
-import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.auth.state.SignInCommand;
 import io.craton.hsm.auth.state.SignInLimits;
 import io.craton.hsm.core.Octets;
@@ -188,7 +188,7 @@ class OperatorResourceTest {
                 new Operator(id, Set.of(Role.VIEWER), SecondFactorUse.NOT_REQUIRED),
                 "192.0.2.7",
                 Optional.empty(),
-                SessionTerms.DEFAULT));
+                SessionTimeouts.DEFAULT));
         return token;
     }
 
@@ -198,7 +198,7 @@ class OperatorResourceTest {
         for (SignInCommand step : List.of(
                 new SignInCommand.StartSignIn(now, pending, ANNE, Set.of(Role.OPERATOR), "192.0.2.7", Optional.empty()),
                 new SignInCommand.PrepareEnrolment(now, pending, Octets.wrap(new byte[] {1})),
-                new SignInCommand.FinishSignIn(now, pending, 1, token(), SessionTerms.DEFAULT))) {
+                new SignInCommand.FinishSignIn(now, pending, 1, token(), SessionTimeouts.DEFAULT))) {
             var _ = state.submit(step);
         }
     }

@@ -2,7 +2,7 @@ package io.craton.hsm.ops.cli.key;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.craton.hsm.core.audit.NoteKey;
-import io.craton.hsm.formats.log.OldestFirst;
+import io.craton.hsm.formats.log.ForwardLogReader;
 import io.craton.hsm.formats.query.CopiedLogs;
 import io.craton.hsm.formats.query.KeyQuery;
 import io.craton.hsm.formats.query.KeyUsageDocument;
@@ -126,7 +126,7 @@ final class VerifiedKeyUsage {
     private void copy(AuditCopy copy, CopiedLogs logs) throws CliException, IOException {
         try {
             boolean keyUses = copy.copyRecordsSince(
-                    query.since().minus(OldestFirst.DISORDER),
+                    query.since().minus(ForwardLogReader.DISORDER),
                     () -> progress.accept("Copied " + copy.bytes() + " bytes from " + copy.node() + "..."));
             logs.add(copy.node(), copy.directory(), keyUses);
         } catch (CliException e) {

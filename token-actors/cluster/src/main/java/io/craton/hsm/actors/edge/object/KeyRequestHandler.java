@@ -35,7 +35,7 @@ import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.Successor;
-import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.limit.LimitStatus;
@@ -51,9 +51,7 @@ import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.usage.KeyUser;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Executes {@link KeyRequest}s. It generates or imports new objects on this node, and leaves every decision, including
@@ -143,11 +141,12 @@ public final class KeyRequestHandler {
                 rotate(
                         call,
                         it,
-                        Optional.of(new VersionTerms(it.ifVersion(), it.overlapMillis(), it.staging(), it.edits())));
+                        Optional.of(new VersionOptions(it.ifVersion(), it.overlapMillis(), it.staging(), it.edits())));
             case KeyRequest.RotateIfDue it -> rotate(call, it, Optional.empty());
             case KeyRequest.AddVersion it -> addVersion(call, it);
             case KeyRequest.Unwrap it ->
-                mayFollow(call, it).flatMap(_ -> unwrapped.withDrafts(call, it, drafts -> store(call, it, drafts)));
+                checkMayAddVersion(call, it)
+                        .flatMap(_ -> unwrapped.withDrafts(call, it, drafts -> store(call, it, drafts)));
             case KeyRequest.Adopt it -> adopt(call, it);
             case KeyRequest.ReplaceCertificates it -> replaceCertificates(call, it);
         };
@@ -163,14 +162,12 @@ public final class KeyRequestHandler {
 
     private Outcome<LimitStatus> limits(Call call, KeyScope scope, ObjectHandle part) {
         return state(call, scope, part)
-                .flatMap(_ -> send(call, scope, to -> new TokenMessage.ReadLimits(part, to), TokenReply.Limits.class))
+                .flatMap(_ -> tokens.ask(call, scope.slot(), to -> new TokenMessage.ReadLimits(part, to)))
                 .map(TokenReply.Limits::status);
     }
 
     private Outcome<Boolean> statefulSigning(Call call, KeyRequest.StatefulSigning request) {
-        Function<ActorRef<TokenReply>, TokenMessage> message =
-                to -> new TokenMessage.StatefulSigning(request.change(), to);
-        return send(call, request.scope(), message, TokenReply.StatefulSigningIs.class)
+        return tokens.ask(call, request.scope().slot(), to -> new TokenMessage.StatefulSigning(request.change(), to))
                 .map(TokenReply.StatefulSigningIs::isOn);
     }
 
@@ -238,13 +235,14 @@ public final class KeyRequestHandler {
             return ask(call, scope, question);
         }
         Requester by = requester(call, scope);
-        return send(call, scope, to -> new TokenMessage.LookUp(by, question, to), TokenReply.class)
-                .flatMap(reply -> switch (reply) {
-                    case TokenReply.LookedUp it
-                    when token.storeIfLeased(call.application(), it) -> Outcome.done(it.answer());
-                    case TokenReply.KeysRead it -> Outcome.done(it.answer());
-                    case TokenReply _ -> ask(call, scope, question);
-                });
+        return tokens.ask(call, scope.slot(), to -> new TokenMessage.LookUp(by, question, to))
+                .flatMap(reply ->
+                        isValid(call, token, reply) ? Outcome.done(reply.answer()) : ask(call, scope, question));
+    }
+
+    /** A reply without a leadership check is valid only if this node's lease covers it. */
+    private static boolean isValid(Call call, EdgeToken token, TokenReply.KeyReply reply) {
+        return !(reply instanceof TokenReply.LookedUp it) || token.storeIfLeased(call.application(), it);
     }
 
     private Outcome<ObjectPage> objects(Call call, KeyScope scope, ObjectQuery query) {
@@ -282,10 +280,10 @@ public final class KeyRequestHandler {
         return needsLifecycle ? Denial.LIFECYCLE_NOT_GRANTED : Denial.CHANGE_NOT_GRANTED;
     }
 
-    private Outcome<KeyChangeResult> rotate(Call call, KeyRequest.Changing request, Optional<VersionTerms> terms) {
+    private Outcome<KeyChangeResult> rotate(Call call, KeyRequest.Changing request, Optional<VersionOptions> options) {
         KeyScope scope = request.scope();
         KeyQuestion question = new KeyQuestion.PlanSuccessor(
-                request.key(), terms, placement.ids().next());
+                request.key(), options, placement.ids().next());
         Outcome<KeyQuestion.Answer> asked = find(call, request).flatMap(_ -> ask(call, scope, question));
         if (!(asked instanceof Outcome.Done<KeyQuestion.Answer>(KeyQuestion.Answer answer))) {
             return asked.asRefusal();
@@ -297,7 +295,7 @@ public final class KeyRequestHandler {
         return successors
                 .generate(call, scope, plan)
                 .map(objects -> new KeyCommand.AddVersion(
-                        requester(call, scope), request.key(), terms, Optional.of(plan), objects, isStaged))
+                        requester(call, scope), request.key(), options, Optional.of(plan), objects, isStaged))
                 .flatMap(command -> change(call, request, command, Denial.LIFECYCLE_NOT_GRANTED));
     }
 
@@ -316,18 +314,16 @@ public final class KeyRequestHandler {
         if (request.templates().isEmpty()) {
             return Outcome.refused(Fault.ARGUMENTS_BAD);
         }
-        VersionTerms terms =
-                new VersionTerms(request.ifVersion(), request.overlapMillis(), request.staging(), request.edits());
+        KeyRequest.Predecessor after = new KeyRequest.Predecessor(
+                request.key(),
+                new VersionOptions(request.ifVersion(), request.overlapMillis(), request.staging(), request.edits()));
         return find(call, request)
-                .flatMap(key -> mayFollow(call, request.scope(), key))
+                .flatMap(key -> checkMayAddVersion(call, request.scope(), key))
                 .map(key -> request.templates().stream()
                         .map(it -> labelled(it, key.current()))
                         .toList())
                 .flatMap(templates -> factory.withDrafts(
-                        call,
-                        request.session(),
-                        templates,
-                        drafts -> addVersion(call, request, new KeyRequest.Predecessor(request.key(), terms), drafts)));
+                        call, request.session(), templates, drafts -> addVersion(call, request, after, drafts)));
     }
 
     private Outcome<KeyChangeResult> addVersion(
@@ -335,24 +331,24 @@ public final class KeyRequestHandler {
         KeyCommand command = new KeyCommand.AddVersion(
                 requester(call, request.scope()),
                 after.key(),
-                Optional.of(after.terms()),
+                Optional.of(after.options()),
                 Optional.empty(),
                 placement.sealed(request.scope().slot(), placement.ids().completed(drafts)));
         return change(call, request, command, Denial.LIFECYCLE_NOT_GRANTED);
     }
 
-    /** The leader decides, but by then a device would have created the next version. */
-    private Outcome<Key> mayFollow(Call call, KeyScope scope, Key key) {
+    /** Checks the grant early if the token has a device, which would otherwise create a key that the leader refuses. */
+    private Outcome<Key> checkMayAddVersion(Call call, KeyScope scope, Key key) {
         boolean isAllowed = registry.token(scope.slot()).device().isEmpty()
                 || call.policy()
                         .permits(Right.LIFECYCLE, scope.slot(), key.main().attributes());
         return isAllowed ? Outcome.done(key) : Outcome.refused(Fault.ACTION_PROHIBITED, Denial.LIFECYCLE_NOT_GRANTED);
     }
 
-    private Outcome<?> mayFollow(Call call, KeyRequest.Unwrap request) {
+    private Outcome<?> checkMayAddVersion(Call call, KeyRequest.Unwrap request) {
         return request.predecessor()
-                .<Outcome<?>>map(it ->
-                        find(call, request.scope(), it.key()).flatMap(key -> mayFollow(call, request.scope(), key)))
+                .<Outcome<?>>map(it -> find(call, request.scope(), it.key())
+                        .flatMap(key -> checkMayAddVersion(call, request.scope(), key)))
                 .orElse(Outcome.OK);
     }
 
@@ -437,8 +433,8 @@ public final class KeyRequestHandler {
             // The caller sees a failure, so it must not find the change later.
             return Outcome.refused(Fault.DEVICE_ERROR);
         }
-        Outcome<KeyChangeResult> changed = send(
-                        call, request.scope(), to -> new TokenMessage.ChangeKey(command, to), TokenReply.KeyDone.class)
+        Outcome<KeyChangeResult> changed = tokens.ask(
+                        call, request.scope().slot(), to -> new TokenMessage.ChangeKey(command, to))
                 .map(done -> {
                     done.change().key().ifPresent(key -> named(call, key));
                     return done.change();
@@ -468,20 +464,7 @@ public final class KeyRequestHandler {
 
     private Outcome<KeyQuestion.Answer> ask(Call call, KeyScope scope, KeyQuestion query) {
         Requester by = requester(call, scope);
-        return send(call, scope, to -> new TokenMessage.AskAboutKeys(by, query, to), TokenReply.KeysRead.class)
+        return tokens.ask(call, scope.slot(), to -> new TokenMessage.AskAboutKeys(by, query, to))
                 .map(TokenReply.KeysRead::answer);
-    }
-
-    private <R extends TokenReply> Outcome<R> send(
-            Call call, KeyScope scope, Function<ActorRef<TokenReply>, TokenMessage> message, Class<R> expected) {
-        TokenReply reply = tokens.ask(scope.slot(), call.deadlineNanos(), message);
-        if (reply instanceof TokenReply.Repeated(TokenReply first)) {
-            call.retry().set();
-            reply = first;
-        }
-        return switch (reply) {
-            case TokenReply.Refusal refusal -> refusal.outcome();
-            case TokenReply other -> Outcome.done(expected.cast(other));
-        };
     }
 }

@@ -9,7 +9,6 @@ import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.actors.protocol.TokenMessage;
-import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
@@ -28,7 +27,7 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
-import io.craton.hsm.core.object.rules.Reading;
+import io.craton.hsm.core.object.rules.ReadStatus;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.session.CommittedVersion;
 import io.craton.hsm.core.session.PresentedReceipts;
@@ -51,7 +50,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /** Reads, finds, changes and destroys objects for sessions on this node. Thread-safe. */
 public final class ObjectService {
@@ -195,7 +193,8 @@ public final class ObjectService {
     }
 
     private static boolean isContent(Attributes object, AttributeType type) {
-        return ObjectRules.reading(object, type) == Reading.MATERIAL || (type == AttributeType.VALUE && isData(object));
+        return ObjectRules.reading(object, type) == ReadStatus.MATERIAL
+                || (type == AttributeType.VALUE && isData(object));
     }
 
     private static boolean isData(Attributes object) {
@@ -345,20 +344,21 @@ public final class ObjectService {
     /** The token's leader checks the key rules. */
     private Outcome<Outcome.Unit> changeOnToken(
             Call call, SessionHandle session, ObjectHandle handle, Attributes changes) {
-        Function<ActorRef<TokenReply>, TokenMessage> change =
-                replyTo -> new TokenMessage.ChangeAttributes(sessions.cause(call), session, handle, changes, replyTo);
-        return sessions.ask(call, session.slot(), change).map(_ -> Outcome.Unit.UNIT);
+        return sessions.change(
+                call,
+                session.slot(),
+                replyTo -> new TokenMessage.ChangeAttributes(sessions.cause(call), session, handle, changes, replyTo));
     }
 
     private Outcome<Attributes> changed(Call call, SessionHandle session, EdgeObject object, Attributes changes) {
         return changed(call, session, object.attributes(), changes)
-                .flatMap(after -> access.states().mayBecome(call, session.slot(), object, after));
+                .flatMap(after -> access.states().checkChange(call, session.slot(), object, after));
     }
 
     private Outcome<Attributes> changed(Call call, SessionHandle session, Attributes before, Attributes changes) {
         return ObjectRules.changed(before, changes)
                 .flatMap(after ->
-                        sessions.mayBecome(call, session, before, after).map(_ -> after));
+                        sessions.checkChange(call, session, before, after).map(_ -> after));
     }
 
     private Outcome<Outcome.Unit> tokenChange(Call call, SessionHandle session, TokenCommand command) {

@@ -5,10 +5,10 @@ import io.craton.hsm.actors.edge.session.Custodians;
 import io.craton.hsm.actors.edge.session.EdgeObject;
 import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
-import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -128,7 +128,7 @@ public final class DataPlane {
             SessionHandle session,
             Operation operation,
             OperationSpec use,
-            Input input,
+            Slice input,
             Computation<T> work) {
         return metered(use(call, session, operation, use, input.length()), Optional.of(input), Check.NONE, work);
     }
@@ -138,7 +138,7 @@ public final class DataPlane {
                 call, session, operation, spec, limits.charge(call, session.slot(), spec.key(), operation, bytes));
     }
 
-    private <T> Outcome<T> metered(Use use, Optional<Input> input, Check check, Computation<T> work) {
+    private <T> Outcome<T> metered(Use use, Optional<Slice> input, Check check, Computation<T> work) {
         long from = System.nanoTime();
         int inputBytes = input.isPresent() ? input.get().length() : 0;
         Outcome<T> result = withGrant(use, inputBytes, key -> compute(use, key.object(), input, check, work));
@@ -147,7 +147,7 @@ public final class DataPlane {
     }
 
     private <T> Outcome<T> compute(
-            Use use, EdgeObject object, Optional<Input> input, Check check, Computation<T> work) {
+            Use use, EdgeObject object, Optional<Slice> input, Check check, Computation<T> work) {
         OperationSpec spec = use.spec();
         if (input.isPresent() && (use.operation() == Operation.SIGN || use.operation() == Operation.SIGN_RECOVER)) {
             Outcome<Outcome.Unit> allowed = access.policies().maySign(use.call(), use.slot(), spec, input.get());
@@ -185,7 +185,7 @@ public final class DataPlane {
         if (!(found instanceof Outcome.Done<KeyCustodian>(KeyCustodian custodian))) {
             return found.asRefusal();
         }
-        List<UseCount> counts = due(use, custodian, object);
+        List<UseReservation> counts = due(use, custodian, object);
         UsageBudget.Index index = use.charge().index(key).orElse(null);
         if (index == null) {
             return run(
@@ -195,15 +195,15 @@ public final class DataPlane {
                     counts,
                     () -> work.apply(key, use.spec().parameters()));
         }
-        List<UseCount> withIndex =
+        List<UseReservation> withIndex =
                 Stream.concat(counts.stream(), Stream.of(index)).toList();
         return run(use.call(), use.slot(), pace, withIndex, () -> work.apply(key, index.leaf()));
     }
 
     /** The budget for encryptions comes first, because it may turn out to be used up only when it is taken. */
-    private List<UseCount> due(Use use, KeyCustodian custodian, EdgeObject object) {
-        List<UseCount> uses = use.charge().due(object, use.spec());
-        UseCount encryption = budget.due(
+    private List<UseReservation> due(Use use, KeyCustodian custodian, EdgeObject object) {
+        List<UseReservation> uses = use.charge().due(object, use.spec());
+        UseReservation encryption = budget.due(
                         use.call(),
                         use.slot(),
                         custodian,
@@ -219,11 +219,11 @@ public final class DataPlane {
                 : Stream.concat(Stream.of(encryption), uses.stream()).toList();
     }
 
-    /** See {@link UseCount#compute}. */
-    <T> Outcome<T> run(Call call, SlotId slot, Pace pace, List<UseCount> counts, Supplier<Outcome<T>> work) {
+    /** See {@link UseReservation#compute}. */
+    <T> Outcome<T> run(Call call, SlotId slot, Pace pace, List<UseReservation> counts, Supplier<Outcome<T>> work) {
         return counts.isEmpty()
                 ? custodians.run(call, slot, pace, work)
-                : UseCount.compute(call, counts, it -> custodians.run(call, slot, pace, it), work);
+                : UseReservation.compute(call, counts, it -> custodians.run(call, slot, pace, it), work);
     }
 
     Outcome<OpenKey> key(SlotId slot, EdgeObject object) {
@@ -263,7 +263,7 @@ public final class DataPlane {
         return ObjectRules.usable(resolved.object().attributes(), operation, use.mechanism(), use.parameters());
     }
 
-    public Outcome<byte[]> digest(Call call, SessionHandle session, Mechanism mechanism, Input data) {
+    public Outcome<byte[]> digest(Call call, SessionHandle session, Mechanism mechanism, Slice data) {
         if (!mechanism.does(Operation.DIGEST)) {
             return Outcome.refused(Fault.MECHANISM_INVALID);
         }

@@ -2,7 +2,6 @@ package io.craton.hsm.actors.edge.operation;
 
 import io.craton.hsm.actors.edge.session.ActiveOperation;
 import io.craton.hsm.actors.edge.session.EdgeObject;
-import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.actors.protocol.EdgeMessage;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
@@ -91,13 +90,14 @@ public final class UsageBudget {
         }
 
         /** What the call has yet to pay to the limits of the key. Refused later: KEY_EXHAUSTED. */
-        List<UseCount> due(EdgeObject key, OperationSpec use) {
+        List<UseReservation> due(EdgeObject key, OperationSpec use) {
             if (key.limits().isEmpty()) {
                 return List.of();
             }
             return counters(key, operation, use, bytes).stream()
                     .filter(it -> !paid.contains(it))
-                    .<UseCount>map(it -> new Uses(call, new Counted(slot, handle, it), key, it.units(bytes), paid::add))
+                    .<UseReservation>map(
+                            it -> new Uses(call, new Counted(slot, handle, it), key, it.units(bytes), paid::add))
                     .toList();
         }
 
@@ -110,7 +110,7 @@ public final class UsageBudget {
     }
 
     /** The uses that a computation takes from one limit. */
-    private final class Uses implements UseCount {
+    private final class Uses implements UseReservation {
         private final Call call;
         private final Counted counted;
         private final EdgeObject key;
@@ -166,7 +166,7 @@ public final class UsageBudget {
     }
 
     /** The one-time key of a stateful signature. The token commits it, so it is gone even if no permit follows. */
-    final class Index implements UseCount {
+    final class Index implements UseReservation {
         private final Call call;
         private final SlotId slot;
         private final ObjectHandle key;
@@ -215,7 +215,7 @@ public final class UsageBudget {
     }
 
     /** What the next part of an operation has to pay to a limit in bytes. */
-    List<UseCount> dueForPart(Call call, SlotId slot, ActiveOperation operation, int bytes) {
+    List<UseReservation> dueForPart(Call call, SlotId slot, ActiveOperation operation, int bytes) {
         LimitedOperation counter = LimitedOperation.PROTECT_BYTES;
         if (operation.operation() == Operation.DIGEST) {
             return List.of();
@@ -235,14 +235,16 @@ public final class UsageBudget {
     private Outcome<Outcome.Unit> awaitBlock(
             Call call, SlotId slot, UsageAllowance allowance, EdgeObject key, long units) {
         while (key.isLive() && call.remainingNanos() > 0) {
-            Optional<CompletableFuture<TokenReply>> asked = allowance.askUnlessHeld(key, units);
+            Optional<CompletableFuture<Outcome<TokenReply.UsesReserved>>> asked = allowance.askUnlessHeld(key, units);
             if (asked.isEmpty()) {
                 return Outcome.OK;
             }
             try {
-                TokenReply reply = tokens.awaitWithMajority(slot, asked.get(), call.deadlineNanos());
-                Optional<Fault> refusal =
-                        reply instanceof TokenReply.UsesReserved it ? it.refusal() : Optional.of(Fault.DEVICE_ERROR);
+                Outcome<TokenReply.UsesReserved> reply =
+                        tokens.awaitWithMajority(slot, asked.get(), call.deadlineNanos());
+                Optional<Fault> refusal = reply instanceof Outcome.Done<TokenReply.UsesReserved>(var it)
+                        ? it.refusal()
+                        : Optional.of(Fault.DEVICE_ERROR);
                 if (refusal.isPresent()) {
                     return Outcome.refused(refusal.get());
                 }
@@ -260,8 +262,12 @@ public final class UsageBudget {
     }
 
     private String name(Call call, SlotId slot) {
-        TokenReply reply = tokens.ask(slot, call.deadlineNanos(), to -> new TokenMessage.View(Optional.empty(), to));
-        return Wording.token(reply instanceof TokenReply.Viewed it ? it.view().label() : "", slot.value());
+        Outcome<TokenReply.Viewed> reply = tokens.ask(call, slot, to -> new TokenMessage.View(Optional.empty(), to));
+        return Wording.token(
+                reply instanceof Outcome.Done<TokenReply.Viewed>(var it)
+                        ? it.view().label()
+                        : "",
+                slot.value());
     }
 
     /**
@@ -271,27 +277,20 @@ public final class UsageBudget {
      * @return KEY_EXHAUSTED after the last index, and for ever after a restore; STATEFUL_SIGNING_OFF
      */
     Outcome<Long> takeIndex(Call call, SlotId slot, ObjectHandle key) {
-        return switch (tokens.ask(slot, call.deadlineNanos(), replyTo -> new TokenMessage.TakeIndex(key, replyTo))) {
-            case TokenReply.IndexTaken(long index) -> Outcome.done(index);
-            case TokenReply.Refusal(Fault fault, var _) -> {
-                if (fault == Fault.STATEFUL_SIGNING_OFF && explained.add(slot)) {
-                    // An application sees only a return value.
-                    LOG.warn("{}: {}. {}", name(call, slot), StatefulSigning.OFF, StatefulSigning.NEXT_STEP);
-                    timer.accept(EXPLANATION_INTERVAL, () -> explained.remove(slot));
-                }
-                yield Outcome.refused(fault);
-            }
-            case TokenReply other -> throw SessionService.unexpected(other);
-        };
+        Outcome<TokenReply.IndexTaken> taken =
+                tokens.ask(call, slot, replyTo -> new TokenMessage.TakeIndex(key, replyTo));
+        if (taken.isRefused(Fault.STATEFUL_SIGNING_OFF) && explained.add(slot)) {
+            // An application sees only a return value.
+            LOG.warn("{}: {}. {}", name(call, slot), StatefulSigning.OFF, StatefulSigning.NEXT_STEP);
+            timer.accept(EXPLANATION_INTERVAL, () -> explained.remove(slot));
+        }
+        return taken.map(TokenReply.IndexTaken::index);
     }
 
     /** The current counters of a key with limits, from its token's leader. */
     public Outcome<LimitStatus> status(Call call, SlotId slot, ObjectHandle key) {
-        return switch (tokens.ask(slot, call.deadlineNanos(), replyTo -> new TokenMessage.ReadLimits(key, replyTo))) {
-            case TokenReply.Limits(LimitStatus status) -> Outcome.done(status);
-            case TokenReply.Refusal refusal -> refusal.outcome();
-            case TokenReply other -> throw SessionService.unexpected(other);
-        };
+        return tokens.ask(call, slot, replyTo -> new TokenMessage.ReadLimits(key, replyTo))
+                .map(TokenReply.Limits::status);
     }
 
     /** A request of this process also closes the block of an earlier process of this node, which then counts as used. */
@@ -319,7 +318,7 @@ public final class UsageBudget {
         }
 
         @Override
-        public CompletionStage<TokenReply> send(BlockRequest request) {
+        public CompletionStage<Outcome<TokenReply.UsesReserved>> send(BlockRequest request) {
             return tokens.askUntilAnswered(counted.slot(), replyTo -> new TokenMessage.ReserveUses(request, replyTo));
         }
 

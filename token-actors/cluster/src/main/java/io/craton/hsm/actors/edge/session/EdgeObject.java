@@ -19,7 +19,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
-import io.craton.hsm.core.object.rules.Reading;
+import io.craton.hsm.core.object.rules.ReadStatus;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.crypto.custody.KeyMaterial;
@@ -167,7 +167,7 @@ public final class EdgeObject implements AutoCloseable {
     }
 
     /** Reseals the key material under the active cluster key if a former key sealed it. The object stays usable. */
-    void sealAgain() {
+    void reseal() {
         Optional<SealedMaterial> former = sealedMaterial.filter(blob -> KeyMaterial.needsResealing(blob, sealer));
         if (former.isPresent()) {
             sealedMaterial = Optional.of(KeyMaterial.reseal(former.get(), sealer, sealer, context)
@@ -259,6 +259,6 @@ public final class EdgeObject implements AutoCloseable {
 
     /** Whether applications can read the value of this secret key. */
     public boolean isReadable() {
-        return ObjectRules.reading(attributes(), AttributeType.VALUE) == Reading.MATERIAL;
+        return ObjectRules.reading(attributes(), AttributeType.VALUE) == ReadStatus.MATERIAL;
     }
 }

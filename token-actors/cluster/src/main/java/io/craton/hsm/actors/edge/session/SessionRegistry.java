@@ -5,7 +5,6 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.actors.token.TokenClient;
-import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -86,7 +85,7 @@ public final class SessionRegistry {
      * {@link EmptySessions}.
      */
     public Outcome<List<EdgeSession>> all(Call call, SlotId slot) {
-        return listSessions(call, slot).flatMap(_ -> bringAll(inGoodTime(call), slot));
+        return listSessions(call, slot).flatMap(_ -> moveAllHere(withEarlierDeadline(call), slot));
     }
 
     /** Like {@link #all}, but may leave out sessions that have never had an object. */
@@ -95,7 +94,7 @@ public final class SessionRegistry {
     }
 
     /** A client that gets no answer by its deadline moves again, and all copies here would be stale. */
-    private static Call inGoodTime(Call call) {
+    private static Call withEarlierDeadline(Call call) {
         return call.until(call.deadlineNanos() - call.remainingNanos() / 4);
     }
 
@@ -116,13 +115,13 @@ public final class SessionRegistry {
         return state.objects().isEmpty() && state.receipts().isEmpty();
     }
 
-    private Outcome<List<EdgeSession>> bringAll(Call call, SlotId slot) {
+    private Outcome<List<EdgeSession>> moveAllHere(Call call, SlotId slot) {
         discoverEmpty(call, slot);
         Queue<SessionHandle> waiting = new ConcurrentLinkedQueue<>(missing(call, slot));
         AtomicBoolean lacksMemory = new AtomicBoolean();
         try (ExecutorService arrivals = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = Math.min(waiting.size(), MAX_PARALLEL_ARRIVALS); i > 0; i--) {
-                arrivals.execute(() -> bring(call, waiting, lacksMemory));
+                arrivals.execute(() -> moveHere(call, waiting, lacksMemory));
             }
         }
         if (lacksMemory.get()) {
@@ -151,7 +150,7 @@ public final class SessionRegistry {
     }
 
     /** Moves one session after another. Those that have arrived by the deadline stay, and the next call continues. */
-    private void bring(Call call, Queue<SessionHandle> waiting, AtomicBoolean lacksMemory) {
+    private void moveHere(Call call, Queue<SessionHandle> waiting, AtomicBoolean lacksMemory) {
         while (call.remainingNanos() > 0 && !lacksMemory.get() && waiting.poll() instanceof SessionHandle handle) {
             Outcome<EdgeSession> arrived = session(call, handle).flatMap(session -> awaitReady(session, call));
             if (arrived.isRefused(Fault.DEVICE_MEMORY)) {
@@ -178,21 +177,14 @@ public final class SessionRegistry {
                 .isPresent()) {
             return Outcome.OK;
         }
-        TokenReply reply = tokens.ask(
-                slot,
-                call.deadlineNanos(),
-                replyTo -> new TokenMessage.AttachApplication(application, residency, replyTo));
-        return switch (reply) {
-            case TokenReply.Attached(var _, List<SessionHandle> all, var _) -> {
-                residencies.happened(application, new Event.Listed(residency, slot, call.moves(), all));
-                yield Outcome.OK;
-            }
-            case TokenReply.Refusal(Fault fault, var _) -> {
-                residencies.happened(application, new Event.Unanswered(residency, slot));
-                yield Outcome.refused(fault);
-            }
-            case TokenReply other -> throw SessionService.unexpected(other);
-        };
+        Outcome<TokenReply.Attached> attached =
+                tokens.ask(call, slot, replyTo -> new TokenMessage.AttachApplication(application, residency, replyTo));
+        residencies.happened(
+                application,
+                attached instanceof Outcome.Done<TokenReply.Attached>(var it)
+                        ? new Event.Listed(residency, slot, call.moves(), it.sessions())
+                        : new Event.Unanswered(residency, slot));
+        return attached.map(_ -> Outcome.Unit.UNIT);
     }
 
     /**
@@ -314,30 +306,23 @@ public final class SessionRegistry {
                 .of(application)
                 .filter(known -> known.name().equals(residency) && known.knowsAll(handle.slot(), call.moves()))
                 .isEmpty();
-        TokenReply reply = tokens.ask(
+        Outcome<TokenReply.Attached> asked = tokens.ask(
+                call,
                 handle.slot(),
-                call.deadlineNanos(),
                 replyTo -> new TokenMessage.AttachSession(application, handle, residency, wantsAll, replyTo));
-        return switch (reply) {
-            case TokenReply.Attached(
-                    TokenReply.SessionFacts facts,
-                    List<SessionHandle> all,
-                    Optional<DeviceBinding> device) -> {
-                token(handle.slot()).noteDevice(handle, device);
-                token(handle.slot()).store(application, facts);
-                Event confirmed = new Event.Confirmed(residency, handle, facts.readWrite(), call.moves(), all);
-                yield residencies
-                        .happened(application, confirmed)
-                        .map(Outcome::done)
-                        .orElse(Outcome.refused(Fault.SESSION_HANDLE_INVALID)); // it was closed meanwhile
-            }
-            case TokenReply.Refusal(Fault fault, var _) -> {
-                boolean hasEnded = fault == Fault.SESSION_HANDLE_INVALID;
-                residencies.happened(application, new Event.Unconfirmed(residency, handle, hasEnded));
-                yield Outcome.refused(fault);
-            }
-            case TokenReply other -> throw SessionService.unexpected(other);
-        };
+        if (!(asked instanceof Outcome.Done<TokenReply.Attached>(var attached))) {
+            boolean hasEnded = asked.isRefused(Fault.SESSION_HANDLE_INVALID);
+            residencies.happened(application, new Event.Unconfirmed(residency, handle, hasEnded));
+            return asked.asRefusal();
+        }
+        token(handle.slot()).noteDevice(handle, attached.device());
+        token(handle.slot()).store(application, attached.facts());
+        Event confirmed =
+                new Event.Confirmed(residency, handle, attached.facts().readWrite(), call.moves(), attached.sessions());
+        return residencies
+                .happened(application, confirmed)
+                .map(Outcome::done)
+                .orElse(Outcome.refused(Fault.SESSION_HANDLE_INVALID)); // it was closed meanwhile
     }
 
     /** Waits until the session's objects are loaded and returns the copy that is current then. */
