@@ -24,6 +24,7 @@ import io.craton.hsm.core.hsm.StageClock;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.keys.KeyService;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -169,6 +170,19 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(".*\\.(HsmRequest|KeyRequest|Template|AttributeType)(\\$.*)?")
+                .check(classes);
+    }
+
+    /** These classes are public only because the packages of the key service share them. */
+    @Test
+    void keepsTheInternalsOfTheKeyServiceFromOtherModules() {
+        noClasses()
+                .that(not(resideInAPackage(ROOT + "keys..")))
+                .should()
+                .dependOnClassesThat(nameMatching(
+                        ROOT + "keys\\..*\\b(TokenAccess|TokenKeyAccess|TokenRefusals|KeyCreator|VersionInUse)"))
+                .orShould()
+                .callMethod(KeyService.class, "token")
                 .check(classes);
     }
 

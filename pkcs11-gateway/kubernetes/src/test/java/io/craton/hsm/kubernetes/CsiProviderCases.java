@@ -85,9 +85,8 @@ abstract class CsiProviderCases {
         TlsFiles www = token.authority.issue("www");
         List<ParsedCertificate> chain = List.of(parsed(www.certificate()), parsed(www.authorities()));
         KeyService keys = token.keys();
-        try (SuppliedKey material = SuppliedKey.ofPkcs8(
-                PemFiles.privateKey(www.privateKey(), "EC").getEncoded(),
-                keys.token().secrets())) {
+        try (SuppliedKey material =
+                SuppliedKey.ofPkcs8(PemFiles.privateKey(www.privateKey(), "EC").getEncoded(), keys.secretMemory())) {
             new KeyCertificates(keys).replaceChain(keys.importKey("www", material, KeyProperties.DEFAULT), chain);
         }
 

@@ -43,10 +43,10 @@ abstract class KmsPluginCases {
         KmsPlugin plugin = plugin("rotated");
         EncryptedSeed first = ask(plugin::encrypt, SEED);
 
-        Key staged = token.keys().rotate(key, Duration.ZERO, Staging.ALWAYS);
+        Key staged = token.keys().rotation().rotate(key, Duration.ZERO, Staging.ALWAYS);
         assertThat(keyId(plugin)).isEqualTo(first.getKeyId()).isEqualTo(keyId(plugin("rotated")));
 
-        token.keys().completeRotation(staged, Duration.ZERO, false);
+        token.keys().rotation().complete(staged, Duration.ZERO, false);
         assertThat(keyId(plugin))
                 .startsWith("v2-")
                 .isEqualTo(ask(plugin::encrypt, SEED).getKeyId());

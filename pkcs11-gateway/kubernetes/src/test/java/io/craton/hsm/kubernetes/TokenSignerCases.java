@@ -73,11 +73,11 @@ abstract class TokenSignerCases {
         TokenSigner signer = signer("issuer");
         String first = verified(signer).getKeyID();
 
-        key = token.keys().rotate(key, Duration.ZERO, Staging.ALWAYS);
+        key = token.keys().rotation().rotate(key, Duration.ZERO, Staging.ALWAYS);
         Set<String> announced = published(signer).keySet();
         assertThat(verified(signer).getKeyID()).isEqualTo(first);
 
-        key = token.keys().completeRotation(key, Duration.ZERO, false);
+        key = token.keys().rotation().complete(key, Duration.ZERO, false);
         String second = verified(signer).getKeyID();
         assertThat(published(signer).keySet()).isEqualTo(announced).containsExactlyInAnyOrder(first, second);
 

@@ -39,7 +39,7 @@ import java.util.function.Supplier;
  * <p>A method can make several changes. If its outcome is unknown, calling it again completes them. Methods block, and
  * throw a {@link Refusal}. Not thread-safe.
  */
-public record KeyConfiguration(KeyService keys) {
+public record KeyConfiguration(TokenKeyAccess keys, KeyRotation rotation) {
     private static final Attributes NO_UPSERT = Attributes.builder()
             .put(ObjectClass.DATA)
             .put(AttributeType.TOKEN, true)
@@ -73,7 +73,7 @@ public record KeyConfiguration(KeyService keys) {
      */
     public Key generate(String name, KeySpec spec, KeyProperties properties, Duration period) {
         try {
-            return create(name, spec, properties, period, () -> keys.generate(name, spec, properties));
+            return create(name, spec, properties, period, () -> new KeyCreator(keys).generate(name, spec, properties));
         } catch (Refusal refusal) {
             Key key = (refusal.kind() == ProblemKind.NAME_TAKEN ? lookUp(name) : Optional.<Key>empty())
                     .orElseThrow(() -> refusal);
@@ -98,7 +98,8 @@ public record KeyConfiguration(KeyService keys) {
         // The version and the variant of RFC 9562, section 5.4.
         UUID id = new UUID((random.getLong() & ~0xF000L) | 0x4000, (random.getLong() >>> 2) | Long.MIN_VALUE);
         List<String> prefixes = keys.token().policy().grants().stream()
-                .filter(grant -> grant.covers(keys.slot()) && grant.rights().contains(Right.CREATE))
+                .filter(grant -> grant.covers(keys.token().scope().slot())
+                        && grant.rights().contains(Right.CREATE))
                 .flatMap(grant -> labelPrefix(grant).stream())
                 .toList();
         return (prefixes.isEmpty() || prefixes.contains("") ? "" : prefixes.getFirst()) + id;
@@ -130,7 +131,7 @@ public record KeyConfiguration(KeyService keys) {
      * caller's grants hide the token's setting.
      */
     public boolean allowsUpsert() {
-        return keys.token().policy().selects(keys.slot(), NO_UPSERT)
+        return keys.token().policy().selects(keys.token().scope().slot(), NO_UPSERT)
                 && keys.lookUp(KeySelector.name(NameRules.NO_UPSERT)).isEmpty();
     }
 
@@ -190,12 +191,12 @@ public record KeyConfiguration(KeyService keys) {
             return key;
         }
         if (period.isZero()) {
-            return keys.unscheduleRotation(key);
+            return rotation.unschedule(key);
         }
         long now = keys.time().millis();
         long age = now
                 - key.current().totals().created().map(UserAndTime::atMillis).orElse(now);
-        return keys.scheduleRotation(
+        return rotation.schedule(
                 key.selecting(key.current()),
                 period,
                 Duration.ofMillis(Math.clamp(period.toMillis() - age, 0, period.toMillis())),
@@ -210,7 +211,7 @@ public record KeyConfiguration(KeyService keys) {
 
     /** @param edits of the new version */
     public Key rotate(Key key, List<KeyEdit> edits) {
-        return keys.rotate(key.selecting(key.current()), overlapOf(key), Staging.REFUSE, edits);
+        return rotation.rotate(key.selecting(key.current()), overlapOf(key), Staging.REFUSE, edits);
     }
 
     /**
@@ -222,11 +223,11 @@ public record KeyConfiguration(KeyService keys) {
         Attributes checked =
                 material.check(keys.token(), it -> KeyProperties.DEFAULT.attributes(key.name(), it, material.type()));
         Octets publicKey = checked.bytes(AttributeType.PUBLIC_KEY_INFO).orElse(Octets.EMPTY);
-        Optional<PublishedKey> same = keys.publicKeys(key).reversed().stream()
+        Optional<PublishedKey> same = PublishedKey.ofVersions(keys.token(), key).reversed().stream()
                 .filter(it -> it.info().equals(publicKey))
                 .findFirst();
         if (same.isEmpty()) {
-            return keys.addVersion(key.selecting(key.current()), material, overlapOf(key), Staging.REFUSE, edits);
+            return rotation.addVersion(key.selecting(key.current()), material, overlapOf(key), Staging.REFUSE, edits);
         }
         if (same.get().version() != key.versions().getLast().number()) {
             throw Refusal.conflict(
@@ -259,6 +260,6 @@ public record KeyConfiguration(KeyService keys) {
         key.versions().stream()
                 .filter(version -> version.number() < oldest)
                 .forEach(version -> keys.destroy(key.selecting(version), false));
-        return keys.find(new KeySelector.WithHandle(key.current().handle()));
+        return keys.find(key.current().handle());
     }
 }

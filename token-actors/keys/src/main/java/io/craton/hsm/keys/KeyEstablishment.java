@@ -14,7 +14,6 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Hash;
@@ -85,11 +84,11 @@ public final class KeyEstablishment {
     @SuppressWarnings("ArrayRecordComponent") // The secret must be wipeable.
     public record SharedSecret(int version, Mechanism mechanism, byte[] secret, Octets ciphertext) {}
 
-    private final KeyService keys;
+    private final TokenKeyAccess keys;
     private final TokenAccess token;
     private final KeyOperations operations;
 
-    KeyEstablishment(KeyService keys, KeyOperations operations) {
+    KeyEstablishment(TokenKeyAccess keys, KeyOperations operations) {
         this.keys = keys;
         this.token = keys.token();
         this.operations = operations;
@@ -123,7 +122,7 @@ public final class KeyEstablishment {
                 target.properties().creation(),
                 wrapping(key),
                 (session, use) -> target.unwrapped(session, use, Octets.copyOf(wrapped), ""));
-        return keys.find(new KeySelector.WithHandle(created.getFirst()));
+        return keys.find(created.getFirst());
     }
 
     /**
@@ -216,7 +215,7 @@ public final class KeyEstablishment {
                     deriving(key, how),
                     (session, use) -> new HsmRequest.DeriveKey(session, use, Template.of(wanted)));
         });
-        return keys.find(new KeySelector.WithHandle(created));
+        return keys.find(created);
     }
 
     private static MechanismParameters deriving(VersionInUse key, Derivation how) {

@@ -45,25 +45,25 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
      * @param versions oldest first, without gaps; the caller closes them
      * @throws Refusal NAME_TAKEN if the token has another key with the name
      */
-    public Key run(KeyService keys, int first, List<SuppliedKey> versions) {
-        KeyConfiguration configuration = new KeyConfiguration(keys);
+    public Key run(KeyConfiguration named, int first, List<SuppliedKey> versions) {
+        TokenKeyAccess keys = named.keys();
         check(first, versions.size());
         if (versions.size() > 1 || !period.isZero()) {
-            configuration.requireLifecycle(name, spec, "add versions or a schedule to a key");
+            named.requireLifecycle(name, spec, "add versions or a schedule to a key");
         }
 
         List<Attributes> facts = versions.stream().map(it -> checked(keys, it)).toList();
         Key key = keys.lookUp(KeySelector.name(name))
                 .map(found -> resumed(keys, found, first, facts))
-                .orElseGet(() -> keys.importKey(name, versions.getFirst(), properties, first));
+                .orElseGet(() -> new KeyCreator(keys).importKey(name, versions.getFirst(), properties, first));
         for (SuppliedKey next : versions.subList(key.versions().size(), versions.size())) {
-            Key added = keys.addVersion(key, next, KeyConfiguration.overlapOf(key), Staging.NEVER);
+            Key added = named.rotation().addVersion(key, next, KeyConfiguration.overlapOf(key), Staging.NEVER);
             key = added.selecting(added.version(key.current().number() + 1).orElseThrow());
             if (key.selectedVersion().stage() != Key.Stage.CURRENT) {
                 throw Refusal.conflict("The key was rotated during the import. Delete it, and import it again.");
             }
         }
-        return period.isZero() ? key : configuration.schedule(key, period);
+        return period.isZero() ? key : named.schedule(key, period);
     }
 
     private KeyConstraints constraints() {
@@ -85,7 +85,7 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
         KeyConfiguration.checkPeriod(period, constraints());
     }
 
-    private Attributes checked(KeyService keys, SuppliedKey version) {
+    private Attributes checked(TokenKeyAccess keys, SuppliedKey version) {
         Attributes facts;
         try {
             facts = version.check(keys.token(), it -> properties.attributes(name, it, version.type()));
@@ -100,7 +100,7 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
         return facts;
     }
 
-    private Key resumed(KeyService keys, Key found, int first, List<Attributes> facts) {
+    private Key resumed(TokenKeyAccess keys, Key found, int first, List<Attributes> facts) {
         List<Key.Version> present = found.versions();
         boolean isSame = present.size() <= facts.size()
                 && present.getLast().stage() == Key.Stage.CURRENT
@@ -112,7 +112,7 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
                 && found.constraints().equals(constraints())
                 && IntStream.range(0, present.size())
                         .allMatch(i -> present.get(i).number() == first + i
-                                && isSame(keys.object(present.get(i).handle()), facts.get(i)));
+                                && isSame(keys.token().object(present.get(i).handle()), facts.get(i)));
         if (!isSame) {
             throw keys.token()
                     .taken("named " + Wording.quote(name) + " with other versions or settings, or from someone else");

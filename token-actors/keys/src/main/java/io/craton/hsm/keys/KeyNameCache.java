@@ -1,12 +1,9 @@
 package io.craton.hsm.keys;
 
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.SearchPage;
-import io.craton.hsm.core.object.AttributeValue;
-import io.craton.hsm.core.object.Attributes;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -105,7 +102,9 @@ final class KeyNameCache {
     }
 
     private static long sizeOf(SearchPage.Hit hit) {
-        return sizeOf(hit.key()) + (long) hit.attributes().size() * ATTRIBUTE_BYTES + valueBytes(hit.attributes());
+        return sizeOf(hit.key())
+                + (long) hit.attributes().size() * ATTRIBUTE_BYTES
+                + TokenKeyAccess.valueBytes(hit.attributes());
     }
 
     private static long sizeOf(Key key) {
@@ -113,19 +112,8 @@ final class KeyNameCache {
                 .flatMap(version -> version.parts().stream())
                 .mapToLong(part -> part.attributes().size())
                 .sum();
-        return (long) key.versions().size() * VERSION_BYTES + attributes * ATTRIBUTE_BYTES + valueBytes(key);
-    }
-
-    static long valueBytes(Key key) {
-        return key.versions().stream()
-                .flatMap(version -> version.parts().stream())
-                .mapToLong(part -> valueBytes(part.attributes()))
-                .sum();
-    }
-
-    private static long valueBytes(Attributes object) {
-        return object.asMap().values().stream()
-                .mapToLong(value -> value instanceof AttributeValue.Bytes(Octets it) ? it.length() : Long.BYTES)
-                .sum();
+        return (long) key.versions().size() * VERSION_BYTES
+                + attributes * ATTRIBUTE_BYTES
+                + TokenKeyAccess.valueBytes(key);
     }
 }

@@ -81,7 +81,7 @@ public final class KeyOperations {
     @SuppressWarnings("ArrayRecordComponent") // The plaintext must be wipeable.
     public record DataKey(byte[] plaintext, Result encrypted) {}
 
-    private final KeyService keys;
+    private final TokenKeyAccess keys;
     private final MechanismChoice choice;
     private final int chosenVersion;
     private final Octets context;
@@ -89,12 +89,12 @@ public final class KeyOperations {
     /** The key that every name stands for; null to look names up. */
     private final @Nullable Key bound;
 
-    KeyOperations(KeyService keys, MechanismChoice choice, int chosenVersion) {
-        this(keys, choice, chosenVersion, Octets.EMPTY, null);
+    public KeyOperations(TokenKeyAccess keys) {
+        this(keys, MechanismChoice.DEFAULT, CURRENT, Octets.EMPTY, null);
     }
 
     private KeyOperations(
-            KeyService keys, MechanismChoice choice, int chosenVersion, Octets context, @Nullable Key bound) {
+            TokenKeyAccess keys, MechanismChoice choice, int chosenVersion, Octets context, @Nullable Key bound) {
         this.bound = bound;
         this.keys = keys;
         this.choice = choice;
@@ -133,7 +133,7 @@ public final class KeyOperations {
     }
 
     /**
-     * Finds a key like {@link KeyService#find}, usually without a request. Its name, versions and attributes include
+     * Finds a key like {@code KeyService.find}, usually without a request. Its name, versions and attributes include
      * every acknowledged change. Its counts, schedules and the states that follow from dates can be out of date.
      */
     public Key key(String name) {
@@ -147,7 +147,7 @@ public final class KeyOperations {
 
     /** As {@link #key}, with any selector. It also finds aliases and other placeholders. */
     public Optional<Key> lookUp(KeySelector selector) {
-        return keys.token().key(selector, () -> keys.lookUp(selector, true));
+        return keys.lookUpForUse(selector);
     }
 
     /**
@@ -368,10 +368,8 @@ public final class KeyOperations {
         boolean mayLackPart = version.main().is(ObjectClass.PRIVATE_KEY)
                 && LimitedOperation.of(operation).orElseThrow().halfOfPair() == ObjectClass.PUBLIC_KEY
                 && version.first(ObjectClass.PUBLIC_KEY).isEmpty();
-        Key.Version whole = mayLackPart
-                ? keys.find(new KeySelector.WithHandle(version.handle())).selectedVersion()
-                : version;
-        return new VersionInUse(keys, name, whole, operation, purpose, choice, context);
+        Key.Version whole = mayLackPart ? keys.find(version.handle()).selectedVersion() : version;
+        return new VersionInUse(keys.token(), name, whole, operation, purpose, choice, context);
     }
 
     public static void checkLength(String what, byte[] data, int maxBytes) {

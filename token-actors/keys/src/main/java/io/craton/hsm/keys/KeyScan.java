@@ -1,23 +1,14 @@
 package io.craton.hsm.keys;
 
-import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.fault.ProblemKind;
-import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyPage;
-import io.craton.hsm.core.key.KeySelector;
-import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.TokenPage;
-import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.object.Attributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -27,13 +18,6 @@ import java.util.stream.Stream;
  * @param next where the next scan begins; empty at the end of the token
  */
 public record KeyScan<T>(List<T> items, Optional<ObjectHandle> next) {
-    private static final int KEYS_PER_READ = 250;
-
-    /** Bounds a list of keys with very long labels, IDs or public keys. */
-    private static final long MAX_LISTED_BYTES = 32L << 20;
-
-    /** The keys that the refusal of an ambiguous name lists. */
-    private static final int MAX_NAMED = 5;
 
     /**
      * @param search as for {@link KeyService#list}
@@ -43,7 +27,7 @@ public record KeyScan<T>(List<T> items, Optional<ObjectHandle> next) {
             KeyService keys, String search, ObjectHandle after, int limit, Function<Key, Stream<T>> itemsOf) {
         List<T> items = new ArrayList<>();
         // A page cannot be divided. If one has too many items, it is read again with only the keys that are needed.
-        int[] size = {Math.min(limit, KEYS_PER_READ)};
+        int[] size = {Math.min(limit, TokenKeyAccess.KEYS_PER_READ)};
         KeyPage last = keys.token()
                 .scan(
                         after,
@@ -58,7 +42,9 @@ public record KeyScan<T>(List<T> items, Optional<ObjectHandle> next) {
                                 take(page, itemsOf, items, Integer.MAX_VALUE);
                             }
                             boolean isSparse = items.size() - before < taken;
-                            size[0] = isSparse ? KEYS_PER_READ : Math.min(limit - items.size(), KEYS_PER_READ);
+                            size[0] = isSparse
+                                    ? TokenKeyAccess.KEYS_PER_READ
+                                    : Math.min(limit - items.size(), TokenKeyAccess.KEYS_PER_READ);
                             return page;
                         },
                         _ -> items.size() < limit);
@@ -110,51 +96,5 @@ public record KeyScan<T>(List<T> items, Optional<ObjectHandle> next) {
 
     private static <T> KeyScan<T> endingWith(TokenPage last, List<T> items) {
         return new KeyScan<>(items, last.isLast() ? Optional.empty() : Optional.of(last.reached()));
-    }
-
-    /** See {@link KeyService#list(String, Consumer)}. */
-    static boolean list(KeyService keys, String search, Consumer<Key> each) {
-        int[] count = {0};
-        long[] bytes = {0};
-        return keys.token()
-                .scan(
-                        FoundObjects.START,
-                        after -> keys.page(search, after, Math.min(KEYS_PER_READ, KeyService.MAX_LISTED - count[0])),
-                        page -> {
-                            page.keys().forEach(each);
-                            count[0] += page.keys().size();
-                            bytes[0] += page.keys().stream()
-                                    .mapToLong(KeyNameCache::valueBytes)
-                                    .sum();
-                            return count[0] < KeyService.MAX_LISTED && bytes[0] < MAX_LISTED_BYTES;
-                        })
-                .isLast();
-    }
-
-    /** The refusal of a name or ID that several keys have, with the first of them. */
-    static Refusal ambiguous(KeyService keys, KeySelector selector) {
-        Attributes.Builder wanted = switch (selector) {
-            case KeySelector.Named(String name) -> Attributes.builder().put(AttributeType.LABEL, KeyWords.utf8(name));
-            case KeySelector.WithId(Octets id) -> Attributes.builder().put(AttributeType.ID, id);
-            case KeySelector.WithUid(String uid) ->
-                Attributes.builder().put(AttributeType.VENDOR_KEY_UID, KeyWords.utf8(uid));
-            case KeySelector.WithPermanentName(String name) ->
-                Attributes.builder().put(AttributeType.VENDOR_PERMANENT_NAME, KeyWords.utf8(name));
-            case KeySelector.WithHandle _ -> throw new IllegalStateException("a handle names one key");
-        };
-        List<String> matches =
-                keys.objects(new ObjectQuery(wanted.build(), "", FoundObjects.START, KEYS_PER_READ)).objects().stream()
-                        .flatMap(part -> keys.lookUp(new KeySelector.WithHandle(part.handle())).stream())
-                        .map(Key::selectedVersion)
-                        .map(it -> KeyWords.handle(it.handle()) + " for "
-                                + TokenObject.of(it.main()).inWords())
-                        .distinct()
-                        .limit(MAX_NAMED)
-                        .toList();
-        return new Refusal(
-                ProblemKind.AMBIGUOUS_NAME,
-                "Token " + keys.token().name() + " has several keys " + KeyWords.selection(selector)
-                        + ". Select one by its handle" + (matches.isEmpty() ? "" : ": " + String.join(", ", matches))
-                        + ".");
     }
 }

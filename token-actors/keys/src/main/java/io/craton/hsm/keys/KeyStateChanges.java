@@ -11,7 +11,6 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.StateChange;
-import io.craton.hsm.core.time.ClusterTime;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,18 +18,16 @@ import java.util.stream.Stream;
 
 /** Reads and changes the states of keys (SP 800-57). This needs no session, so a key can be suspended without a PIN. */
 public final class KeyStateChanges {
-    private final TokenAccess token;
-    private final ClusterTime time;
+    private final TokenKeyAccess keys;
 
-    KeyStateChanges(TokenAccess token, ClusterTime time) {
-        this.token = token;
-        this.time = time;
+    public KeyStateChanges(TokenKeyAccess keys) {
+        this.keys = keys;
     }
 
     /** What the token has recorded, also about a key that was destroyed. */
     public KeyStatus status(ObjectHandle key) {
         try {
-            return token.ask(new KeyRequest.ReadState(token.scope(), key));
+            return keys.token().ask(new KeyRequest.ReadState(keys.token().scope(), key));
         } catch (Refusal refusal) {
             throw explained(refusal, KeyState.ACTIVE);
         }
@@ -61,15 +58,14 @@ public final class KeyStateChanges {
 
     private List<ObjectHandle> set(Key key, KeyState to, String reason, boolean isForPart) {
         checkReason(reason);
-        if (to == KeyState.ACTIVE && !time.isAgreed()) {
+        if (to == KeyState.ACTIVE && !keys.time().isAgreed()) {
             throw Refusal.of(
                     Fault.NO_MAJORITY, "This node does not know the cluster time. Check the clocks of the nodes.");
         }
         KeyChange change = new KeyChange.SetState(
                 to, reason, isForPart ? 0 : key.selectedVersion().changedMillis(), isForPart);
         try {
-            return token.ask(new KeyRequest.Change(token.scope(), key.selected(), change))
-                    .objects();
+            return keys.send(key.selected(), change).objects();
         } catch (Refusal refusal) {
             throw explained(refusal, to);
         }
@@ -77,8 +73,7 @@ public final class KeyStateChanges {
 
     /** Places or lifts a hold, and returns the key when that is in force on all nodes. */
     public Key setHold(Key key, KeyHold hold, boolean isPlaced) {
-        return KeyService.after(
-                token.ask(new KeyRequest.Change(token.scope(), key.selected(), new KeyChange.SetHold(hold, isPlaced))));
+        return keys.change(key.selected(), new KeyChange.SetHold(hold, isPlaced));
     }
 
     private static Refusal explained(Refusal refusal, KeyState to) {

@@ -64,7 +64,7 @@ public record NewObjects(TokenAccess token) {
     }
 
     private Template copy(Template template) {
-        return template.copy(template.attributes(), token.secrets());
+        return template.copy(template.attributes(), token.secretMemory());
     }
 
     /** Why the token has refused an object, as a clause; empty if the object is not the cause. */

@@ -17,6 +17,7 @@ import io.craton.hsm.keys.file.KeyEncodings;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -40,6 +41,11 @@ public record PublishedKey(int version, KeyState state, Octets info) {
         return Optional.of(shown.isEmpty() ? token.object(main.handle()).publicKey() : shown)
                 .filter(info -> !info.isEmpty())
                 .map(info -> new PublishedKey(version.number(), version.state(), info));
+    }
+
+    /** Oldest first. */
+    public static List<PublishedKey> ofVersions(TokenAccess token, Key key) {
+        return key.versions().stream().flatMap(it -> of(token, it).stream()).toList();
     }
 
     public String pem() {

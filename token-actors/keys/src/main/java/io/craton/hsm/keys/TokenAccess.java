@@ -71,7 +71,7 @@ public final class TokenAccess {
         return caller.scope();
     }
 
-    public SecretStore secrets() {
+    public SecretStore secretMemory() {
         return hsm.secrets();
     }
 

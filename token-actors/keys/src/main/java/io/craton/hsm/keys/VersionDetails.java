@@ -29,12 +29,12 @@ public record VersionDetails(Key.Version version) {
             Operation.SIGN, Operation.VERIFY, Operation.ENCRYPT, Operation.DECRYPT, Operation.WRAP, Operation.UNWRAP);
 
     /** A key has only the short attributes of the versions that are not current, so this reads those from the node's cache. */
-    public static VersionDetails of(KeyService keys, Key.Version version) {
+    public static VersionDetails of(TokenAccess token, Key.Version version) {
         if (version.stage() == Key.Stage.CURRENT) {
             return new VersionDetails(version);
         }
         List<Key.Part> parts = new ArrayList<>(version.parts());
-        Attributes all = keys.object(version.handle()).attributes();
+        Attributes all = token.object(version.handle()).attributes();
         parts.set(
                 0,
                 version.main()

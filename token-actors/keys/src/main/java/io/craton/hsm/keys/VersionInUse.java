@@ -51,15 +51,15 @@ public final class VersionInUse {
 
     /** @throws Refusal if no mechanism fits the key and the choice */
     VersionInUse(
-            KeyService keys,
+            TokenAccess token,
             String name,
             Key.Version version,
             Operation operation,
             Scheme.Purpose purpose,
             MechanismChoice choice,
             Octets context) {
-        VersionDetails details = VersionDetails.of(keys, version);
-        this.token = keys.token();
+        VersionDetails details = VersionDetails.of(token, version);
+        this.token = token;
         this.name = name;
         this.version = version;
         this.operation = operation;
@@ -87,7 +87,7 @@ public final class VersionInUse {
 
     /** Uses the selected part of a key, whatever the stage of its version. */
     public static VersionInUse ofSelected(
-            KeyService keys, Key key, Operation operation, Scheme.Purpose purpose, MechanismChoice choice) {
+            TokenAccess token, Key key, Operation operation, Scheme.Purpose purpose, MechanismChoice choice) {
         Key.Version version = key.selectedVersion();
 
         List<Key.Part> parts = version.parts().stream()
@@ -95,7 +95,7 @@ public final class VersionInUse {
                         it.handle().equals(version.handle()) || it.handle().equals(key.selected()))
                 .toList();
         VersionInUse use =
-                new VersionInUse(keys, key.name(), version.with(parts), operation, purpose, choice, Octets.EMPTY);
+                new VersionInUse(token, key.name(), version.with(parts), operation, purpose, choice, Octets.EMPTY);
         if (!use.part().equals(key.selected())) {
             throw Refusal.of(
                             Fault.KEY_FUNCTION_NOT_PERMITTED,

@@ -11,6 +11,7 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
@@ -20,6 +21,7 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -60,10 +62,10 @@ public final class VersionedSecrets {
     /** @param notTrimmed why versions beyond the limit were not destroyed; the next write tries again */
     public record Written(StoredSecret secret, SecretVersion version, Optional<Refusal> notTrimmed) {}
 
-    private final KeyService keys;
+    private final TokenKeyAccess keys;
     private final TokenAccess token;
 
-    VersionedSecrets(KeyService keys) {
+    VersionedSecrets(TokenKeyAccess keys) {
         this.keys = keys;
         this.token = keys.token();
     }
@@ -88,7 +90,7 @@ public final class VersionedSecrets {
     /**
      * Passes on the names that begin with a prefix.
      *
-     * @throws Refusal if the token has more matching objects than {@link KeyService#list} returns
+     * @throws Refusal if the token has more matching objects than {@link TokenKeyAccess#MAX_LISTED}
      */
     public void names(String prefix, Consumer<String> each) {
         boolean isComplete = keys.list(prefix, key -> {
@@ -134,8 +136,9 @@ public final class VersionedSecrets {
 
     private Key create(String name, Attributes content, List<KeyEdit> edits) {
         Template first = template(name, KeyEdits.applied(edits, content));
-        return find(token.create(
-                name, KeyCreation.DEFAULT.with(edits), session -> new HsmRequest.CreateObject(session, first)));
+        ObjectHandle created = token.create(
+                name, KeyCreation.DEFAULT.with(edits), session -> new HsmRequest.CreateObject(session, first));
+        return keys.find(created);
     }
 
     /**
@@ -166,7 +169,7 @@ public final class VersionedSecrets {
                         .filter(it -> it.handle().equals(handle))
                         .findFirst()
                         .map(key::selecting))
-                .orElseGet(() -> find(handle));
+                .orElseGet(() -> keys.find(handle));
     }
 
     /**
@@ -192,7 +195,7 @@ public final class VersionedSecrets {
         }
 
         Key written = put(name, OptionalInt.empty(), _ -> value, edits).secret().key();
-        return isEnabled ? written : keys.setVersionEnabled(written, false);
+        return isEnabled ? written : keys.change(written.selected(), new KeyChange.SetHold(KeyHold.VERSION, true));
     }
 
     private Written put(
@@ -286,7 +289,7 @@ public final class VersionedSecrets {
         if (!version.constraints().isInPeriodAt(keys.time().millis())) {
             return Refusal.of(Fault.KEY_FUNCTION_NOT_PERMITTED, subject + " has expired or is not valid yet.");
         }
-        if (ObjectRules.isWithheldData(keys.object(version.handle()).attributes())) {
+        if (ObjectRules.isWithheldData(token.object(version.handle()).attributes())) {
             return Refusal.conflict(subject + " is sensitive or not extractable, so nobody can read it.");
         }
         return version.state() == KeyState.DISABLED
@@ -366,10 +369,6 @@ public final class VersionedSecrets {
 
     private static KeyConstraints constraintsOf(Optional<StoredSecret> secret) {
         return secret.map(it -> it.key().constraints()).orElse(KeyConstraints.NONE);
-    }
-
-    private Key find(ObjectHandle handle) {
-        return keys.find(new KeySelector.WithHandle(handle));
     }
 
     /** @throws Refusal unless a secret can have this many bytes */

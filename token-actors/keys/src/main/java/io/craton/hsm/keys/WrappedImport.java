@@ -8,7 +8,6 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
@@ -30,7 +29,7 @@ import java.util.function.Supplier;
  *
  * @param wrappingKey finds the private key that unwraps
  */
-public record WrappedImport(KeyService keys, Supplier<ObjectHandle> wrappingKey) {
+public record WrappedImport(KeyConfiguration named, Supplier<ObjectHandle> wrappingKey) {
     private static final int AES_BITS = 256;
 
     /** They get one message, which says nothing about the content of a wrapped key. */
@@ -71,16 +70,17 @@ public record WrappedImport(KeyService keys, Supplier<ObjectHandle> wrappingKey)
         // An HMAC key may have any length.
         String kind =
                 key.spec().type() == KeyType.GENERIC_SECRET ? "" : key.spec().toString();
-        return keys.configuration().create(key.name(), key.spec(), key.properties(), period, () -> {
+        return named.create(key.name(), key.spec(), key.properties(), period, () -> {
             OperationSpec use = wrapped.use(wrappingKey.get());
             List<ObjectHandle> created = explained(
                     kind,
-                    () -> keys.token()
+                    () -> named.keys()
+                            .token()
                             .create(
                                     key.name(),
                                     key.properties().creation(),
                                     session -> key.unwrapped(session, use, wrapped.value(), kind)));
-            return keys.find(new KeySelector.WithHandle(created.getFirst()));
+            return named.keys().find(created.getFirst());
         });
     }
 
@@ -90,13 +90,15 @@ public record WrappedImport(KeyService keys, Supplier<ObjectHandle> wrappingKey)
         if (!seen.main().attributes().flag(AttributeType.SENSITIVE)) {
             throw Refusal.conflict("The key is exportable, so a wrapped version of it would be readable. Rotate it.");
         }
-        Successor like = keys.successor(seen);
+        Successor like = named.rotation().successor(seen);
         String kind = KeySpec.describe(seen.main().attributes());
-        VersionTerms terms = keys.terms(key.selecting(seen), KeyConfiguration.overlapOf(key), Staging.REFUSE);
+        VersionTerms next =
+                named.rotation().nextVersion(key.selecting(seen), KeyConfiguration.overlapOf(key), Staging.REFUSE);
         OperationSpec use = wrapped.use(wrappingKey.get());
         explained(
                 kind,
-                () -> keys.token()
+                () -> named.keys()
+                        .token()
                         .inSession(session -> new KeyRequest.Unwrap(
                                 session,
                                 use,
@@ -104,8 +106,8 @@ public record WrappedImport(KeyService keys, Supplier<ObjectHandle> wrappingKey)
                                 SuppliedKey.withoutSize(like.key()),
                                 SuppliedKey.withoutSize(like.publicKey()),
                                 kind,
-                                Optional.of(new KeyRequest.Predecessor(seen.handle(), terms)))));
-        return keys.find(new KeySelector.WithHandle(seen.handle()));
+                                Optional.of(new KeyRequest.Predecessor(seen.handle(), next)))));
+        return named.keys().find(seen.handle());
     }
 
     /** Gives all faults of the wrapped key one refusal, with WRAPPED_KEY_INVALID. */

@@ -119,7 +119,7 @@ final class AvailabilityTest {
             Key key = keys().find(first);
             switch (restriction) {
                 case ROTATED -> {
-                    keys().rotate(key, Duration.ofMillis(1), Staging.IF_NEEDED);
+                    keys().rotation().rotate(key, Duration.ofMillis(1), Staging.IF_NEEDED);
                     await().pollInterval(Duration.ofMillis(5))
                             .until(() -> keys().find(first).selectedVersion().state() == KeyState.DEACTIVATED);
                 }
@@ -144,7 +144,7 @@ final class AvailabilityTest {
         }
 
         private Key rotated(Key key) {
-            return keys().rotate(key, Duration.ofDays(1), Staging.IF_NEEDED);
+            return keys().rotation().rotate(key, Duration.ofDays(1), Staging.IF_NEEDED);
         }
 
         private void limit(Key.Part part, LimitedOperation operation, long total, long used) {
@@ -236,7 +236,7 @@ final class AvailabilityTest {
 
     @Test
     void callsAKeyDecryptOnlyIfOnlyAnEarlierVersionWorks() {
-        Key rotated = keys().rotate(token.generate("data", "aes"), Duration.ofDays(1), Staging.IF_NEEDED);
+        Key rotated = keys().rotation().rotate(token.generate("data", "aes"), Duration.ofDays(1), Staging.IF_NEEDED);
 
         Key key = keys().setVersionEnabled(rotated.selecting(rotated.current()), false);
 

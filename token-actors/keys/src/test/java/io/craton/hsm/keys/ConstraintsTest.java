@@ -162,7 +162,7 @@ class ConstraintsTest {
         Key key = generate(
                 new KeyEdit.PermittedOperations(List.of(Operation.DECRYPT)),
                 new KeyEdit.VersionLifetime(WEEK.toMillis()));
-        Key.Version next = keys.rotate(key, WEEK, Staging.NEVER).current();
+        Key.Version next = keys.rotation().rotate(key, WEEK, Staging.NEVER).current();
 
         assertViolates(() -> encrypt(key.selected()), KeyRule.OPERATION_NOT_PERMITTED);
         assertViolates(() -> encrypt(next.handle()), KeyRule.OPERATION_NOT_PERMITTED);
@@ -173,7 +173,7 @@ class ConstraintsTest {
     void stopsTheVersionsBelowEachMinimum() {
         Key first = generate();
         byte[] ciphertext = encrypt(first.selected());
-        Key key = keys.rotate(first, WEEK, Staging.NEVER);
+        Key key = keys.rotation().rotate(first, WEEK, Staging.NEVER);
 
         edit(key, new KeyEdit.MinEncryptionVersion(2));
         assertViolates(() -> encrypt(first.selected()), KeyRule.BELOW_MINIMUM_VERSION);
@@ -226,8 +226,8 @@ class ConstraintsTest {
     void generatesNoVersionOfAKeyThatIsOnlyImported() {
         Key key = generate(new KeyEdit.ImportOnly(true));
 
-        assertViolates(() -> keys.rotate(key, WEEK, Staging.NEVER), KeyRefusal.IMPORT_ONLY);
-        assertViolates(() -> keys.scheduleRotation(key, WEEK, WEEK, WEEK, false), KeyRefusal.IMPORT_ONLY);
+        assertViolates(() -> keys.rotation().rotate(key, WEEK, Staging.NEVER), KeyRefusal.IMPORT_ONLY);
+        assertViolates(() -> keys.rotation().schedule(key, WEEK, WEEK, WEEK, false), KeyRefusal.IMPORT_ONLY);
     }
 
     @Test
@@ -285,7 +285,7 @@ class ConstraintsTest {
     @Test
     void letsNoApplicationEndTheSuspensionOfAnOperator() {
         Key first = generate();
-        Key key = edit(keys.rotate(first, WEEK, Staging.NEVER), new KeyEdit.MinEncryptionVersion(2));
+        Key key = edit(keys.rotation().rotate(first, WEEK, Staging.NEVER), new KeyEdit.MinEncryptionVersion(2));
         keys.states().set(key, KeyState.SUSPENDED, "The application's own");
         change(OPERATOR, key, new KeyChange.SetState(KeyState.SUSPENDED, "Incident", 0));
 

@@ -50,7 +50,7 @@ class DisabledKeysTest {
         use = token.at("n2").operations();
         Key first = token.generate("k", "aes-256", KeyPurpose.ENCRYPT);
         ofFirstVersion = bytes(use.encrypt("k", DATA, DATA));
-        keys.rotate(first, Duration.ZERO, Staging.NEVER);
+        keys.rotation().rotate(first, Duration.ZERO, Staging.NEVER);
         key = use.key("k");
         assertThat(decrypt()).isEqualTo(DATA);
     }
@@ -65,7 +65,7 @@ class DisabledKeysTest {
     }
 
     private Key rotate() {
-        return keys.rotate(key, WEEK, Staging.NEVER);
+        return keys.rotation().rotate(key, WEEK, Staging.NEVER);
     }
 
     @Test

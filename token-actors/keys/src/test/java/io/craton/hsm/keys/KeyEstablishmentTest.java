@@ -186,7 +186,7 @@ class KeyEstablishmentTest {
                 .isEqualTo(jdk.key().getEncoded());
 
         SharedSecret own = exchange.encapsulate("kem");
-        token.at("n1").rotate(key, Duration.ZERO, Staging.NEVER);
+        token.at("n1").rotation().rotate(key, Duration.ZERO, Staging.NEVER);
         assertThat(exchange.decapsulate("kem", own.version(), own.ciphertext().toByteArray())
                         .secret())
                 .isEqualTo(own.secret());

@@ -54,7 +54,7 @@ class KeyFormatsTest {
     @Test
     void signsInDerWithAChosenVersion() throws GeneralSecurityException {
         Key first = token.generate("web", "ec-p-521");
-        Key rotated = keys.rotate(first, Duration.ofHours(1), Staging.NEVER);
+        Key rotated = keys.rotation().rotate(first, Duration.ofHours(1), Staging.NEVER);
         KeyOperations use = keys.operations().using(DER);
 
         Result old = use.withVersion(1).sign("web", DATA);

@@ -152,7 +152,7 @@ class KeyOperationsTest {
         assertThat(jdk.doFinal(old, 12, old.length - 12)).isEqualTo(MESSAGE);
         assertThat(bytes(use.encrypt("data", MESSAGE, CONTEXT))).isNotEqualTo(old);
 
-        keys.rotate(key, Duration.ZERO, Staging.NEVER);
+        keys.rotation().rotate(key, Duration.ZERO, Staging.NEVER);
 
         byte[] longest = new byte[KeyOperations.MAX_DATA_BYTES];
         byte[] context = new byte[KeyOperations.MAX_ASSOCIATED_BYTES];
@@ -197,7 +197,7 @@ class KeyOperationsTest {
             @Override
             public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
                 if (request instanceof HsmRequest.Sign it && it.use().key().equals(first.selected())) {
-                    keys.rotate(first, Duration.ZERO, Staging.NEVER);
+                    keys.rotation().rotate(first, Duration.ZERO, Staging.NEVER);
                 }
                 return next.ask(call, request);
             }

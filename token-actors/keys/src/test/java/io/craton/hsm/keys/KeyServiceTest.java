@@ -79,12 +79,13 @@ class KeyServiceTest {
     @Test
     void createsAKeyAndRotatesAVersionOnlyOnceWhenARequestIsRepeated() {
         Key key = keys.generate("data", KeySpec.named("aes"), KeyProperties.DEFAULT);
-        keys.rotate(key, Duration.ZERO, Staging.NEVER);
+        keys.rotation().rotate(key, Duration.ZERO, Staging.NEVER);
 
         assertThat(refusal(() -> keys.generate("data", KeySpec.named("aes"), KeyProperties.DEFAULT))
                         .kind())
                 .isEqualTo(ProblemKind.NAME_TAKEN);
-        assertThat(refusal(() -> keys.rotate(key, Duration.ZERO, Staging.NEVER)).kind())
+        assertThat(refusal(() -> keys.rotation().rotate(key, Duration.ZERO, Staging.NEVER))
+                        .kind())
                 .isEqualTo(ProblemKind.CONFLICT);
         assertThat(keys.find(KeySelector.name("data")).versions()).hasSize(2);
     }
@@ -95,7 +96,7 @@ class KeyServiceTest {
         KeyProperties derives = KeyProperties.DEFAULT.withPurposes(Set.of(KeyPurpose.DERIVE));
         try (SuppliedKey first = pkcs8(KeyPairGenerator.getInstance("EC").generateKeyPair());
                 SuppliedKey second = pkcs8(next)) {
-            keys.addVersion(keys.importKey("ecdh", first, derives), second, Duration.ZERO, Staging.NEVER);
+            keys.rotation().addVersion(keys.importKey("ecdh", first, derives), second, Duration.ZERO, Staging.NEVER);
         }
 
         Key.Version current = keys.find(KeySelector.name("ecdh")).current();
@@ -114,9 +115,11 @@ class KeyServiceTest {
                         SuppliedKey.ofSecretKey(KeyType.AES, hsm.secrets().take(new byte[32]));
                 SuppliedKey other =
                         SuppliedKey.ofSecretKey(KeyType.HKDF, hsm.secrets().take(new byte[32]))) {
-            refusal(() -> keys.addVersion(key, other, Duration.ZERO, Staging.NEVER));
+            refusal(() -> keys.rotation().addVersion(key, other, Duration.ZERO, Staging.NEVER));
 
-            assertThat(keys.addVersion(key, aes, Duration.ZERO, Staging.NEVER).versions())
+            assertThat(keys.rotation()
+                            .addVersion(key, aes, Duration.ZERO, Staging.NEVER)
+                            .versions())
                     .hasSize(2);
         }
     }
@@ -148,7 +151,7 @@ class KeyServiceTest {
 
         assertThat(shop.lookUp(KeySelector.name("hidden"))).isEmpty();
         assertThat(shop.list("").keys()).extracting(Key::name).doesNotContain("hidden");
-        refusal(() -> shop.rotate(key, Duration.ZERO, Staging.NEVER));
+        refusal(() -> shop.rotation().rotate(key, Duration.ZERO, Staging.NEVER));
         refusal(() -> shop.states().set(key, KeyState.SUSPENDED, "test"));
         refusal(() -> shop.scheduleDeletion(key, Duration.ofDays(7)));
         refusal(() -> shop.destroy(key, true));

@@ -105,7 +105,9 @@ class ManagedObjectsTest {
 
     @Test
     void passesTheOwnerAndOnlyTheInheritedMetadataToTheNextVersion() {
-        token.at("n2", "spare", "owner=nas allow=use,lifecycle").rotate(waiting.key(), Duration.ZERO, Staging.NEVER);
+        token.at("n2", "spare", "owner=nas allow=use,lifecycle")
+                .rotation()
+                .rotate(waiting.key(), Duration.ZERO, Staging.NEVER);
 
         assertThat(objects.search("tape"))
                 .map(it -> List.of(it.metadata().inherited(), it.metadata().own()))

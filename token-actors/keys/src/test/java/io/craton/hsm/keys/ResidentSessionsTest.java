@@ -97,7 +97,7 @@ class ResidentSessionsTest {
         for (int version = 2; version <= 4; version++) {
             warmUp();
             // With an overlap, the previous version would still sign.
-            current = token.at("n1").rotate(current, Duration.ofHours(1), Staging.NEVER);
+            current = token.at("n1").rotation().rotate(current, Duration.ofHours(1), Staging.NEVER);
             current = current.selecting(current.current());
             for (String node : FOLLOWERS) {
                 assertThat(sign(node).version()).isEqualTo(version);
@@ -124,7 +124,7 @@ class ResidentSessionsTest {
     void seesARotationThatItMissedWhileItWasCutOff() {
         warmUp();
         cluster.cut("n3");
-        token.at("n1").rotate(key, Duration.ofHours(1), Staging.NEVER);
+        token.at("n1").rotation().rotate(key, Duration.ofHours(1), Staging.NEVER);
 
         assertThat(cluster.service("n3").leasedStamp(token.slot)).isEmpty();
         cluster.heal("n3");
@@ -290,7 +290,7 @@ class ResidentSessionsTest {
         for (String name : List.of("web", "hidden", "free")) {
             assertLacks("create", () -> user.generate(name, KeySpec.named("aes"), KeyProperties.DEFAULT));
         }
-        assertLacks("lifecycle", () -> user.rotate(key, Duration.ZERO, Staging.NEVER));
+        assertLacks("lifecycle", () -> user.rotation().rotate(key, Duration.ZERO, Staging.NEVER));
         assertLacks("lifecycle", () -> user.states().set(key, KeyState.SUSPENDED, "test"));
         assertLacks("destroy", () -> user.destroy(key, true));
         assertLacks("lifecycle,destroy", () -> rotator.scheduleDeletion(key, Duration.ofDays(7)));

@@ -220,7 +220,7 @@ class SubkeyUseTest {
     void keepsAnImportedHmacKeyForItsVersionOnly() {
         byte[] supplied = utf8("0123456789abcdef0123456789abcdef");
         Key key = importWith(supplied);
-        Key rotated = keys.rotate(key, Duration.ZERO, Staging.NEVER);
+        Key rotated = keys.rotation().rotate(key, Duration.ZERO, Staging.NEVER);
 
         assertThat(hmacKey(key)).isEqualTo(supplied);
         assertThat(hmacKey(rotated)).isNotEqualTo(supplied);

@@ -52,7 +52,7 @@ final class LostKeyCheck {
 
     private static Optional<Finding> check(KeyService keys) {
         return keys.device()
-                .filter(device -> !keys.token().deviceHealth(device).lostKeys().isEmpty())
+                .filter(device -> !keys.deviceHealth(device).lostKeys().isEmpty())
                 .flatMap(device -> Optional.of(lost(keys))
                         .filter(lost -> !lost.isEmpty())
                         .map(lost -> finding(keys, device, lost)));

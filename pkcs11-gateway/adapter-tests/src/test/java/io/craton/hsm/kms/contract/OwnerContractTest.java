@@ -141,9 +141,9 @@ class OwnerContractTest {
                     () -> operator.generate(name, KeySpec.named("aes"), KeyProperties.DEFAULT),
                     () -> operator.importKey(name, value, KeyProperties.DEFAULT),
                     () -> operator.rename(other, name),
-                    () -> operator.rotate(planted(), DAY, Staging.NEVER),
-                    () -> operator.addVersion(planted(), value, DAY, Staging.NEVER),
-                    () -> operator.scheduleRotation(planted(), DAY, DAY, DAY, false));
+                    () -> operator.rotation().rotate(planted(), DAY, Staging.NEVER),
+                    () -> operator.rotation().addVersion(planted(), value, DAY, Staging.NEVER),
+                    () -> operator.rotation().schedule(planted(), DAY, DAY, DAY, false));
         }
 
         try (ReadableKey exported =
@@ -261,9 +261,11 @@ class OwnerContractTest {
 
         assertThat(new NewObjects(operator.token()).unusable(planted().current(), Attributes.NONE))
                 .hasValueSatisfying(it -> assertThat(it).contains("the application \"shop\" has created"));
-        assertThat(operator.rotate(planted(), DAY, Staging.NEVER).origin()).isEqualTo("application shop");
+        assertThat(operator.rotation().rotate(planted(), DAY, Staging.NEVER).origin())
+                .isEqualTo("application shop");
         assertThat(operator.find(KeySelector.name(name + "2")).origin()).isEqualTo("imported");
-        assertThat(shop.rotate(generated, DAY, Staging.NEVER).origin()).isEqualTo(Key.GENERATED);
+        assertThat(shop.rotation().rotate(generated, DAY, Staging.NEVER).origin())
+                .isEqualTo(Key.GENERATED);
     }
 
     /** Gives the {@link #name} to a new AES key. */
@@ -330,7 +332,7 @@ class OwnerContractTest {
     }
 
     private static SuppliedKey aesValue(KeyService by) {
-        return SuppliedKey.ofSecretKey(KeyType.AES, by.token().secrets().take(new byte[32]));
+        return SuppliedKey.ofSecretKey(KeyType.AES, by.secretMemory().take(new byte[32]));
     }
 
     private List<String> grantsWithoutOwner() {

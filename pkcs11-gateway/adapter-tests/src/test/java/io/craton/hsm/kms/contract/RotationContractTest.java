@@ -92,7 +92,7 @@ class RotationContractTest {
                 .collect(Collectors.toMap(
                         it -> it, it -> it.encrypt(name, MESSAGE, NONE).value()));
 
-        fixture.loggedInOperator().undoRotation(key(), Duration.ZERO);
+        fixture.loggedInOperator().rotation().undo(key(), Duration.ZERO);
 
         assertThat(vault.encrypt(name, MESSAGE, NONE).value()).startsWith("vault:v1:");
         ciphertexts.forEach((client, it) -> assertThat(Base64.getDecoder()
@@ -126,7 +126,7 @@ class RotationContractTest {
                         .filter(this::rotates))
                 .isEmpty();
         Duration day = Duration.ofDays(1);
-        assertThatThrownBy(() -> fixture.keys().scheduleRotation(key(), day, day, day, false))
+        assertThatThrownBy(() -> fixture.keys().rotation().schedule(key(), day, day, day, false))
                 .hasMessage(KeyRefusal.FIXED_VALUE.text());
 
         assertThat(rotates(Interface.OPERATOR)).isTrue();
@@ -146,7 +146,7 @@ class RotationContractTest {
                         client(Protocol.VAULT).destroy(name),
                         client(Protocol.REST).destroy(name)))
                 .allSatisfy(it -> assertThat(it.wire()).contains("waiting period"));
-        assertThatThrownBy(() -> fixture.keys().destroyObjects(fixture.keys().destroyable(key().handles())))
+        assertThatThrownBy(() -> fixture.keys().destroyObjects(fixture.keys().requireDestroyable(key().handles())))
                 .hasMessage(KeyRefusal.WAITING_PERIOD.text());
         assertThat(client(Protocol.VAULT).create(name, KeyKind.AES).wire()).contains("waiting for its deletion");
 
@@ -158,6 +158,7 @@ class RotationContractTest {
         return switch (through) {
             case OPERATOR ->
                 fixture.loggedInOperator()
+                                .rotation()
                                 .rotate(key, Duration.ofDays(1), Staging.IF_NEEDED)
                                 .versions()
                                 .size()

@@ -135,7 +135,7 @@ final class OperatorKeys implements KeyClient {
 
     @Override
     public void rotate(String name) {
-        on(name, CURRENT, (keys, key) -> keys.rotate(key, Duration.ofDays(7), Staging.NEVER));
+        on(name, CURRENT, (keys, key) -> keys.rotation().rotate(key, Duration.ofDays(7), Staging.NEVER));
     }
 
     @Override

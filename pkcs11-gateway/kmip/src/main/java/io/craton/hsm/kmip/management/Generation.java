@@ -178,7 +178,7 @@ public final class Generation {
                     "ReKey needs a symmetric key, and ReKeyKeyPair a private key.");
         }
         int number = old.stored().version().number();
-        return call.keys().rotate(old.stored().key(), OVERLAP).versions().stream()
+        return call.keys().rotation().rotate(old.stored().key(), OVERLAP).versions().stream()
                 .filter(it -> it.number() > number
                         && old.stored().key().version(it.number()).isEmpty())
                 .findFirst()

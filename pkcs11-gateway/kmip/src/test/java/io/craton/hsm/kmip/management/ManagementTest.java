@@ -209,7 +209,7 @@ class ManagementTest {
                         KmipObject.linkTo(LinkType.REPLACED_OBJECT_LINK, first.text()));
         client.call(Operation.ACTIVATE, second);
 
-        keys.rotate(stored(), Duration.ZERO, Staging.NEVER);
+        keys.rotation().rotate(stored(), Duration.ZERO, Staging.NEVER);
 
         List<Ttlv> newest = located(client, name(name));
         assertThat(newest).hasSize(1);

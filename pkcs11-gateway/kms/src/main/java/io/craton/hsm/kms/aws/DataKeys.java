@@ -88,9 +88,7 @@ final class DataKeys {
             throw Refusal.malformed("KeyPairSpec must be a type of RSA or ECC.");
         }
         Ciphers.Cipher cipher = Ciphers.Cipher.of(call, call.key(request.keyId()), null, request.encryptionContext());
-        if (!call.keys()
-                .token()
-                .permits(Right.ENCRYPT, cipher.key().key().main().attributes())) {
+        if (!call.keys().permits(Right.ENCRYPT, cipher.key().key())) {
             // The token refuses and records this before a pair has cost seconds.
             var _ = cipher.encrypt(new byte[1]);
         }

@@ -70,7 +70,7 @@ record AzureCall(
     }
 
     VersionDetails details(Key.Version version) {
-        return VersionDetails.of(keys, version);
+        return keys.details(version);
     }
 
     /** The version that the path names. */

@@ -75,7 +75,7 @@ final class KeyRoutes {
         Import request = call.body(Import.class);
         KeyService keys = call.keys();
         try (SuppliedWebKey given = AzureCall.required("key", request.key());
-                SuppliedKey material = given.material(keys.token().secrets())) {
+                SuppliedKey material = given.material(keys.secretMemory())) {
             ItemChange change =
                     new ItemChange(request.attributes(), request.tags(), WebKey.operations(given.keyOps()), null);
             return call.lookUp()

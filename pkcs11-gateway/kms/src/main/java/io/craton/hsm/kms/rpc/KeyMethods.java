@@ -79,7 +79,7 @@ final class KeyMethods {
 
     private static SuppliedKey material(RpcCall call, ImportKeyRequest request) {
         Fields.require("secret_key or private_key", request.hasSecretKey() || request.hasPrivateKey());
-        SecretStore store = call.keys().token().secrets();
+        SecretStore store = call.keys().secretMemory();
         if (request.hasPrivateKey()) {
             if (!request.getType().isEmpty()) {
                 throw Refusal.malformed("Leave out the field type, which follows from a private key.");
@@ -130,7 +130,7 @@ final class KeyMethods {
         }
         Duration overlap =
                 request.hasOverlapSeconds() ? Duration.ofSeconds(request.getOverlapSeconds()) : key.defaultOverlap();
-        return KeyMessages.of(call.keys(), call.keys().rotate(key, overlap, Staging.IF_NEEDED));
+        return KeyMessages.of(call.keys(), call.keys().rotation().rotate(key, overlap, Staging.IF_NEEDED));
     }
 
     private static Message destroy(RpcCall call, DestroyKeyRequest request) {

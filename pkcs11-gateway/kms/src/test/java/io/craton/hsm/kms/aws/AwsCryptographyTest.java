@@ -92,7 +92,7 @@ class AwsCryptographyTest {
     void reEncryptsWhatThePublicKeyOfAnEarlierVersionHasEncrypted() throws GeneralSecurityException {
         String rsa = client.create("RSA_2048", "ENCRYPT_DECRYPT");
         byte[] blob = oaep(client.on(rsa, "GetPublicKey"), DATA);
-        fixture.loggedInOperator().rotate(client.stored(rsa), Duration.ZERO, Staging.NEVER);
+        fixture.loggedInOperator().rotation().rotate(client.stored(rsa), Duration.ZERO, Staging.NEVER);
         String encrypt = "'KeyId':'%s','Plaintext':'%s','EncryptionAlgorithm':'RSAES_OAEP_SHA_1'";
 
         Reply moved = client.call(
@@ -148,7 +148,7 @@ class AwsCryptographyTest {
                             key,
                             Sha256.newDigest().digest(DATA))
                     .bytes("Signature"));
-            fixture.loggedInOperator().rotate(client.stored(key), Duration.ZERO, Staging.NEVER);
+            fixture.loggedInOperator().rotation().rotate(client.stored(key), Duration.ZERO, Staging.NEVER);
         }
 
         client.verify(key, "ECDSA_SHA_256", signatures.get(0)).fails("KMSInvalidSignature");
@@ -163,7 +163,7 @@ class AwsCryptographyTest {
         Reply first = client.on("web", "GetPublicKey");
         String arn = first.text("KeyId");
 
-        fixture.keys().rotate(key, Duration.ofDays(1));
+        fixture.keys().rotation().rotate(key, Duration.ofDays(1));
         Reply second = client.on("alias/web", "GetPublicKey");
         Key other = fixture.keys().generate("other", AwsKeySpec.ECC_NIST_P256.spec, KeyProperties.DEFAULT);
         Template label = Template.of(

@@ -185,7 +185,7 @@ class AwsKeysTest {
         assertThat(List.of(client.decrypt(blob), client.encrypt("alias/a")))
                 .extracting(it -> it.text("KeyId"))
                 .containsOnly(ARN + "key/old");
-        fixture.keys().destroyObjects(fixture.keys().destroyable(key.handles()));
+        fixture.keys().destroyObjects(fixture.keys().requireDestroyable(key.handles()));
         client.encrypt("alias/a").fails("NotFound");
         assertThat(fixture.keys().lookUp(KeySelector.name("a"))).isEmpty();
     }
@@ -194,7 +194,7 @@ class AwsKeysTest {
     void decryptsWithTheSameValueInAnotherKeyOnlyIfThatIsNamed() {
         Supplier<Key> imported = () -> {
             try (SuppliedKey value = SuppliedKey.ofSecretKey(
-                    KeyType.AES, fixture.keys().token().secrets().take(new byte[32]))) {
+                    KeyType.AES, fixture.keys().secretMemory().take(new byte[32]))) {
                 return fixture.keys().importKey("moved", value, KeyProperties.DEFAULT);
             }
         };

@@ -38,7 +38,7 @@ class XksTest {
     @Test
     void encryptsAsTheSpecificationSays() throws GeneralSecurityException {
         try (SuppliedKey value = SuppliedKey.ofValue(
-                KeySpec.named("aes"), new byte[32], fixture.keys().token().secrets())) {
+                KeySpec.named("aes"), new byte[32], fixture.keys().secretMemory())) {
             fixture.keys().importKey("ebs", value, KeyProperties.DEFAULT);
         }
         Reply encrypted = call(

@@ -147,7 +147,7 @@ public final class BatchImport implements AutoCloseable {
     }
 
     private Template template(byte[] text) throws Der.MalformedException {
-        ObjectText.Parsed parsed = ObjectText.read(text, token.secrets());
+        ObjectText.Parsed parsed = ObjectText.read(text, token.secretMemory());
         Template template = parsed.template();
         templates.add(template);
         Attributes.Builder attributes = template.attributes().toBuilder();
@@ -155,7 +155,7 @@ public final class BatchImport implements AutoCloseable {
             try (Secret encoded = parsed.pkcs8().get()) {
                 byte[] copy = encoded.withBytes(byte[]::clone);
                 try {
-                    template = KeyTemplates.privateKey("PRIVATE KEY", copy, token.secrets());
+                    template = KeyTemplates.privateKey("PRIVATE KEY", copy, token.secretMemory());
                 } finally {
                     Arrays.fill(copy, (byte) 0);
                 }

@@ -35,7 +35,7 @@ public final class KeyFileReading {
      */
     public static KeyFile read(KeyService keys, byte[] content, KeyFile.Access access, boolean hasPassword) {
         try {
-            return KeyFile.read(content, access, keys.token().secrets());
+            return KeyFile.read(content, access, keys.secretMemory());
         } catch (KeyFileException e) {
             throw e.isWrongPassword() && !hasPassword
                     ? new Refusal(ProblemKind.PASSWORD_NEEDED, "The file is protected by a password.")

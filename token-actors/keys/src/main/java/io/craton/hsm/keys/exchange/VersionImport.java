@@ -9,6 +9,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.keys.KeyRotation;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.SuppliedKey;
@@ -88,14 +89,14 @@ public final class VersionImport {
         return items;
     }
 
-    /** See {@link KeyService#addVersion}. The token gives the certificates the label and the ID of the version. */
+    /** See {@link KeyRotation#addVersion}. The token gives the certificates the label and the ID of the version. */
     public Key run(Duration overlap, Staging staging) {
         issuers.run();
         List<Template> own =
                 certificates.stream().map(it -> it.template("", Octets.EMPTY)).toList();
-        try (SuppliedKey material = new SuppliedKey(
-                entry.template().copy(entry.attributes(), keys.token().secrets()), own)) {
-            return keys.addVersion(key, material, overlap, staging);
+        try (SuppliedKey material =
+                new SuppliedKey(entry.template().copy(entry.attributes(), keys.secretMemory()), own)) {
+            return keys.rotation().addVersion(key, material, overlap, staging);
         }
     }
 }

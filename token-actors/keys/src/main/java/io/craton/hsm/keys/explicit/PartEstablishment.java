@@ -168,7 +168,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
         if (how.parameters() instanceof MechanismParameters.Password password) {
             return taken(keys.token()
                     .inSession(session -> new HsmRequest.DerivePasswordKey(
-                            session, password, keys.token().secrets().take(value()), wanted)));
+                            session, password, keys.secretMemory().take(value()), wanted)));
         }
         SuppliedKey copy = secret(KeyType.GENERIC_SECRET, value());
         if (how.parameters() instanceof MechanismParameters.Data(Octets data)) {
@@ -211,7 +211,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
     }
 
     private VersionInUse inUse(Operation operation, MechanismChoice choice) {
-        return VersionInUse.ofSelected(keys, object.key(), operation, Purpose.EXPLICIT, choice);
+        return VersionInUse.ofSelected(keys.token(), object.key(), operation, Purpose.EXPLICIT, choice);
     }
 
     private byte[] withCopy(
@@ -226,9 +226,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
         byte[] value = value();
         try {
             return withTemporary(
-                    type.isSecret()
-                            ? secret(type, value)
-                            : SuppliedKey.ofPkcs8(value, keys.token().secrets()),
+                    type.isSecret() ? secret(type, value) : SuppliedKey.ofPkcs8(value, keys.secretMemory()),
                     usage,
                     copy -> original.ask(
                             cipher.parameters(),
@@ -256,7 +254,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
 
     /** Wipes the array. */
     private SuppliedKey secret(KeyType type, byte[] value) {
-        return SuppliedKey.ofSecretKey(type, keys.token().secrets().take(value));
+        return SuppliedKey.ofSecretKey(type, keys.secretMemory().take(value));
     }
 
     /** Makes a readable session object with one more flag, and closes {@code key}. */

@@ -34,13 +34,13 @@ public record PartOperations(KeyService keys, Key key) {
     }
 
     public byte[] sign(Signed what, MechanismChoice choice, byte[] data) {
-        return VersionInUse.ofSelected(keys, key, Operation.SIGN, what.purpose, choice)
+        return VersionInUse.ofSelected(keys.token(), key, Operation.SIGN, what.purpose, choice)
                 .sign(data);
     }
 
     /** False if the signature or MAC is wrong or malformed. */
     public boolean verify(Signed what, MechanismChoice choice, byte[] data, byte[] signature) {
-        return VersionInUse.ofSelected(keys, key, Operation.VERIFY, what.purpose, choice)
+        return VersionInUse.ofSelected(keys.token(), key, Operation.VERIFY, what.purpose, choice)
                 .verify(data, signature);
     }
 
@@ -69,6 +69,6 @@ public record PartOperations(KeyService keys, Key key) {
     }
 
     VersionInUse inUse(Operation operation, CipherChoice cipher) {
-        return VersionInUse.ofSelected(keys, key, operation, Purpose.EXPLICIT, cipher.mechanism());
+        return VersionInUse.ofSelected(keys.token(), key, operation, Purpose.EXPLICIT, cipher.mechanism());
     }
 }

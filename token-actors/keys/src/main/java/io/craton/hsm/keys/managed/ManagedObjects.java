@@ -193,9 +193,9 @@ public record ManagedObjects(KeyService keys) {
     public Key store(String label, KeyProperties properties, ObjectClass part, @Nullable KeySpec spec, byte[] value) {
         try (Template template = switch (part) {
             case SECRET_KEY ->
-                SuppliedKey.ofValue(Objects.requireNonNull(spec), value.clone(), token().secrets())
+                SuppliedKey.ofValue(Objects.requireNonNull(spec), value.clone(), keys.secretMemory())
                         .template();
-            case PRIVATE_KEY -> SuppliedKey.ofPkcs8(value, token().secrets()).template();
+            case PRIVATE_KEY -> SuppliedKey.ofPkcs8(value, keys.secretMemory()).template();
             case PUBLIC_KEY -> Template.of(NewObjects.publicKey(Octets.copyOf(value)));
             // Without an ID, every application would see it as the certificate of an issuer.
             case CERTIFICATE ->
@@ -387,7 +387,7 @@ public record ManagedObjects(KeyService keys) {
         if (!token().permits(Right.DESTROY, object.attributes())) {
             throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right destroy on the object.");
         }
-        var _ = keys.destroyable(List.of(object.handle()));
+        var _ = keys.requireDestroyable(List.of(object.handle()));
     }
 
     /** Destroys an object, and passes its label to another one if that frees it. */

@@ -157,7 +157,7 @@ public record DeferredImport(KeyService keys, String name) {
                             spec.type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY,
                             StableIdentity.inherited(own, present.main().attributes()))
                     .with(List.of(new KeyEdit.ImportOnly(true)));
-            new WrappedImport(keys, wrappingKey::handle)
+            new WrappedImport(keys.configuration(), wrappingKey::handle)
                     .importKey(new KeyEstablishment.NewKey(name, spec, properties), Duration.ZERO, wrapped);
         });
         placeholder().ifPresent(it -> keys.destroy(it, true));

@@ -19,7 +19,7 @@ public record WrappingKey(KeyService keys) {
 
     /** Imports keys that are wrapped for this key. */
     public WrappedImport imports() {
-        return new WrappedImport(keys, () -> find().handle());
+        return new WrappedImport(keys.configuration(), () -> find().handle());
     }
 
     /** The wrapping key's SubjectPublicKeyInfo. The first call generates it, and needs the right to create it. */

@@ -105,11 +105,10 @@ record ClusterKeySearch(NodeAccess node, int maxPages) {
                     .items();
             List<Key.Version> partial = new ArrayList<>();
             int[] pages = {0};
-            KeyPage last = keys.token()
-                    .scan(FoundObjects.START, after -> keys.page(text, after, MAX_MATCHES + 1), page -> {
-                        page.keys().stream().flatMap(ClusterKeySearch::listed).forEach(partial::add);
-                        return ++pages[0] < maxPages && partial.size() <= MAX_MATCHES;
-                    });
+            KeyPage last = keys.scan(text, MAX_MATCHES + 1, page -> {
+                page.keys().stream().flatMap(ClusterKeySearch::listed).forEach(partial::add);
+                return ++pages[0] < maxPages && partial.size() <= MAX_MATCHES;
+            });
             List<Gap> gaps = new ArrayList<>();
             if (last.isLocked() && last.tokenObjects() > 0) {
                 gaps.add(Gap.LOCKED);

@@ -62,11 +62,8 @@ final class KeyDetailResource {
         List<KeyDetails.RecentUser> users = KeyRecords.users(histories).stream()
                 .map(KeyDetailResource::user)
                 .toList();
-        Optional<String> device = keys.token()
-                .view()
-                .device()
-                .filter(_ -> main.holdsKeyMaterial())
-                .map(DeviceBinding::name);
+        Optional<String> device =
+                keys.device().filter(_ -> main.holdsKeyMaterial()).map(DeviceBinding::name);
         return new KeyDetails(
                 keys.slot().value(),
                 keys.tokenLabel(),

@@ -80,7 +80,7 @@ final class ObjectResource {
         if (handles.size() > MAX_DESTROYED) {
             throw new Refusal(ProblemKind.TOO_LARGE, "A request can destroy at most " + MAX_DESTROYED + " objects.");
         }
-        List<TokenObject> objects = call.keys().destroyable(handles);
+        List<TokenObject> objects = call.keys().requireDestroyable(handles);
         String words = KeyRecords.partsInWords(objects);
         String label = Wording.quote(call.keys().tokenLabel());
         return new Plan<>(token -> "Destroy " + words + " in " + token, "", () -> {

@@ -8,6 +8,7 @@ import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.keys.KeyDescription;
+import io.craton.hsm.keys.KeyRotation;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.TokenObject;
@@ -111,7 +112,10 @@ final class RotationResource {
     private static Plan<Rotations.Result> rotate(KeyCall<Rotations.Rotate> call) {
         Key key = call.key();
         return rotation(
-                call, key, call.request(), (overlap, staging) -> call.keys().rotate(key, overlap, staging));
+                call,
+                key,
+                call.request(),
+                (overlap, staging) -> call.keys().rotation().rotate(key, overlap, staging));
     }
 
     /** @param change adds the version, given the overlap */
@@ -131,7 +135,7 @@ final class RotationResource {
 
     private static Plan<Rotations.Result> complete(KeyCall<Rotations.Complete> call) {
         Key key = call.key();
-        Key.Version staged = KeyService.staged(key);
+        Key.Version staged = KeyRotation.staged(key);
         boolean force = KeyCall.isSet(call.request().force());
         List<String> losing = losing(call, key.current(), staged);
         if (!losing.isEmpty() && !force) {
@@ -142,13 +146,13 @@ final class RotationResource {
                 token -> (force ? "Force version " : "Promote version ") + staged.number() + " of " + name(key)
                         + withOverlap(overlap) + " in " + token,
                 staged.handle(),
-                () -> rotated(call, key, losing, () -> call.keys().completeRotation(key, overlap, force)));
+                () -> rotated(call, key, losing, () -> call.keys().rotation().complete(key, overlap, force)));
     }
 
     private static Plan<Rotations.Result> undo(KeyCall<Rotations.Undo> call) {
         Key key = call.key();
         Key.Version newer = key.current();
-        Key.Version previous = KeyService.predecessor(key);
+        Key.Version previous = KeyRotation.predecessor(key);
         List<String> losing = losing(call, newer, previous);
         String loss = TokenWords.clause("access ends for", losing);
         if (!losing.isEmpty() && !KeyCall.isSet(call.request().force())) {
@@ -162,7 +166,7 @@ final class RotationResource {
                         + token + loss,
                 List.of(previous.handle(), newer.handle()),
                 () -> {
-                    Key after = call.keys().undoRotation(key, overlap);
+                    Key after = call.keys().rotation().undo(key, overlap);
                     return result(
                             call,
                             after,
@@ -191,7 +195,7 @@ final class RotationResource {
                 + withOverlap(overlap);
         return Plan.of(key, words, () -> {
             String done = "Schedule set for " + call.keys().inWords(key) + ".";
-            Key after = call.keys().scheduleRotation(key, every, first, overlap, isStaged);
+            Key after = call.keys().rotation().schedule(key, every, first, overlap, isStaged);
             return result(
                     call,
                     after,
@@ -208,7 +212,7 @@ final class RotationResource {
         return Plan.of(
                 key,
                 "Remove the rotation schedule of " + name(key),
-                () -> result(call, call.keys().unscheduleRotation(key), done));
+                () -> result(call, call.keys().rotation().unschedule(key), done));
     }
 
     private static List<String> losingNextVersion(KeyCall<?> call, Key key) {

@@ -99,10 +99,10 @@ final class VaultBackup {
         List<SuppliedKey> versions = new ArrayList<>();
         try {
             for (int i = 0; i < count; i++) {
-                versions.add(version(entry(first + i), call.keys().token().secrets()));
+                versions.add(version(entry(first + i), call.keys().secretMemory()));
             }
             new KeyHistoryImport(name, type.spec(), properties.with(settings), period)
-                    .run(call.keys(), first, versions);
+                    .run(call.keys().configuration(), first, versions);
         } finally {
             versions.forEach(SuppliedKey::close);
         }

@@ -47,7 +47,7 @@ class TransitConformanceTest {
     }
 
     private void importKey(String name, JsonNode key) throws IOException {
-        SecretStore secrets = keys.token().secrets();
+        SecretStore secrets = keys.secretMemory();
         byte[] value = key.get("key").binaryValue();
         SuppliedKey supplied = switch (key.get("type").asText()) {
             case "aes128-gcm96", "aes256-gcm96" -> SuppliedKey.ofSecretKey(KeyType.AES, secrets.take(value));

@@ -77,7 +77,7 @@ class TransitCryptographyTest {
         Key key = generate("k", "aes");
         String first = post("encrypt/k", "{'plaintext':'%s','associated_data':'%s'}", HELLO, OTHER)
                 .text("ciphertext");
-        keys.rotate(key, Duration.ofDays(1), Staging.NEVER);
+        keys.rotation().rotate(key, Duration.ofDays(1), Staging.NEVER);
 
         String second = post("rewrap/k", "{'ciphertext':'%s','associated_data':'%s'}", first, OTHER)
                 .text("ciphertext");
@@ -190,7 +190,7 @@ class TransitCryptographyTest {
     void computesCmacs() {
         byte[] value = HexFormat.of().parseHex("2b7e151628aed2a6abf7158809cf4f3c");
         try (SuppliedKey key =
-                SuppliedKey.ofSecretKey(KeyType.AES, keys.token().secrets().take(value))) {
+                SuppliedKey.ofSecretKey(KeyType.AES, keys.secretMemory().take(value))) {
             keys.importKey("k", key, KeyProperties.DEFAULT.withPurposes(Set.of(KeyPurpose.SIGN)));
         }
         String expected = "vault:v1:ux1pKelZNyh/o30Sm3VnRg==";
