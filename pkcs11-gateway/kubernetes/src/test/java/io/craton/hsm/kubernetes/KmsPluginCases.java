@@ -9,7 +9,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.kubernetes.wire.PluginMessages.EncryptedSeed;
 import io.craton.hsm.kubernetes.wire.PluginMessages.HealthQuery;
 import io.craton.hsm.kubernetes.wire.PluginMessages.Seed;

@@ -12,6 +12,8 @@ import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -43,7 +45,7 @@ public record KeyDescription(Key.Version version) {
         return main().is(ObjectClass.PRIVATE_KEY)
                         && version.first(ObjectClass.PUBLIC_KEY).isPresent()
                 ? "key-pair"
-                : attributes().objectClass().map(KeyWords::word).orElse("data");
+                : attributes().objectClass().map(KeyWording::word).orElse("data");
     }
 
     public Optional<KeyType> type() {
@@ -60,7 +62,7 @@ public record KeyDescription(Key.Version version) {
         return KeyPurpose.USAGES.stream()
                 .filter(usage ->
                         version.parts().stream().anyMatch(it -> it.attributes().flag(usage)))
-                .map(KeyWords::word)
+                .map(KeyWording::word)
                 .toList();
     }
 
@@ -140,7 +142,7 @@ public record KeyDescription(Key.Version version) {
         List<String> allowed = mechanisms();
         if (!allowed.isEmpty()) {
             sentences.add("Allows only the " + (allowed.size() == 1 ? "mechanism " : "mechanisms ")
-                    + KeyWords.list(allowed) + ".");
+                    + KeyWording.list(allowed) + ".");
         } else {
             sentences.add("Allows every mechanism of its type and usages.");
         }

@@ -6,6 +6,9 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.TokenPage;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenAccess;
+import io.craton.hsm.keys.token.TokenKeyAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +71,7 @@ public record KeyScan<T>(List<T> items, Optional<ObjectHandle> next) {
         SearchPage last = token.scan(
                 after,
                 at -> {
-                    SearchPage page = token.ask(new KeyRequest.Search(token.scope(), KeyWords.utf8(label), at));
+                    SearchPage page = token.ask(new KeyRequest.Search(token.scope(), KeyWording.utf8(label), at));
                     ObjectHandle reached = at;
                     for (SearchPage.Hit hit : page.hits()) {
                         if (items.size() >= limit) {

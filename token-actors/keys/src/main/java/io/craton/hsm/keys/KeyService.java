@@ -31,6 +31,22 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.keys.lifecycle.KeyCreator;
+import io.craton.hsm.keys.lifecycle.KeyGrants;
+import io.craton.hsm.keys.lifecycle.KeyLimitChanges;
+import io.craton.hsm.keys.lifecycle.KeyRotation;
+import io.craton.hsm.keys.lifecycle.KeyStateChanges;
+import io.craton.hsm.keys.lifecycle.NamedKeys;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.secret.VersionedSecrets;
+import io.craton.hsm.keys.token.KeyCaller;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenAccess;
+import io.craton.hsm.keys.token.TokenKeyAccess;
+import io.craton.hsm.keys.token.TokenObject;
+import io.craton.hsm.keys.use.KeyOperations;
+import io.craton.hsm.keys.use.PublishedKey;
+import io.craton.hsm.keys.use.VersionDetails;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -297,7 +313,7 @@ public final class KeyService {
     /** @param version {@link KeyOperations#CURRENT} for the current one */
     public PublishedKey publicKey(Key key, int version) {
         return PublishedKey.of(token, version == KeyOperations.CURRENT ? key.current() : access.version(key, version))
-                .orElseThrow(() -> Refusal.conflict(KeyWords.capitalized(inWords(key)) + " has no public key."));
+                .orElseThrow(() -> Refusal.conflict(KeyWording.capitalized(inWords(key)) + " has no public key."));
     }
 
     public VersionDetails details(Key.Version version) {
@@ -308,8 +324,8 @@ public final class KeyService {
         return new KeyRotation(access, grants);
     }
 
-    public KeyConfiguration configuration() {
-        return new KeyConfiguration(access, rotation());
+    public NamedKeys namedKeys() {
+        return new NamedKeys(access, rotation());
     }
 
     public KeyStateChanges states() {

@@ -26,6 +26,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.keys.use.KeyOperations;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;

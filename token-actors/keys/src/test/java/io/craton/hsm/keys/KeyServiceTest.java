@@ -35,6 +35,11 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.secret.VersionedSecrets;
+import io.craton.hsm.keys.token.KeyCaller;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenAccess;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -72,7 +77,7 @@ class KeyServiceTest {
 
         assertThat(refusal.kind()).isEqualTo(ProblemKind.AMBIGUOUS_NAME);
         assertThat(refusal.getMessage())
-                .contains(KeyWords.handle(first.selected()) + " for", KeyWords.handle(second) + " for");
+                .contains(KeyWording.handle(first.selected()) + " for", KeyWording.handle(second) + " for");
         assertThat(keys.find(new KeySelector.WithHandle(second)).name()).isEqualTo("data");
     }
 
@@ -127,13 +132,13 @@ class KeyServiceTest {
     @Test
     void keepsTheVersionsOfASecret() {
         VersionedSecrets secrets = keys.secrets();
-        Key first = secrets.create("db/password", KeyWords.utf8("one"));
+        Key first = secrets.create("db/password", KeyWording.utf8("one"));
 
-        Key second = secrets.addVersion(first, KeyWords.utf8("two"));
+        Key second = secrets.addVersion(first, KeyWording.utf8("two"));
 
         assertThat(second.versions().stream().map(secrets::read))
-                .containsExactly(KeyWords.utf8("one"), KeyWords.utf8("two"));
-        assertThat(refusal(() -> secrets.addVersion(first, KeyWords.utf8("lost update")))
+                .containsExactly(KeyWording.utf8("one"), KeyWording.utf8("two"));
+        assertThat(refusal(() -> secrets.addVersion(first, KeyWording.utf8("lost update")))
                         .kind())
                 .isEqualTo(ProblemKind.CONFLICT);
         assertThat(keys.list("db/").keys()).extracting(Key::name).containsExactly("db/password");
@@ -145,7 +150,7 @@ class KeyServiceTest {
     void appliesTheGrantsOfItsPrincipal() {
         keys.generate("hidden", KeySpec.named("aes"), KeyProperties.DEFAULT);
         keys.generate("shop-data", KeySpec.named("aes"), KeyProperties.DEFAULT);
-        keys.secrets().create("shop-password", KeyWords.utf8("one"));
+        keys.secrets().create("shop-password", KeyWording.utf8("one"));
         KeyService shop = as("shop", "slot=0 label=shop-* allow=use");
         Key key = shop.find(KeySelector.name("shop-data"));
 

@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.actors.edge.FakeCluster;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyDates;
@@ -23,11 +20,9 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.keys.managed.ObjectSettings;
+import io.craton.hsm.keys.token.KeyWording;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Semaphore;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -128,22 +123,8 @@ class ManagedObjectsTest {
 
     private static ObjectSettings revision(long number) {
         ObjectSettings settings = new ObjectSettings(ObjectClass.SECRET_KEY);
-        settings.metadata(new ObjectMetadata(number, List.of(ObjectMetadata.term(KeyWords.utf8("tape"))), NOTE, NOTE));
+        settings.metadata(
+                new ObjectMetadata(number, List.of(ObjectMetadata.term(KeyWording.utf8("tape"))), NOTE, NOTE));
         return settings;
-    }
-
-    @Test
-    void aFullCacheKeepsTheNamesThatWereFoundLast() {
-        int maxBytes = 256 * 1024;
-        KeyNameCache cache = new KeyNameCache(new Semaphore(maxBytes), maxBytes);
-        List<String> names =
-                IntStream.range(0, 5000).mapToObj(it -> "key-" + it).toList();
-
-        names.forEach(it -> cache.put(KeySelector.name(it), waiting.key(), 1, AccessPolicy.NONE));
-
-        Predicate<String> isCached = it ->
-                cache.get(Key.class, KeySelector.name(it), 1, AccessPolicy.NONE).isPresent();
-        assertThat(names.subList(4990, 5000)).allMatch(isCached);
-        assertThat(names.subList(0, 4000)).noneMatch(isCached);
     }
 }

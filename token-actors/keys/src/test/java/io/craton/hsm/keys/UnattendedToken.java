@@ -27,7 +27,10 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.TokenCommand;
-import io.craton.hsm.keys.KeyOperations.Result;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.session.ResidentSessions;
+import io.craton.hsm.keys.use.KeyOperations;
+import io.craton.hsm.keys.use.KeyOperations.Result;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -41,23 +44,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A new unattended token "demo" of a cluster in this process, and the resident sessions of each node. */
-final class UnattendedToken implements AutoCloseable {
+public final class UnattendedToken implements AutoCloseable {
     static final String EVERYTHING = "keys=all allow=use,export,create,destroy,lifecycle";
 
     final FakeCluster cluster;
-    final SlotId slot;
+    public final SlotId slot;
 
     /** What the resident sessions have sent, on any node. */
-    final List<String> requests = new CopyOnWriteArrayList<>();
+    public final List<String> requests = new CopyOnWriteArrayList<>();
 
     private final Map<String, ResidentSessions> sessions = new ConcurrentHashMap<>();
     private final int cacheBytes;
 
-    UnattendedToken(FakeCluster cluster) {
+    public UnattendedToken(FakeCluster cluster) {
         this(cluster, 1 << 20);
     }
 
-    UnattendedToken(FakeCluster cluster, int cacheBytes) {
+    public UnattendedToken(FakeCluster cluster, int cacheBytes) {
         this.cluster = cluster;
         this.cacheBytes = cacheBytes;
         cluster.consensus().lead("n1");
@@ -70,7 +73,7 @@ final class UnattendedToken implements AutoCloseable {
         }
     }
 
-    ResidentSessions sessions(String node) {
+    public ResidentSessions sessions(String node) {
         return sessions.computeIfAbsent(node, _ -> new ResidentSessions(recording(node), 16, cacheBytes));
     }
 
@@ -85,26 +88,26 @@ final class UnattendedToken implements AutoCloseable {
     }
 
     /** For one request of the application "owner", which has all rights. */
-    KeyService at(String node) {
+    public KeyService at(String node) {
         return at(node, "owner", EVERYTHING);
     }
 
-    KeyService at(String node, String application, String grant) {
+    public KeyService at(String node, String application, String grant) {
         return new KeyService(
                 recording(node),
                 cluster.admin(node).time(),
                 sessions(node).caller(peer(application), policy(grant), "demo", deadline()));
     }
 
-    static Peer.Named peer(String application) {
+    public static Peer.Named peer(String application) {
         return new Peer.Named(application, "test");
     }
 
-    AccessPolicy policy(String grant) {
+    public AccessPolicy policy(String grant) {
         return new AccessPolicy(List.of(Grant.parse("slot=" + slot.value() + " " + grant)), Rates.UNLIMITED);
     }
 
-    Key generate(String name, String type, KeyPurpose... purposes) {
+    public Key generate(String name, String type, KeyPurpose... purposes) {
         return at("n1").generate(name, KeySpec.named(type), KeyProperties.DEFAULT.withPurposes(Set.of(purposes)));
     }
 
@@ -120,7 +123,7 @@ final class UnattendedToken implements AutoCloseable {
         return KeyFactory.getInstance(algorithm).generatePublic(new X509EncodedKeySpec(info));
     }
 
-    void relabel(String label) {
+    public void relabel(String label) {
         Refusal.valueOf(manager()
                 .configure(
                         slot,
@@ -128,17 +131,17 @@ final class UnattendedToken implements AutoCloseable {
                         deadline()));
     }
 
-    TokenManager manager() {
+    public TokenManager manager() {
         return cluster.admin("n1").tokenManager();
     }
 
-    String serial() {
+    public String serial() {
         return Refusal.valueOf(cluster.admin("n1").token(slot, deadline()))
                 .view()
                 .serial();
     }
 
-    RequestId request() {
+    public RequestId request() {
         return new RequestId(
                 cluster.service("n1").admit(new Peer.Operator("anne")).application(), 1);
     }
@@ -148,7 +151,7 @@ final class UnattendedToken implements AutoCloseable {
         sessions.values().forEach(it -> it.closeIdle(Duration.ZERO));
     }
 
-    static void assertRefused(Runnable request, ProblemKind kind, String words) {
+    public static void assertRefused(Runnable request, ProblemKind kind, String words) {
         assertThatThrownBy(request::run)
                 .hasMessageContaining(words)
                 .isInstanceOfSatisfying(
@@ -159,11 +162,11 @@ final class UnattendedToken implements AutoCloseable {
         return result.value().toByteArray();
     }
 
-    static byte[] utf8(String text) {
+    public static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    static long deadline() {
+    public static long deadline() {
         return System.nanoTime() + Duration.ofMinutes(1).toNanos();
     }
 }

@@ -4,7 +4,7 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.core.time.TimeOfDay;
-import io.craton.hsm.keys.RotationScheduler;
+import io.craton.hsm.keys.lifecycle.RotationScheduler;
 import io.craton.hsm.ops.alerts.Alert;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.alerts.AlertBoard.DiskSpace;

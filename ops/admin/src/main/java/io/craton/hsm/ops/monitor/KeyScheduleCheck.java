@@ -2,8 +2,8 @@ package io.craton.hsm.ops.monitor;
 
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.keys.FaultText;
-import io.craton.hsm.keys.RotationScheduler.Overdue;
-import io.craton.hsm.keys.RotationScheduler.OverdueKey;
+import io.craton.hsm.keys.lifecycle.RotationScheduler.Overdue;
+import io.craton.hsm.keys.lifecycle.RotationScheduler.OverdueKey;
 import io.craton.hsm.ops.alerts.AlertKind;
 import java.util.List;
 import java.util.stream.Collectors;

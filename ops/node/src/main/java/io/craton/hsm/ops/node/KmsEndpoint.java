@@ -4,7 +4,7 @@ import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.core.tls.RenewableTls;
-import io.craton.hsm.keys.KeyGrants;
+import io.craton.hsm.keys.lifecycle.KeyGrants;
 import io.craton.hsm.kmip.server.KmipAdapter;
 import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.KmsAdapter;

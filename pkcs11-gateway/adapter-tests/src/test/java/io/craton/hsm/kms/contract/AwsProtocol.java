@@ -55,7 +55,7 @@ record AwsProtocol(AwsClient client) implements ProtocolClient {
         if (!reply.body().contains("asymmetric")) {
             return answer(reply, "KeyId");
         }
-        client.fixture().loggedInOperator().configuration().rotate(client.stored(name));
+        client.fixture().loggedInOperator().namedKeys().rotate(client.stored(name));
         return describe(name);
     }
 

@@ -46,7 +46,7 @@ import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.formats.certificate.ApplicationCertificate;
-import io.craton.hsm.keys.KeyGrants;
+import io.craton.hsm.keys.lifecycle.KeyGrants;
 import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.server.KmipAdapter;
 import io.craton.hsm.kmip.ttlv.KmipError;

@@ -23,8 +23,8 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.ttlv.KmipError;
@@ -386,8 +386,8 @@ class KmipRestrictionsTest {
         Ttlv id = located();
         ObjectHandle handle = object().handle();
         Template guess = Template.of(Attributes.builder()
-                .put(AttributeType.LABEL, KeyWords.utf8(label))
-                .put(AttributeType.VALUE, KeyWords.utf8("password"))
+                .put(AttributeType.LABEL, KeyWording.utf8(label))
+                .put(AttributeType.VALUE, KeyWording.utf8("password"))
                 .build());
         Supplier<List<ObjectHandle>> found = () -> keys.token()
                 .inSession(session -> new HsmRequest.FindObjects(session, guess, FoundObjects.START, 9))

@@ -12,7 +12,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.keys.KeyCaller;
+import io.craton.hsm.keys.token.KeyCaller;
 import io.craton.hsm.kms.KmsFixture;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

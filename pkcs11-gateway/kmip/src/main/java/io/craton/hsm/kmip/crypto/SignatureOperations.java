@@ -1,8 +1,8 @@
 package io.craton.hsm.kmip.crypto;
 
-import io.craton.hsm.keys.MechanismChoice;
 import io.craton.hsm.keys.explicit.PartOperations;
 import io.craton.hsm.keys.explicit.PartOperations.Signed;
+import io.craton.hsm.keys.use.MechanismChoice;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.object.KmipObject;
 import io.craton.hsm.kmip.ttlv.ResultReason;

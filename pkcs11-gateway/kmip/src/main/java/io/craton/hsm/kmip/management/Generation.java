@@ -5,9 +5,9 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipAttributes;
 import io.craton.hsm.kmip.KmipCall;
@@ -143,7 +143,7 @@ public final class Generation {
                     ProtectionStorageMask.of(isInDevice && !item.is(Tag.PUBLIC_PROTECTION_STORAGE_MASKS));
             if (STORAGE.contains(item.tag()) && item.items().stream().noneMatch(it -> actual.isIn(it.integer()))) {
                 throw ResultReason.PROTECTION_STORAGE_UNAVAILABLE.because(
-                        "The token keeps such objects in " + KeyWords.word(actual) + ".");
+                        "The token keeps such objects in " + KeyWording.word(actual) + ".");
             }
         }
     }

@@ -5,9 +5,9 @@ import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
-import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ObjectSettings;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.kmip.material.Material;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.ResultReason;
@@ -149,7 +149,7 @@ public final class RecordedAttributes {
         List<Long> terms = items.stream()
                 .flatMap(it -> AttributeTable.term(it).stream())
                 .distinct()
-                .map(it -> ObjectMetadata.term(KeyWords.utf8(it)))
+                .map(it -> ObjectMetadata.term(KeyWording.utf8(it)))
                 .toList();
         settings.metadata(new ObjectMetadata(revision, terms, encoded(isInherited), encoded(isInherited.negate())));
         return settings;

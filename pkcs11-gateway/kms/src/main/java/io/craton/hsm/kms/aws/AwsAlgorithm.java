@@ -3,7 +3,7 @@ package io.craton.hsm.kms.aws;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Hash;
-import io.craton.hsm.keys.MechanismChoice;
+import io.craton.hsm.keys.use.MechanismChoice;
 import org.jspecify.annotations.Nullable;
 
 /** The algorithms of the KMS API, under their names in it. */

@@ -3,7 +3,7 @@ package io.craton.hsm.kms.aws;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.mechanism.Operation;
-import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -7,11 +7,11 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
-import io.craton.hsm.keys.KeyOperations;
-import io.craton.hsm.keys.TokenObject;
-import io.craton.hsm.keys.WrappedImport;
+import io.craton.hsm.keys.lifecycle.WrappedImport;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.keys.transfer.TransportKeys;
+import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.Json;
 import org.jspecify.annotations.Nullable;
 

@@ -142,7 +142,7 @@ final class KeyManagement {
 
     private static String name(AwsCall call, @Nullable String chosen) {
         if (chosen == null) {
-            return call.keys().configuration().randomName();
+            return call.keys().namedKeys().randomName();
         }
         if (!Aliases.isName(chosen) || chosen.startsWith(AwsCall.ALIAS)) {
             throw AwsError.TAG.because("The tag " + NAME_TAG + " must not begin with alias/. " + Aliases.NAME_RULE);

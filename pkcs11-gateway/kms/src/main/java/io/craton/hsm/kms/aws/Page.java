@@ -5,7 +5,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.keys.KeyScan;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.kms.KmsRequest;
 import java.util.List;
 import java.util.Objects;
@@ -56,7 +56,7 @@ record Page<T>(List<T> items, @Nullable String next) {
             KmsRequest.reserveResult(KmsRequest.PAGE_BYTES + (long) Math.min(limit, count[0]++) * ITEM_BYTES);
             return item.apply(key).stream();
         });
-        return new Page<>(found.items(), found.next().map(KeyWords::handle).orElse(null));
+        return new Page<>(found.items(), found.next().map(KeyWording::handle).orElse(null));
     }
 
     private static int limit(Wanted wanted) {

@@ -42,12 +42,12 @@ final class Rotations {
 
     private static void schedule(AwsCall call, String keyId, Duration period) {
         Key key = rotatable(call, keyId).key();
-        call.keys().configuration().change(key, List.of(), period);
+        call.keys().namedKeys().change(key, List.of(), period);
     }
 
     static AwsMessage rotate(AwsCall call, AwsMessage.OfKey request) {
         AwsKey key = rotatable(call, request.keyId());
-        call.keys().configuration().rotate(key.key());
+        call.keys().namedKeys().rotate(key.key());
         return new AwsMessage.OfKey(call.arn(key));
     }
 

@@ -1,7 +1,7 @@
 package io.craton.hsm.kms.aws;
 
 import io.craton.hsm.core.mechanism.Operation;
-import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
 import java.util.List;
 import java.util.function.Predicate;

@@ -5,7 +5,7 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.keys.KeyDescription;
-import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.use.KeyOperations;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;

@@ -7,7 +7,7 @@ import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.KeyTags;
-import io.craton.hsm.keys.VersionDetails;
+import io.craton.hsm.keys.use.VersionDetails;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

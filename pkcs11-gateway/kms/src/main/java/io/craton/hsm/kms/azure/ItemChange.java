@@ -9,7 +9,7 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.VersionDetails;
+import io.craton.hsm.keys.use.VersionDetails;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -4,7 +4,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.NameRules;
-import io.craton.hsm.keys.VersionedSecrets;
+import io.craton.hsm.keys.secret.VersionedSecrets;
 
 /** The two collections of a vault. They share the names of one token. */
 enum ItemKind {

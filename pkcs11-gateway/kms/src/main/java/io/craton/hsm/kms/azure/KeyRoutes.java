@@ -15,8 +15,8 @@ import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.SuppliedKey;
-import io.craton.hsm.keys.VersionDetails;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.use.VersionDetails;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,7 +67,7 @@ final class KeyRoutes {
                         key,
                         spec,
                         change,
-                        edits -> call.keys().configuration().rotate(key, edits)))
+                        edits -> call.keys().namedKeys().rotate(key, edits)))
                 .orElseGet(() -> first(call, spec, change, it -> call.keys().generate(call.name(), spec, it)));
     }
 
@@ -84,7 +84,7 @@ final class KeyRoutes {
                             key,
                             given.spec(),
                             change,
-                            edits -> keys.configuration().addVersion(key, material, edits)))
+                            edits -> keys.namedKeys().addVersion(key, material, edits)))
                     .orElseGet(
                             () -> first(call, given.spec(), change, it -> keys.importKey(call.name(), material, it)));
         }
@@ -103,7 +103,7 @@ final class KeyRoutes {
                 .collect(Collectors.toSet());
         List<KeyEdit> edits = change.edits(usages);
         if (change.disables()) {
-            call.keys().configuration().requireLifecycle(call.name(), spec, "disable a key");
+            call.keys().namedKeys().requireLifecycle(call.name(), spec, "disable a key");
         }
         Key key = creation.apply(KeyProperties.DEFAULT
                 .withPurposes(purposes)
@@ -152,7 +152,7 @@ final class KeyRoutes {
     }
 
     static Item rotate(AzureCall call) {
-        Key key = call.keys().configuration().rotate(ItemRoutes.known(call.live()));
+        Key key = call.keys().namedKeys().rotate(ItemRoutes.known(call.live()));
         return Item.of(call, key, call.details(key.versions().getLast()));
     }
 }

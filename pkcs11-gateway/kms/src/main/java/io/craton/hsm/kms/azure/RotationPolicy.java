@@ -5,7 +5,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.RotationSchedule;
-import io.craton.hsm.keys.KeyConfiguration;
+import io.craton.hsm.keys.lifecycle.NamedKeys;
 import java.time.Duration;
 import java.time.Period;
 import java.util.List;
@@ -35,7 +35,7 @@ record RotationPolicy(
 
     static RotationPolicy get(AzureCall call) {
         Key key = call.live();
-        Duration every = KeyConfiguration.periodOf(key);
+        Duration every = NamedKeys.periodOf(key);
         Duration lifetime = Duration.ofMillis(key.constraints().versionLifetimeMillis());
         return new RotationPolicy(
                 call.url(key) + "/rotationpolicy",
@@ -51,7 +51,7 @@ record RotationPolicy(
         int lifetime = policy.attributes == null ? 0 : days("expiryTime", policy.attributes.expiryTime());
         Duration every = Duration.ofDays(policy.intervalDays(lifetime));
         call.keys()
-                .configuration()
+                .namedKeys()
                 .change(
                         call.live(),
                         List.of(new KeyEdit.VersionLifetime(

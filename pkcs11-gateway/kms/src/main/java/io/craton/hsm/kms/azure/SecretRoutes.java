@@ -3,7 +3,7 @@ package io.craton.hsm.kms.azure;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.keys.VersionDetails;
+import io.craton.hsm.keys.use.VersionDetails;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

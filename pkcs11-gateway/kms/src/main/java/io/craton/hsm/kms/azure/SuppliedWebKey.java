@@ -7,7 +7,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.secret.SecretStore;
-import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Objects;

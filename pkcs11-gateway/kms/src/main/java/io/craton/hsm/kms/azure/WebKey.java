@@ -10,7 +10,7 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.keys.VersionDetails;
+import io.craton.hsm.keys.use.VersionDetails;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -12,7 +12,7 @@ import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.kms.rpc.v1.KeyOptions;
 import io.craton.hsm.kms.rpc.v1.KeyVersion;
 import io.craton.hsm.kms.rpc.v1.Purpose;
@@ -72,7 +72,7 @@ final class KeyMessages {
     private static KeyVersion of(Key.Version version, Availability now) {
         KeyVersion.Builder message = KeyVersion.newBuilder()
                 .setVersion(version.number())
-                .setStage(KeyWords.word(version.stage()))
+                .setStage(KeyWording.word(version.stage()))
                 .setState(version.state().word())
                 .setAvailability(of(now))
                 .setId(version.id().toHex());

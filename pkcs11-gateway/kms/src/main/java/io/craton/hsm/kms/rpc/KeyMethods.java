@@ -13,11 +13,11 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.secret.SecretStore;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.PublishedKey;
-import io.craton.hsm.keys.SuppliedKey;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.use.PublishedKey;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.rpc.v1.Certificate;
 import io.craton.hsm.kms.rpc.v1.CreateKeyRequest;
@@ -106,7 +106,7 @@ final class KeyMethods {
         int size = request.getPageSize() == 0 ? DEFAULT_PAGE : Math.min(request.getPageSize(), MAX_PAGE);
         KeyPage page = call.keys().page(request.getSearch(), after(request.getPageToken()), size);
         ListKeysResponse.Builder response =
-                ListKeysResponse.newBuilder().setNextPageToken(page.isLast() ? "" : KeyWords.handle(page.reached()));
+                ListKeysResponse.newBuilder().setNextPageToken(page.isLast() ? "" : KeyWording.handle(page.reached()));
         page.keys().stream()
                 .filter(key -> !Placeholder.standsForKey(key.main().attributes()))
                 .forEach(key -> response.addKeys(KeyMessages.summary(call.keys(), key)));
@@ -137,7 +137,7 @@ final class KeyMethods {
         Fields.require("uid", !request.getUid().isEmpty());
         Key key = call.find(request.getName());
         if (!key.uid().equals(request.getUid())) {
-            throw Refusal.conflict(KeyWords.capitalized(call.keys().inWords(key))
+            throw Refusal.conflict(KeyWording.capitalized(call.keys().inWords(key))
                     + " has another uid, so it is not the one that you have seen. Nothing was destroyed.");
         }
         Key selected = request.hasVersion() ? key.selecting(call.version(key, request.getVersion())) : key;

@@ -8,9 +8,9 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.Placeholder;
-import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.use.KeyOperations;
 
 /**
  * What a handler works with.
@@ -47,6 +47,6 @@ record RpcCall(KeyService keys, SecretArrays arrays, long deadlineNanos) {
         return key.version(number)
                 .orElseThrow(() -> new Refusal(
                         ProblemKind.NOT_FOUND,
-                        KeyWords.capitalized(keys.inWords(key)) + " has no version " + number + "."));
+                        KeyWording.capitalized(keys.inWords(key)) + " has no version " + number + "."));
     }
 }

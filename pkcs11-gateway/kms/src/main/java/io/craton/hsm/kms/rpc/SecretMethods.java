@@ -3,7 +3,7 @@ package io.craton.hsm.kms.rpc;
 import com.google.protobuf.Message;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.keys.VersionedSecrets;
+import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.kms.rpc.v1.GetSecretRequest;
 import io.craton.hsm.kms.rpc.v1.PutSecretRequest;
 import io.craton.hsm.kms.rpc.v1.Secret;

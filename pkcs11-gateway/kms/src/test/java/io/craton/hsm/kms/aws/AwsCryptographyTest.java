@@ -13,7 +13,7 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.aws.AwsClient.Reply;
 import java.security.GeneralSecurityException;

@@ -13,9 +13,9 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyTags;
-import io.craton.hsm.keys.KeyConfiguration;
-import io.craton.hsm.keys.SuppliedKey;
-import io.craton.hsm.keys.VersionedSecrets;
+import io.craton.hsm.keys.lifecycle.NamedKeys;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.aws.AwsClient.Reply;
 import java.time.Duration;
@@ -286,7 +286,7 @@ class AwsKeysTest {
                 .fails("Validation");
         client.call("EnableKeyRotation", "'KeyId':'%s','RotationPeriodInDays':90", key)
                 .ok();
-        assertThat(KeyConfiguration.periodOf(client.stored(key))).hasDays(90);
+        assertThat(NamedKeys.periodOf(client.stored(key))).hasDays(90);
         assertThat(client.on(key, "GetKeyRotationStatus").text("RotationPeriodInDays"))
                 .isEqualTo("90");
         client.on(key, "DisableKeyRotation").ok();

@@ -8,7 +8,7 @@ import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.aws.AwsClient.Reply;
 import java.security.GeneralSecurityException;

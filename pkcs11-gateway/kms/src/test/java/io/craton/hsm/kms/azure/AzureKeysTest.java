@@ -8,7 +8,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
-import io.craton.hsm.keys.KeyConfiguration;
+import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.azure.AzureClient.Reply;
 import java.time.Duration;
@@ -168,9 +168,9 @@ class AzureKeysTest {
 
         assertThat(client.send(put, policy, "P30D", "rotate").text("/lifetimeActions/0/trigger/timeAfterCreate"))
                 .isEqualTo("P60D");
-        assertThat(KeyConfiguration.periodOf(stored("a"))).hasDays(60);
+        assertThat(NamedKeys.periodOf(stored("a"))).hasDays(60);
         assertThat(client.send("GET /keys/a").text("/attributes/exp")).isEmpty();
-        fixture.keys().configuration().rotate(stored("a"));
+        fixture.keys().namedKeys().rotate(stored("a"));
         assertThat(client.send(put, "{}").at("/lifetimeActions")).isEmpty();
 
         JsonNode second = client.send("GET /keys/a").at("/attributes");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.object.KeyTags;
-import io.craton.hsm.keys.VersionedSecrets;
+import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.azure.AzureClient.Reply;
 import io.craton.hsm.kms.vault.VaultClient;

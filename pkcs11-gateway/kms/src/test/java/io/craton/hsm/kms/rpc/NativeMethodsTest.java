@@ -11,7 +11,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.util.Base64URL;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.rpc.NativeClient.Encoding;
 import io.craton.hsm.kms.rpc.NativeClient.Result;

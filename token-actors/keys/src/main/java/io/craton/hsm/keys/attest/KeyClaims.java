@@ -25,8 +25,8 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.formats.statement.StatementFormat;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.keys.transfer.TransportKeys;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -73,10 +73,10 @@ public record KeyClaims(KeyService keys, TokenObject key, KeyStatements.Generati
 
     private void identity(ObjectNode about) {
         Attributes attributes = key.attributes();
-        about.put("handle", KeyWords.handle(key.handle()))
+        about.put("handle", KeyWording.handle(key.handle()))
                 .put("label", key.label())
                 .put("id", key.bytes(AttributeType.ID).toHex())
-                .put("class", KeyWords.word(attributes.objectClass().orElseThrow()))
+                .put("class", KeyWording.word(attributes.objectClass().orElseThrow()))
                 .put("algorithm", KeySpec.describe(attributes));
         attributes
                 .bytes(AttributeType.PUBLIC_KEY_INFO)
@@ -142,7 +142,7 @@ public record KeyClaims(KeyService keys, TokenObject key, KeyStatements.Generati
 
     private static void uses(ObjectNode about, Attributes attributes) {
         ArrayNode usages = about.putArray("usages");
-        USAGES.stream().filter(attributes::flag).map(KeyWords::word).forEach(usages::add);
+        USAGES.stream().filter(attributes::flag).map(KeyWording::word).forEach(usages::add);
         ArrayNode mechanisms = about.putArray("allowedMechanisms");
         attributes.mechanisms(AttributeType.ALLOWED_MECHANISMS).forEach(it -> mechanisms.add("CKM_" + it.name()));
     }

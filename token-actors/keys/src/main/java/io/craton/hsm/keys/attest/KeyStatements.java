@@ -9,7 +9,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.formats.statement.StatementFormat;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.TokenObject;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -18,8 +18,8 @@ import io.craton.hsm.crypto.encoding.SignatureScheme;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.formats.statement.StatementFormat;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -130,7 +130,7 @@ public final class CertificateSigner {
         if (version.state() != KeyState.ACTIVE) {
             throw new Refusal(
                     ProblemKind.REFUSED,
-                    KeyWords.capitalized(KeyWords.of(version)) + " is "
+                    KeyWording.capitalized(KeyWording.of(version)) + " is "
                             + version.state().word() + ". Only an active key can sign.");
         }
         OperationSpec use = new OperationSpec(scheme.mechanism(), scheme.parameters(), key.handle());

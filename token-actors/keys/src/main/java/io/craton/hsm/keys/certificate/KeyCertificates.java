@@ -14,7 +14,7 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.TokenObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

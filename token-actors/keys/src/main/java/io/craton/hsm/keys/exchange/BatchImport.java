@@ -14,10 +14,10 @@ import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.NewObjects;
-import io.craton.hsm.keys.TokenAccess;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.TokenAccess;
+import io.craton.hsm.keys.token.TokenObject;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -204,7 +204,7 @@ public final class BatchImport implements AutoCloseable {
             Missing object = change.get(i);
             TokenObject stored = token.object(handles.get(i));
             if (!stored.attributes().matches(only(object.expected(), NAME, CONTENT))) {
-                throw Refusal.conflict(KeyWords.capitalized(stored.inWords()) + " has changed since its import.");
+                throw Refusal.conflict(KeyWording.capitalized(stored.inWords()) + " has changed since its import.");
             }
             String note = results.get(object.index()).note();
             results.set(

@@ -9,12 +9,12 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.NewObjects;
-import io.craton.hsm.keys.TokenAccess;
-import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.TokenAccess;
+import io.craton.hsm.keys.token.TokenObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,7 @@ final class ImportedKey {
         Instant next = lastExpiry(certificates.stream()).orElseThrow();
         return lastExpiry(new KeyCertificates(service)
                         .of(version).stream().flatMap(it -> ParsedCertificate.of(it).stream()))
-                .map(old -> " Expiry for " + KeyWords.of(version) + ": old certificate " + old + ", new certificate "
+                .map(old -> " Expiry for " + KeyWording.of(version) + ": old certificate " + old + ", new certificate "
                         + next + "." + (next.isBefore(old) ? " Warning: the new certificate expires earlier." : ""))
                 .orElse("");
     }

@@ -10,12 +10,12 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.crypto.seal.StorageCrypto;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.file.KeyFileException;
 import io.craton.hsm.keys.file.KeyFileFormat;
 import io.craton.hsm.keys.file.KeyFileWriter;
+import io.craton.hsm.keys.token.TokenObject;
 import java.util.List;
 import java.util.Optional;
 

@@ -16,12 +16,12 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.NewObjects;
-import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.file.KeyFile;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.TokenObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -158,7 +158,7 @@ public final class KeyFileImport {
     private void secretKey(KeyFile.Entry entry) {
         Attributes facts = KeyFileReading.checked(keys, entry, entry.template());
         String label = options.label().orElse(entry.alias());
-        Attributes.Builder same = entry.attributes().toBuilder().put(AttributeType.LABEL, KeyWords.utf8(label));
+        Attributes.Builder same = entry.attributes().toBuilder().put(AttributeType.LABEL, KeyWording.utf8(label));
         facts.get(AttributeType.CHECK_VALUE).ifPresent(it -> same.put(AttributeType.CHECK_VALUE, it));
         Optional<Key.Version> known = label.isEmpty()
                 ? Optional.empty()
@@ -358,11 +358,11 @@ public final class KeyFileImport {
     public Optional<String> renewed() {
         List<String> renewed = planned.stream()
                 .filter(ImportedKey::replacesCertificates)
-                .map(it -> KeyWords.of(it.known.orElseThrow()))
+                .map(it -> KeyWording.of(it.known.orElseThrow()))
                 .toList();
         return Optional.of(renewed)
                 .filter(it -> !it.isEmpty())
-                .map(it -> it.size() > MAX_NAMED ? it.size() + " keys" : KeyWords.list(it));
+                .map(it -> it.size() > MAX_NAMED ? it.size() + " keys" : KeyWording.list(it));
     }
 
     /** Sentences on the certificates, each after a space. Call this before {@link #run}. */
@@ -400,7 +400,7 @@ public final class KeyFileImport {
         }
         String objects = created.size() > MAX_NAMED
                 ? created.size() + " objects"
-                : KeyWords.list(created.stream().map(TokenObject::inWords).toList());
+                : KeyWording.list(created.stream().map(TokenObject::inWords).toList());
         return "Imported " + objects + " into token " + token + "."
                 + renewed()
                         .map(it -> " Replaced the certificate of " + it + ".")

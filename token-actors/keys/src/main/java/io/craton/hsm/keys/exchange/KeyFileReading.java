@@ -12,11 +12,11 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.NewObjects;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.file.KeyFile;
 import io.craton.hsm.keys.file.KeyFileException;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.NewObjects;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -64,7 +64,7 @@ public final class KeyFileReading {
         if (file.entries().size() > MAX_NAMED) {
             parts.add(Wording.count(file.entries().size() - MAX_NAMED, "other object"));
         }
-        return KeyWords.list(parts);
+        return KeyWording.list(parts);
     }
 
     /** For example {@code a private key (RSA 3072)} or {@code the certificate "CN=web"}. */
@@ -81,7 +81,7 @@ public final class KeyFileReading {
             Octets info = object.bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow();
             return "a public key (SHA-256 " + Sha256.hex(info.toByteArray()) + ")";
         }
-        return "a " + KeyWords.word(entry.objectClass()).replace('-', ' ') + " (" + KeySpec.describe(object)
+        return "a " + KeyWording.word(entry.objectClass()).replace('-', ' ') + " (" + KeySpec.describe(object)
                 + (entry.alias().isEmpty() ? "" : ", alias " + Wording.quote(Printable.shortened(entry.alias())))
                 + ")";
     }

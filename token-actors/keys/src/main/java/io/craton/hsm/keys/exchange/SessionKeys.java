@@ -17,9 +17,9 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.TokenAccess;
-import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.file.Pkcs8;
+import io.craton.hsm.keys.token.TokenAccess;
+import io.craton.hsm.keys.token.TokenObject;
 import java.util.Set;
 import java.util.function.Function;
 

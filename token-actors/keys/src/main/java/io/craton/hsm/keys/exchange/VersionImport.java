@@ -9,12 +9,12 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.keys.KeyRotation;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.SuppliedKey;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.file.KeyFile;
+import io.craton.hsm.keys.lifecycle.KeyRotation;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.token.KeyWording;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,11 +42,11 @@ public final class VersionImport {
         this.facts = KeyFileReading.checked(keys, entry, entry.template());
         if (!facts.keyType().equals(key.main().attributes().keyType())) {
             throw Refusal.conflict("The file has " + KeyFileReading.inWords(entry) + ", but a new version must have the"
-                    + " same type as " + KeyWords.of(key.current()) + ".");
+                    + " same type as " + KeyWording.of(key.current()) + ".");
         }
         Octets publicKey = facts.bytes(AttributeType.PUBLIC_KEY_INFO).orElse(Octets.EMPTY);
         known(publicKey).ifPresent(version -> {
-            throw Refusal.conflict("The token already has this key, as " + KeyWords.of(version) + ".");
+            throw Refusal.conflict("The token already has this key, as " + KeyWording.of(version) + ".");
         });
         this.issuers = KeyFileImport.ofIssuers(keys, file, publicKey, certificates);
         if (certificates.isEmpty() && !issuers.items().isEmpty()) {

@@ -1,6 +1,6 @@
 package io.craton.hsm.keys.explicit;
 
-import io.craton.hsm.keys.VersionInUse;
+import io.craton.hsm.keys.use.VersionInUse;
 import java.util.Arrays;
 
 /** A padding to whole AES blocks that the key service adds, because no mechanism of the token has it. */

@@ -4,11 +4,11 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.mechanism.Operation;
-import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.MechanismChoice;
-import io.craton.hsm.keys.Scheme.Purpose;
-import io.craton.hsm.keys.VersionInUse;
+import io.craton.hsm.keys.use.KeyOperations;
+import io.craton.hsm.keys.use.MechanismChoice;
+import io.craton.hsm.keys.use.Scheme.Purpose;
+import io.craton.hsm.keys.use.VersionInUse;
 import java.util.Arrays;
 
 /**

@@ -17,7 +17,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.object.VersionLabels;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.TokenObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;

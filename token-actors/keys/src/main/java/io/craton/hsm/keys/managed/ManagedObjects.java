@@ -33,14 +33,14 @@ import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.NewObjects;
-import io.craton.hsm.keys.SecretVersion;
-import io.craton.hsm.keys.SuppliedKey;
-import io.craton.hsm.keys.TokenAccess;
-import io.craton.hsm.keys.VersionedSecrets;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.exchange.ReadableKey;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.secret.SecretVersion;
+import io.craton.hsm.keys.secret.VersionedSecrets;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.TokenAccess;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -74,7 +74,7 @@ public record ManagedObjects(KeyService keys) {
      */
     public <T> List<T> lookUp(String term, Function<ManagedObject, T> view, Predicate<T> isWanted) {
         SearchPage first =
-                token().found(term, () -> token().ask(new KeyRequest.LookUp(token().scope(), KeyWords.utf8(term))));
+                token().found(term, () -> token().ask(new KeyRequest.LookUp(token().scope(), KeyWording.utf8(term))));
         List<T> known = from(term, first)
                 .map(view)
                 .filter(isWanted)
@@ -103,7 +103,7 @@ public record ManagedObjects(KeyService keys) {
     }
 
     private SearchPage page(String term, ObjectHandle after) {
-        return token().ask(new KeyRequest.Search(token().scope(), KeyWords.utf8(term), after));
+        return token().ask(new KeyRequest.Search(token().scope(), KeyWording.utf8(term), after));
     }
 
     private Stream<ManagedObject> from(String term, SearchPage first) {
@@ -152,7 +152,7 @@ public record ManagedObjects(KeyService keys) {
             Attributes.Builder part = settings.attributes().toBuilder()
                     .put(settings.objectClass())
                     .put(AttributeType.TOKEN, true)
-                    .put(AttributeType.LABEL, KeyWords.utf8(label));
+                    .put(AttributeType.LABEL, KeyWording.utf8(label));
             token().policy().ownerOfNewObjects(keys.slot()).ifPresent(it -> part.put(AttributeType.VENDOR_OWNER, it));
             if (settings.objectClass().holdsKeyMaterial()) {
                 properties = properties.withExposure(exposure(part.build()));
@@ -274,7 +274,7 @@ public record ManagedObjects(KeyService keys) {
                 .validity()
                 .checkOutsideUse(operation, keys.time().millis());
         if (rule.isPresent()) {
-            throw refusal(rule.get(), KeyWords.word(operation));
+            throw refusal(rule.get(), KeyWording.word(operation));
         }
     }
 
@@ -282,7 +282,7 @@ public record ManagedObjects(KeyService keys) {
     public void requireInput(ManagedObject object) {
         requireInPeriod(object, Operation.DERIVE);
         if (object.objectClass() == ObjectClass.DATA && !object.permits(Operation.DERIVE)) {
-            throw refusal(KeyRule.OPERATION_NOT_PERMITTED, KeyWords.word(Operation.DERIVE));
+            throw refusal(KeyRule.OPERATION_NOT_PERMITTED, KeyWording.word(Operation.DERIVE));
         }
     }
 
@@ -396,7 +396,7 @@ public record ManagedObjects(KeyService keys) {
         String label = old.object().label();
         if (NameRules.isValid(label) && keys.lookUp(KeySelector.name(label)).isEmpty()) {
             Attributes named = Attributes.builder()
-                    .put(AttributeType.LABEL, KeyWords.utf8(label))
+                    .put(AttributeType.LABEL, KeyWording.utf8(label))
                     .build();
             token().inSession(session -> new HsmRequest.SetAttributes(session, next.handle(), Template.of(named)));
         }

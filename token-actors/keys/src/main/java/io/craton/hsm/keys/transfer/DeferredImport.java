@@ -19,12 +19,12 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.StableIdentity;
-import io.craton.hsm.keys.KeyEstablishment;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.NewObjects;
-import io.craton.hsm.keys.TokenObject;
-import io.craton.hsm.keys.WrappedImport;
 import io.craton.hsm.keys.exchange.SessionKeys;
+import io.craton.hsm.keys.lifecycle.WrappedImport;
+import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.TokenObject;
+import io.craton.hsm.keys.use.KeyEstablishment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -157,7 +157,7 @@ public record DeferredImport(KeyService keys, String name) {
                             spec.type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY,
                             StableIdentity.inherited(own, present.main().attributes()))
                     .with(List.of(new KeyEdit.ImportOnly(true)));
-            new WrappedImport(keys.configuration(), wrappingKey::handle)
+            new WrappedImport(keys.namedKeys(), wrappingKey::handle)
                     .importKey(new KeyEstablishment.NewKey(name, spec, properties), Duration.ZERO, wrapped);
         });
         placeholder().ifPresent(it -> keys.destroy(it, true));

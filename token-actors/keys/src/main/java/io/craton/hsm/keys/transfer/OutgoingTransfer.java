@@ -13,7 +13,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.TokenObject;
 import java.util.List;
 
 /**

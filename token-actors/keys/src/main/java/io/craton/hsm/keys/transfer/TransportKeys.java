@@ -19,9 +19,9 @@ import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.NewObjects;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.TokenObject;
 import java.util.List;
 import java.util.Optional;
 
@@ -114,7 +114,7 @@ public record TransportKeys(KeyService keys) {
     Optional<TokenObject> find(String label, Attributes only) {
         Attributes wanted = OWN.toBuilder()
                 .putAll(only)
-                .put(AttributeType.LABEL, KeyWords.utf8(label))
+                .put(AttributeType.LABEL, KeyWording.utf8(label))
                 .build();
         return keys.token().search(wanted).stream().findFirst();
     }

@@ -7,8 +7,8 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.TokenObject;
-import io.craton.hsm.keys.WrappedImport;
+import io.craton.hsm.keys.lifecycle.WrappedImport;
+import io.craton.hsm.keys.token.TokenObject;
 
 /** The transport key for which applications wrap the keys that they import. Methods block, and throw a {@link Refusal}. */
 public record WrappingKey(KeyService keys) {
@@ -19,7 +19,7 @@ public record WrappingKey(KeyService keys) {
 
     /** Imports keys that are wrapped for this key. */
     public WrappedImport imports() {
-        return new WrappedImport(keys.configuration(), () -> find().handle());
+        return new WrappedImport(keys.namedKeys(), () -> find().handle());
     }
 
     /** The wrapping key's SubjectPublicKeyInfo. The first call generates it, and needs the right to create it. */

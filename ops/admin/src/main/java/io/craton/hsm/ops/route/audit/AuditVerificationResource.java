@@ -1,18 +1,18 @@
 package io.craton.hsm.ops.route.audit;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.audit.ClusterLogs;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.NoteKey;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.formats.log.BackgroundVerification;
 import io.craton.hsm.formats.query.LogQuestion;
 import io.craton.hsm.formats.query.NodeLogs;
-import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.api.Digested;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Verdict;
-import io.craton.hsm.audit.ClusterLogs;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import java.util.List;
@@ -89,7 +89,7 @@ public final class AuditVerificationResource {
             case NodeLogs.Reply.Answered(var status) ->
                 new NodeVerification(
                         node,
-                        KeyWords.word(status.state()),
+                        KeyWording.word(status.state()),
                         status.started() == null ? null : status.started().toString(),
                         status.words(),
                         status.findings());

@@ -13,7 +13,7 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.crypto.custody.DeviceCustodian;
 import io.craton.hsm.crypto.custody.DeviceCustodian.FoundKey;
-import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.api.token.DeviceApi;
 import io.craton.hsm.ops.api.token.DeviceApi.ExistingKey;
 import io.craton.hsm.ops.route.Route;
@@ -84,7 +84,10 @@ final class AdoptionResource {
                 new String(found.label().toByteArray(), StandardCharsets.UTF_8),
                 found.id().toHex(),
                 KeySpec.describe(key),
-                KeyPurpose.USAGES.stream().filter(key::flag).map(KeyWords::word).toList(),
+                KeyPurpose.USAGES.stream()
+                        .filter(key::flag)
+                        .map(KeyWording::word)
+                        .toList(),
                 found.obstacle().orElse(""));
     }
 
@@ -111,7 +114,7 @@ final class AdoptionResource {
         return new KeyRoutes.Plan<>(token -> "Adopt" + words + token, key, () -> {
             List<ObjectHandle> parts = call.keys().adopt(name, label, id, found.attributes(), kept);
             return new DeviceApi.Adopted(
-                    KeyWords.handle(parts.getFirst()),
+                    KeyWording.handle(parts.getFirst()),
                     "Adopted" + words + "token " + Wording.quote(call.keys().tokenLabel())
                             + ". The key in the device is unchanged.");
         });

@@ -11,7 +11,7 @@ import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyScan;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.api.inventory.InventoryApi.KeyMatch;
 import io.craton.hsm.ops.api.inventory.InventoryApi.KeyMatches;
 import io.craton.hsm.ops.route.ApiCall;
@@ -89,7 +89,7 @@ record ClusterKeySearch(NodeAccess node, int maxPages) {
                     .map(Searched::token)
                     .toList();
             if (!names.isEmpty()) {
-                gaps.add(gap.sentence.formatted(KeyWords.list(names)));
+                gaps.add(gap.sentence.formatted(KeyWording.list(names)));
             }
         }
         if (all.size() > MAX_MATCHES) {
@@ -121,7 +121,7 @@ record ClusterKeySearch(NodeAccess node, int maxPages) {
                     .map(it -> new KeyMatch(
                             slot,
                             last.token(),
-                            KeyWords.handle(it.handle()),
+                            KeyWording.handle(it.handle()),
                             it.label(),
                             new KeyDescription(it).algorithm()))
                     .toList();

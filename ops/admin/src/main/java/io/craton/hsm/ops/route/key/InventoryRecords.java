@@ -13,8 +13,8 @@ import io.craton.hsm.formats.inventory.InventoryRule;
 import io.craton.hsm.formats.inventory.KeyStrength;
 import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryCheck;
 import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
 import java.time.Duration;
@@ -63,10 +63,10 @@ final class InventoryRecords {
                         .filter(_ -> !summary.main().is(ObjectClass.PUBLIC_KEY))
                         .map(DeviceBinding::name)
                         .orElse(null),
-                KeyWords.handle(summary.handle()),
+                KeyWording.handle(summary.handle()),
                 ObjectName.of(attributes).label(),
                 kind(summary),
-                attributes.keyType().map(KeyWords::word).orElse(null),
+                attributes.keyType().map(KeyWording::word).orElse(null),
                 attributes.keyType().map(_ -> KeySpec.describe(attributes)).orElse(""),
                 strength.map(KeyStrength::sizeBits).filter(bits -> bits > 0).orElse(null),
                 strength.map(KeyStrength::securityBits).orElse(null),
@@ -99,7 +99,7 @@ final class InventoryRecords {
                 .map(it -> it == ObjectClass.PRIVATE_KEY
                                 && key.first(ObjectClass.PUBLIC_KEY).isPresent()
                         ? "key-pair"
-                        : KeyWords.word(it))
+                        : KeyWording.word(it))
                 .orElse("locked");
     }
 

@@ -4,8 +4,8 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.x509.AlternativeNames;
-import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.certificate.CertificateSigner;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.api.key.Certificates;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.route.Route;
@@ -59,7 +59,7 @@ final class KeyCertificateResource {
                 key.selected(),
                 () -> {
                     CertificateSigner.Stored stored = signer.selfSign(Duration.ofDays(days), isAuthority);
-                    return new Certificates.SelfSigned(stored.pem(), KeyWords.handle(stored.handle()));
+                    return new Certificates.SelfSigned(stored.pem(), KeyWording.handle(stored.handle()));
                 });
     }
 

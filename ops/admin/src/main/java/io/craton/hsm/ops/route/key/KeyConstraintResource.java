@@ -2,7 +2,7 @@ package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.api.key.ConstraintRemoval;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
@@ -46,11 +46,11 @@ final class KeyConstraintResource {
         Key key = call.key();
         String name = call.keys().inWords(key);
         String meaning = kind.of(key)
-                .orElseThrow(
-                        () -> Refusal.conflict(KeyWords.capitalized(name) + " has no constraint " + kind.word() + "."));
+                .orElseThrow(() ->
+                        Refusal.conflict(KeyWording.capitalized(name) + " has no constraint " + kind.word() + "."));
         return new KeyRoutes.Plan<>(
-                token -> "Remove the constraint " + kind.word() + " from " + KeyWords.of(key.selectedVersion()) + " in "
-                        + token + " (" + meaning + ")",
+                token -> "Remove the constraint " + kind.word() + " from " + KeyWording.of(key.selectedVersion())
+                        + " in " + token + " (" + meaning + ")",
                 List.of(key.selectedVersion().handle(), meaning),
                 () -> remove(call, key, kind, name));
     }
@@ -60,7 +60,8 @@ final class KeyConstraintResource {
                 call.api(), later -> kind.of(routes.withoutLogin(later).key()).isEmpty());
         Key after = call.keys().edit(key, List.of(kind.removal()));
         if (kind.of(after).isPresent()) {
-            throw Refusal.conflict(KeyWords.capitalized(name) + " is a copy. Remove the constraint from its original.");
+            throw Refusal.conflict(
+                    KeyWording.capitalized(name) + " is a copy. Remove the constraint from its original.");
         }
         return new KeyChanged("Removed the constraint " + kind.word() + " from " + name
                 + ". An application with the right lifecycle can set it again.");

@@ -16,11 +16,11 @@ import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyScan;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.OpenSshKey;
-import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.managed.ManagedObject;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.CertificateEntry;
 import io.craton.hsm.ops.api.key.KeyApi;
@@ -122,7 +122,7 @@ final class KeyDetailResource {
     private static CertificateEntry certificate(TokenObject object, ParsedCertificate parsed, TokenObject key) {
         X509Certificate certificate = parsed.x509();
         return new CertificateEntry(
-                KeyWords.handle(object.handle()),
+                KeyWording.handle(object.handle()),
                 object.label(),
                 parsed.subject(),
                 certificate.getIssuerX500Principal().toString(),
@@ -168,7 +168,7 @@ final class KeyDetailResource {
                 + (names.isEmpty()
                         ? Wording.quote(Wording.operator(String.valueOf(key.lastUsedBy()))) + " ("
                                 + minute(key.lastUsedAt()) + ")"
-                        : KeyWords.list(names))
+                        : KeyWording.list(names))
                 + ".";
     }
 

@@ -7,7 +7,6 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.exchange.ImportOptions;
 import io.craton.hsm.keys.exchange.KeyFileExport;
 import io.craton.hsm.keys.exchange.KeyFileImport;
@@ -15,6 +14,7 @@ import io.craton.hsm.keys.exchange.KeyFileReading;
 import io.craton.hsm.keys.exchange.VersionImport;
 import io.craton.hsm.keys.file.KeyFile;
 import io.craton.hsm.keys.file.KeyFileFormat;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyFiles;
@@ -128,7 +128,7 @@ final class KeyFileResource {
         return new Planned(() -> summary(call, file, plan), () -> preview(plan), () -> {
             KeyFileImport.Result result = plan.run();
             return new KeyFiles.Imported(
-                    result.created().stream().map(KeyWords::handle).toList(), entries(plan.items()), result.words());
+                    result.created().stream().map(KeyWording::handle).toList(), entries(plan.items()), result.words());
         });
     }
 
@@ -205,14 +205,14 @@ final class KeyFileResource {
     private static List<KeyFiles.ImportedEntry> entries(List<KeyFileImport.Item> items) {
         return items.stream()
                 .map(it -> new KeyFiles.ImportedEntry(
-                        KeyWords.word(it.objectClass()), it.algorithm(), it.label(), it.isPresent()))
+                        KeyWording.word(it.objectClass()), it.algorithm(), it.label(), it.isPresent()))
                 .toList();
     }
 
     private static KeyRoutes.Plan<KeyFiles.Exported> export(KeyCall<KeyFiles.Export> call) {
         KeyFiles.Export request = call.request();
         KeyFileFormat format = Stream.of(KeyFileFormat.values())
-                .filter(it -> KeyWords.word(it).equals(request.format()))
+                .filter(it -> KeyWording.word(it).equals(request.format()))
                 .findFirst()
                 .orElseThrow(
                         () -> Refusal.malformed("The format must be pem, pkcs8, pkcs12 or jks, or raw for a secret."));

@@ -7,8 +7,8 @@ import io.craton.hsm.core.limit.Limit;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.limit.LimitedOperation;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
@@ -44,7 +44,7 @@ final class KeyLimitResource {
         KeyLimits limits = status.limits();
         boolean isStateful = limits.oneTimeKeys() > 0;
         return new KeyLimitView(
-                KeyWords.handle(key.handle()),
+                KeyWording.handle(key.handle()),
                 LocalDate.ofEpochDay(status.day()).toString(),
                 limits.limits().stream().map(limit -> entry(limit, status)).toList(),
                 Stream.of(LimitedOperation.values())
@@ -87,7 +87,7 @@ final class KeyLimitResource {
                 () -> {
                     call.keys().limits().apply(part, change);
                     return new KeyChanged("The usage limits of " + name + " are now: " + after + "."
-                            + KeyWords.otherActiveVersions(key));
+                            + KeyWording.otherActiveVersions(key));
                 });
     }
 

@@ -9,8 +9,8 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.TagNotation;
 import io.craton.hsm.keys.KeyScan;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.key.AvailabilityView;
 import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyList;
@@ -127,7 +127,7 @@ final class KeyListing {
             throw Refusal.malformed("The label must not be empty.");
         }
         oneOf("kind", request.kind(), KeyEntry.KINDS.stream());
-        oneOf("key type", request.keyType(), Stream.of(KeyType.values()).map(KeyWords::word));
+        oneOf("key type", request.keyType(), Stream.of(KeyType.values()).map(KeyWording::word));
         oneOf("usage", request.usage(), KeyPurpose.usageWords().stream());
         oneOf("state", request.state(), AvailabilityView.WORDS.stream());
         // This refuses a malformed filter even if the token has no keys.

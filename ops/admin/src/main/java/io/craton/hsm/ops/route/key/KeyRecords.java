@@ -16,8 +16,8 @@ import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.key.AvailabilityView;
 import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyStateView;
@@ -40,13 +40,13 @@ final class KeyRecords {
         Optional<UserAndTime> created = version.totals().created();
         Optional<UseCount> used = version.totals().used();
         return new KeyEntry(
-                KeyWords.handle(version.handle()),
+                KeyWording.handle(version.handle()),
                 facts.kind(),
                 key.name(),
                 version.number(),
                 version.label(),
                 version.id().toHex(),
-                facts.type().map(KeyWords::word).orElse(null),
+                facts.type().map(KeyWording::word).orElse(null),
                 facts.algorithm(),
                 facts.usages(),
                 facts.extractable().orElse(null),
@@ -104,11 +104,11 @@ final class KeyRecords {
 
     private static ObjectView view(TokenObject object, @Nullable List<ObjectView.Attribute> all) {
         return new ObjectView(
-                KeyWords.handle(object.handle()),
-                object.attributes().objectClass().map(KeyWords::word).orElse(null),
+                KeyWording.handle(object.handle()),
+                object.attributes().objectClass().map(KeyWording::word).orElse(null),
                 object.label(),
                 object.id().map(Octets::toHex).orElse(null),
-                object.attributes().keyType().map(KeyWords::word).orElse(null),
+                object.attributes().keyType().map(KeyWording::word).orElse(null),
                 object.bits().orElse(null),
                 object.isPrivate(),
                 object.isSensitive(),
@@ -118,7 +118,7 @@ final class KeyRecords {
     }
 
     static String partsInWords(List<TokenObject> objects) {
-        return KeyWords.list(objects.stream().map(TokenObject::inWords).toList());
+        return KeyWording.list(objects.stream().map(TokenObject::inWords).toList());
     }
 
     static KeyStateView state(
@@ -130,7 +130,7 @@ final class KeyRecords {
         Optional<StateChange> last = status.record().last();
         Optional<StateChange> end = status.record().scheduledEnd();
         return new KeyStateView(
-                KeyWords.handle(key),
+                KeyWording.handle(key),
                 status.stateAt(nowMillis).word(),
                 availability,
                 last.map(it -> it.to().word()).orElse(null),

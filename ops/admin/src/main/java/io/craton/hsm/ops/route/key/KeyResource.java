@@ -16,8 +16,8 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.TagNotation;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.ops.api.key.Deletion;
@@ -86,9 +86,9 @@ final class KeyResource {
                                     KeyCall.isSet(request.bound()) ? properties.bound() : properties)
                             .selectedVersion();
                     return new Generated(
-                            KeyWords.handle(made.handle()),
+                            KeyWording.handle(made.handle()),
                             made.first(ObjectClass.PUBLIC_KEY)
-                                    .map(it -> KeyWords.handle(it.handle()))
+                                    .map(it -> KeyWording.handle(it.handle()))
                                     .orElse(null),
                             made.id().toHex(),
                             "Generated " + key + " in token " + token + ", with ID "
@@ -107,7 +107,7 @@ final class KeyResource {
             throw renamedFrom(keys, name)
                     .map(it -> new Refusal(
                                     ProblemKind.NAME_TAKEN,
-                                    KeyWords.capitalized(keys.inWords(it)) + " keeps the name " + Wording.quote(name)
+                                    KeyWording.capitalized(keys.inWords(it)) + " keeps the name " + Wording.quote(name)
                                             + " as its AWS key ID.")
                             .because(KeyRefusal.NAME_TAKEN))
                     .orElse(refusal);
@@ -143,7 +143,7 @@ final class KeyResource {
         String size = family.name().equalsIgnoreCase(request.type()) ? given.remove(family.option()) : null;
         if (!given.isEmpty()) {
             throw Refusal.malformed("The type " + request.type() + " takes no "
-                    + KeyWords.word(given.keySet().iterator().next()) + "."
+                    + KeyWording.word(given.keySet().iterator().next()) + "."
                     + (family.option() == KeySpec.Option.CURVE && !given.containsKey(KeySpec.Option.CURVE)
                             ? " Its curve sets the size (--curve)."
                             : ""));
@@ -184,7 +184,7 @@ final class KeyResource {
         }
         List<KeyEdit> edits = List.of(new KeyEdit.SetTags(set, isReplaced), new KeyEdit.RemoveTags(removed));
         Key key = call.key();
-        String name = KeyWords.of(key.current());
+        String name = KeyWording.of(key.current());
         String token = Wording.quote(call.keys().tokenLabel());
         String change = isReplaced
                 ? "to " + inWords(set)
@@ -196,7 +196,7 @@ final class KeyResource {
         return new Plan<>(
                 it -> "Change the tags of " + name + " in " + it + " " + change,
                 key.selected(),
-                () -> new KeyChanged(KeyWords.capitalized(name) + " in token " + token + " now has "
+                () -> new KeyChanged(KeyWording.capitalized(name) + " in token " + token + " now has "
                         + inWords(call.keys().edit(key, edits).tags()) + "."));
     }
 
@@ -215,7 +215,7 @@ final class KeyResource {
         List<ObjectHandle> parts = isAll ? key.handles() : key.selectedVersion().handles();
         String versions = isAll ? " with " + Wording.count(key.versions().size(), "version") : "";
         String objects = isAll
-                ? KeyWords.of(key.current()) + versions
+                ? KeyWording.of(key.current()) + versions
                 : KeyRecords.partsInWords(key.selectedVersion().parts().stream()
                         .map(TokenObject::of)
                         .toList());
@@ -232,25 +232,25 @@ final class KeyResource {
         int destroyed = key.selectedVersion().number();
         List<String> others = key.versions().reversed().stream()
                 .filter(it -> it.number() != destroyed)
-                .map(it -> KeyWords.of(it) + " (" + it.state().word() + ")")
+                .map(it -> KeyWording.of(it) + " (" + it.state().word() + ")")
                 .toList();
         return others.isEmpty()
                 ? ""
                 : " This was only version " + destroyed + ". The token still has "
                         + Wording.count(others.size(), "other version")
                         + (others.size() > MAX_NAMED ? ", including " : ": ")
-                        + KeyWords.list(others.stream().limit(MAX_NAMED).toList())
+                        + KeyWording.list(others.stream().limit(MAX_NAMED).toList())
                         + ". To destroy all of them, name one and add --all-versions.";
     }
 
     private static Plan<KeyChanged> scheduleDeletion(KeyCall<Deletion.Schedule> call) {
         Duration delay = Periods.parse("waiting period", call.request().after(), MIN_DELAY, MAX_DELAY);
         Key key = call.key();
-        String name = KeyWords.capitalized(call.keys().inWords(key));
+        String name = KeyWording.capitalized(call.keys().inWords(key));
         return Plan.of(
                 key,
                 "Destroy, after " + PeriodText.of(delay.toMillis()) + ", all versions of "
-                        + KeyWords.of(key.selectedVersion()),
+                        + KeyWording.of(key.selectedVersion()),
                 () -> new KeyChanged(name + " will be destroyed with all its versions"
                         + call.keys()
                                 .scheduleDeletion(key, delay)
@@ -262,8 +262,8 @@ final class KeyResource {
 
     private static Plan<KeyChanged> cancelDeletion(KeyCall<Nothing> call) {
         Key key = call.key();
-        String name = KeyWords.capitalized(call.keys().inWords(key));
-        return Plan.of(key, "Cancel the deletion of " + KeyWords.of(key.selectedVersion()), () -> {
+        String name = KeyWording.capitalized(call.keys().inWords(key));
+        return Plan.of(key, "Cancel the deletion of " + KeyWording.of(key.selectedVersion()), () -> {
             call.keys().cancelDeletion(key);
             return new KeyChanged(name
                     + (key.deletion().isPresent()

@@ -9,8 +9,8 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
-import io.craton.hsm.keys.KeyStateChanges;
-import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.lifecycle.KeyStateChanges;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.AvailabilityView;
@@ -53,7 +53,7 @@ final class KeyStateResource {
         return route(
                 endpoint,
                 (call, key) -> call.summary(token -> (disables ? "Disable" : "Enable") + " all versions of "
-                                + KeyWords.of(key.selectedVersion()) + " in " + token + ", because "
+                                + KeyWording.of(key.selectedVersion()) + " in " + token + ", because "
                                 + Wording.quote(call.request().reason()))
                         .basedOn(key.id() + "@"
                                 + (disables
@@ -80,8 +80,8 @@ final class KeyStateResource {
         String obstacles = disables ? "" : obstacles(call, List.of(changed));
         return new StateChanged(
                 changed.state().word(),
-                KeyWords.handle(key.current().handle()),
-                KeyWords.capitalized(call.keys().inWords(key))
+                KeyWording.handle(key.current().handle()),
+                KeyWording.capitalized(call.keys().inWords(key))
                         + (obstacles.isEmpty()
                                 ? " is " + changed.selectedVersion().state().word()
                                 : " was enabled")
@@ -98,7 +98,7 @@ final class KeyStateResource {
         KeyStatus status = call.keys().states().status(key);
         Optional<Key> found = call.keys().lookUp(new KeySelector.WithHandle(key));
         String name = found.map(call.keys()::inWords)
-                .orElseGet(() -> "the destroyed key with handle " + KeyWords.handle(key) + " in token "
+                .orElseGet(() -> "the destroyed key with handle " + KeyWording.handle(key) + " in token "
                         + Wording.quote(call.keys().tokenLabel()));
         return KeyRecords.state(
                 key,
@@ -140,8 +140,8 @@ final class KeyStateResource {
                 .map(it -> it.selected() + "@"
                         + (to == KeyState.ACTIVE ? it.selectedVersion().changedMillis() : 0))
                 .toList();
-        return call.summary(token ->
-                        verb + all + KeyWords.of(key.selectedVersion()) + " in " + token + how + ", because " + reason)
+        return call.summary(token -> verb + all + KeyWording.of(key.selectedVersion()) + " in " + token + how
+                        + ", because " + reason)
                 .basedOn(basis)
                 .decidedByBasis();
     }
@@ -172,7 +172,7 @@ final class KeyStateResource {
     }
 
     private StateChanged change(KeyCall<StateRequest> call, Key key, KeyState to) {
-        String name = KeyWords.capitalized(call.keys().inWords(key));
+        String name = KeyWording.capitalized(call.keys().inWords(key));
         List<Key> covered = covered(call, key, to);
         UnknownOutcome.checkBy(call.api(), later -> {
             KeyStateChanges states = routes.withoutLogin(later).keys().states();
@@ -190,7 +190,7 @@ final class KeyStateResource {
         String obstacles = to == KeyState.ACTIVE ? obstacles(call, covered) : "";
         return new StateChanged(
                 to.word(),
-                changed.stream().map(KeyWords::handle).collect(Collectors.joining(",")),
+                changed.stream().map(KeyWording::handle).collect(Collectors.joining(",")),
                 name + (obstacles.isEmpty() ? " is " + to.word() : " was activated") + " on all nodes"
                         + scope(call, key, covered, to) + obstacles
                         + (key.selectedVersion().state() == KeyState.DISABLED
@@ -230,9 +230,9 @@ final class KeyStateResource {
             List<String> numbers = covered.stream()
                     .map(it -> Integer.toString(it.selectedVersion().number()))
                     .toList();
-            return (numbers.size() == 1 ? ", in version " : ", in versions ") + KeyWords.list(numbers) + ".";
+            return (numbers.size() == 1 ? ", in version " : ", in versions ") + KeyWording.list(numbers) + ".";
         }
-        String others = to == KeyState.ACTIVE ? "" : KeyWords.otherActiveVersions(key);
+        String others = to == KeyState.ACTIVE ? "" : KeyWording.otherActiveVersions(key);
         return "." + (others.isEmpty() ? "" : others + " To include them, repeat this with --all-versions.");
     }
 }

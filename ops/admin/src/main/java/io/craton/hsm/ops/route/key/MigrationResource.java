@@ -7,9 +7,9 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.object.ObjectText;
-import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.exchange.BatchImport;
 import io.craton.hsm.keys.exchange.Migration;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Migrations;
@@ -75,8 +75,8 @@ final class MigrationResource {
             }
             return new Migrations.Results(batch.run(objects, isDryRun).stream()
                     .map(it -> new Migrations.MigratedObject(
-                            KeyWords.word(it.fate()),
-                            it.object().map(KeyWords::handle).orElse(null),
+                            KeyWording.word(it.fate()),
+                            it.object().map(KeyWording::handle).orElse(null),
                             it.note(),
                             it.check()))
                     .toList());

@@ -7,8 +7,8 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.key.Deletion;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
@@ -65,7 +65,7 @@ final class ObjectResource {
                         .map(TokenObject::of)
                         .map(KeyRecords::brief)
                         .toList(),
-                page.isLast() ? null : Cursor.of(KeyWords.handle(page.reached())));
+                page.isLast() ? null : Cursor.of(KeyWording.handle(page.reached())));
     }
 
     /** Reads all objects first, so that a mistake in the request destroys none. A whole version goes in one change. */

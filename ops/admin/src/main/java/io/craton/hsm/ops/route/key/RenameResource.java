@@ -7,7 +7,7 @@ import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.VersionLabels;
-import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
 import io.craton.hsm.ops.api.key.RenameRequest;
@@ -62,7 +62,8 @@ final class RenameResource {
                         .map(it -> " Its AWS key ID and ARN stay the same.")
                         .orElse(" Programs and AWS ARNs must use the new name.");
         return new Plan<>(
-                token -> "Rename " + KeyWords.of(key.current()) + " in " + token + " to " + Wording.quote(name) + loss,
+                token ->
+                        "Rename " + KeyWording.of(key.current()) + " in " + token + " to " + Wording.quote(name) + loss,
                 key.id(),
                 () -> {
                     call.keys().rename(key, name);

@@ -8,10 +8,10 @@ import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.keys.KeyDescription;
-import io.craton.hsm.keys.KeyRotation;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.lifecycle.KeyRotation;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.ops.api.key.KeyApi;
@@ -68,10 +68,10 @@ final class RotationResource {
     private static VersionList.VersionEntry entry(KeyService keys, Key.Version version) {
         return new VersionList.VersionEntry(
                 version.number(),
-                KeyWords.handle(version.handle()),
+                KeyWording.handle(version.handle()),
                 version.label(),
                 version.id().toHex(),
-                KeyWords.word(version.stage()),
+                KeyWording.word(version.stage()),
                 version.state().word(),
                 KeyRecords.availability(keys, version),
                 !version.certificates().isEmpty(),
@@ -99,8 +99,8 @@ final class RotationResource {
                 : List.of();
         return applications.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Warning: applications use " + KeyWords.of(current) + " ("
-                        + KeyWords.list(applications)
+                : Optional.of("Warning: applications use " + KeyWording.of(current) + " ("
+                        + KeyWording.list(applications)
                         + "). After a rotation, a PKCS#11 program that finds the key by its"
                         + " label alone gets the new version, and cannot decrypt, unwrap or derive its existing data."
                         + " It must also give the ID of the old version, or use the label "
@@ -170,7 +170,7 @@ final class RotationResource {
                     return result(
                             call,
                             after,
-                            KeyWords.capitalized(versions) + " is current again" + loss + "."
+                            KeyWording.capitalized(versions) + " is current again" + loss + "."
                                     + after.version(newer.number())
                                             .map(RotationResource::fate)
                                             .orElse("") + " It can still verify, decrypt and unwrap.");
@@ -208,7 +208,7 @@ final class RotationResource {
 
     private static Plan<Rotations.Result> unschedule(KeyCall<Nothing> call) {
         Key key = call.key();
-        String done = KeyWords.capitalized(call.keys().inWords(key)) + " has no rotation schedule now.";
+        String done = KeyWording.capitalized(call.keys().inWords(key)) + " has no rotation schedule now.";
         return Plan.of(
                 key,
                 "Remove the rotation schedule of " + name(key),
@@ -279,7 +279,7 @@ final class RotationResource {
                     .map(
                             it -> Refusal.of(
                                     KeyRefusal.WRONG_STATE.fault(),
-                                    KeyWords.capitalized(KeyWords.of(it)) + " is "
+                                    KeyWording.capitalized(KeyWording.of(it)) + " is "
                                             + it.state().word()
                                             + ", which prevents the rotation. To activate it, use 'craton-admin key activate'."))
                     .orElse(refusal);
@@ -304,9 +304,9 @@ final class RotationResource {
         Key.Version newest = after.versions().getLast();
         return new Rotations.Result(
                 call.keys().slot().value(),
-                KeyWords.handle(newest.handle()),
+                KeyWording.handle(newest.handle()),
                 newest.number(),
-                KeyWords.word(newest.stage()),
+                KeyWording.word(newest.stage()),
                 words);
     }
 }

@@ -5,8 +5,8 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.VersionedSecrets;
+import io.craton.hsm.keys.secret.VersionedSecrets;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.api.key.KeyFiles;
 import java.util.Arrays;
 import java.util.Base64;
@@ -28,7 +28,7 @@ final class SecretPlans {
         String selector = call.request().key();
         if (selector != null) {
             Key secret = call.keys().find(KeySelector.parse(selector));
-            String name = KeyWords.of(VersionedSecrets.requireSecret(secret.selectedVersion()));
+            String name = KeyWording.of(VersionedSecrets.requireSecret(secret.selectedVersion()));
             return planned(
                     call,
                     "a new version of " + name,
@@ -54,7 +54,7 @@ final class SecretPlans {
                 () -> {
                     Key.Version stored = change.get().current();
                     return new KeyFiles.Imported(
-                            List.of(KeyWords.handle(stored.handle())),
+                            List.of(KeyWording.handle(stored.handle())),
                             List.of(new KeyFiles.ImportedEntry("data", "", stored.label(), false)),
                             "Stored " + inWords(stored) + token);
                 });
@@ -79,6 +79,6 @@ final class SecretPlans {
     }
 
     private static String inWords(Key.Version version) {
-        return "version " + version.number() + " of " + KeyWords.of(version);
+        return "version " + version.number() + " of " + KeyWording.of(version);
     }
 }

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.key;
 
+import io.craton.hsm.audit.ClusterLogs;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.ObjectClass;
@@ -7,13 +8,12 @@ import io.craton.hsm.formats.log.Search;
 import io.craton.hsm.formats.query.LogQuestion;
 import io.craton.hsm.formats.record.AuditRecord;
 import io.craton.hsm.formats.statement.StatementFormat;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.keys.attest.KeyStatements;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Statements;
-import io.craton.hsm.audit.ClusterLogs;
 import io.craton.hsm.ops.route.Route;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -67,7 +67,7 @@ final class StatementResource {
                 key.is(ObjectClass.PRIVATE_KEY) ? "GenerateKeyPair" : "GenerateKey",
                 AuditEntry.SUCCESS,
                 slot.value(),
-                KeyWords.handle(key.handle()),
+                KeyWording.handle(key.handle()),
                 Search.Names.ANY);
         List<CompletableFuture<List<String>>> answers = logs.nodes().stream()
                 .map(node -> logs.ask(node, new LogQuestion.Records(search, Long.MAX_VALUE, 1))

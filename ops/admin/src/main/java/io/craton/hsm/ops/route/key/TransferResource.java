@@ -5,9 +5,9 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.formats.statement.TransferFile;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.certificate.CertificateText;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.keys.transfer.IncomingTransfer;
 import io.craton.hsm.keys.transfer.OutgoingTransfer;
 import io.craton.hsm.keys.transfer.TransportKeys;
@@ -40,7 +40,7 @@ final class TransferResource {
 
     private static Transfers.TransportKey entry(TokenObject key) {
         return new Transfers.TransportKey(
-                KeyWords.handle(key.handle()),
+                KeyWording.handle(key.handle()),
                 key.label(),
                 TransportKeys.fingerprint(key.publicKey()),
                 key.publicKeyPem().orElse(""));
@@ -113,7 +113,7 @@ final class TransferResource {
             IncomingTransfer.Stored stored =
                     transfer.store(call.keys(), Objects.requireNonNullElse(request.extractable(), true));
             return new Transfers.Imported(
-                    KeyWords.handle(stored.key()),
+                    KeyWording.handle(stored.key()),
                     stored.wasPresent()
                             ? "The token already has " + transfer.inWords() + ". Its attributes were not changed."
                             : "Imported " + transfer.inWords() + ".");

@@ -12,7 +12,7 @@ import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLimits;
-import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.api.inventory.InventoryApi;
 import io.craton.hsm.ops.api.inventory.InventoryApi.UsageRequest;
 import io.craton.hsm.ops.api.inventory.UsageView;
@@ -86,7 +86,7 @@ public final class UsageResource {
                     keys.add(new UsageView.BusyKey(
                             slot,
                             usage.token(),
-                            KeyWords.handle(key.key()),
+                            KeyWording.handle(key.key()),
                             key.label().orElse(null),
                             key.uses(),
                             KeyRecords.time(key.last()),

@@ -4,7 +4,7 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.crypto.custody.DeviceCheck;
-import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.api.token.DeviceApi;
 import io.craton.hsm.ops.devices.DeviceService;
 import io.craton.hsm.ops.route.ApiCall;
@@ -57,7 +57,7 @@ public final class DeviceResource {
                     instance.node(),
                     results.stream().noneMatch(it -> it.verdict() == DeviceCheck.Verdict.FAILS),
                     results.stream()
-                            .map(it -> new DeviceApi.DeviceTest(it.name(), KeyWords.word(it.verdict()), it.detail()))
+                            .map(it -> new DeviceApi.DeviceTest(it.name(), KeyWording.word(it.verdict()), it.detail()))
                             .toList());
         } finally {
             checks.release();

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.audit.AuditedHsm;
+import io.craton.hsm.audit.KeyUses;
+import io.craton.hsm.audit.MemoryTrail;
+import io.craton.hsm.audit.RecordNames;
+import io.craton.hsm.audit.Recorder;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.catalog.HandleIndex;
@@ -38,13 +43,8 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.RotationScheduler;
-import io.craton.hsm.audit.AuditedHsm;
-import io.craton.hsm.audit.KeyUses;
-import io.craton.hsm.audit.MemoryTrail;
-import io.craton.hsm.audit.RecordNames;
-import io.craton.hsm.audit.Recorder;
+import io.craton.hsm.keys.lifecycle.RotationScheduler;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -420,9 +420,9 @@ class RotationTest {
                         session, Mechanism.HSS_KEY_PAIR_GEN, Template.of(common), Template.of(scheme))))
                 .privateKey();
 
-        ObjectHandle second = handle(rotate(KeyWords.handle(first), Map.of()));
+        ObjectHandle second = handle(rotate(KeyWording.handle(first), Map.of()));
 
-        assertThat(KeyLimits.of(attributes(KeyWords.handle(second))).oneTimeKeys())
+        assertThat(KeyLimits.of(attributes(KeyWording.handle(second))).oneTimeKeys())
                 .isEqualTo(32);
         OperationSpec use = new OperationSpec(Mechanism.HSS, MechanismParameters.None.NONE, second);
         assertThat(keys.ask(session -> new HsmRequest.Sign(session, use, Input.of(new byte[8])))
@@ -598,7 +598,7 @@ class RotationTest {
         ObjectHandle copy = value(
                 keys.ask(session -> new HsmRequest.CopyObject(session, handle(key), Template.of(Attributes.NONE))));
 
-        assertThat(StableIdentity.uidOf(attributes(KeyWords.handle(copy))))
+        assertThat(StableIdentity.uidOf(attributes(KeyWording.handle(copy))))
                 .isNotEqualTo(StableIdentity.uidOf(attributes(key)));
         assertThat(keys.ask(session -> new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, Template.of(claim)))
                         .isDone())
@@ -613,7 +613,7 @@ class RotationTest {
         ObjectHandle copy =
                 value(keys.ask(session -> new HsmRequest.CopyObject(session, handle(original), Template.of(label))));
 
-        rotate(KeyWords.handle(copy), Map.of("overlap", "0"));
+        rotate(KeyWording.handle(copy), Map.of("overlap", "0"));
 
         assertThat(mac(original)).isEqualTo(Outcome.refused(KeyRule.KEY_DEACTIVATED));
     }
@@ -695,7 +695,7 @@ class RotationTest {
                 .put(AttributeType.LABEL, text(label))
                 .put(AttributeType.VALUE_LEN, 32)
                 .build();
-        return KeyWords.handle(value(keys.ask(
+        return KeyWording.handle(value(keys.ask(
                 session -> new HsmRequest.GenerateKey(session, Mechanism.GENERIC_SECRET_KEY_GEN, Template.of(key)))));
     }
 

@@ -5,7 +5,7 @@ import static io.craton.hsm.ops.route.KeyFixture.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.keys.VersionedSecrets;
+import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.route.RequestText;
@@ -54,7 +54,7 @@ public record ApprovedRequest(
 
         /** For example "SO PIN" for {@code soPin}. */
         public String label() {
-            return KeyWords.capitalized(Stream.of(name.split("(?=[A-Z])", -1))
+            return KeyWording.capitalized(Stream.of(name.split("(?=[A-Z])", -1))
                     .map(word -> word.matches("(?i)so|pin|pem|jwks")
                             ? word.toUpperCase(Locale.ROOT)
                             : word.toLowerCase(Locale.ROOT))

@@ -13,9 +13,9 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.keys.FaultText;
-import io.craton.hsm.keys.KeyConfiguration;
-import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.keys.transfer.DeferredImport;
+import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.VaultCall;
@@ -69,8 +69,8 @@ final class TransitCiphers {
             throw Refusal.malformed("The type of a new key must be aes128-gcm96, aes256-gcm96 or chacha20-poly1305.");
         }
         KeyProperties properties = type.properties().withDerivation(derivation(call, item));
-        KeyConfiguration configuration = call.keys().configuration();
-        if (!configuration.allowsUpsert()) {
+        NamedKeys named = call.keys().namedKeys();
+        if (!named.allowsUpsert()) {
             throw Refusal.of(
                     Fault.OBJECT_HANDLE_INVALID,
                     missing.getMessage()
@@ -80,7 +80,7 @@ final class TransitCiphers {
             throw Refusal.conflict("The key is pending import.");
         }
         try {
-            configuration.generate(call.name(), type.spec(), properties, Duration.ZERO);
+            named.generate(call.name(), type.spec(), properties, Duration.ZERO);
         } catch (Refusal refusal) {
             if (refusal.kind() == ProblemKind.NOT_ALLOWED) {
                 throw Refusal.of(

@@ -3,7 +3,7 @@ package io.craton.hsm.kms.vault.transit;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
-import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;

@@ -9,12 +9,12 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
-import io.craton.hsm.keys.KeyConfiguration;
-import io.craton.hsm.keys.KeyEstablishment;
-import io.craton.hsm.keys.PublishedKey;
-import io.craton.hsm.keys.WrappedImport;
 import io.craton.hsm.keys.exchange.ReadableKey;
+import io.craton.hsm.keys.lifecycle.NamedKeys;
+import io.craton.hsm.keys.lifecycle.WrappedImport;
 import io.craton.hsm.keys.transfer.WrappingKey;
+import io.craton.hsm.keys.use.KeyEstablishment;
+import io.craton.hsm.keys.use.PublishedKey;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.Routes;
@@ -65,7 +65,7 @@ final class TransitExchange {
         call.parameters().refuse("version", "The new version follows the latest one.");
         WrappedImport.Wrapped wrapped = wrapped(call.parameters());
         Key key = TransitKeys.find(call);
-        KeyConfiguration.requireImported(key);
+        NamedKeys.requireImported(key);
         new WrappingKey(call.keys()).imports().addVersion(key, wrapped);
         return Reply.noContent();
     }

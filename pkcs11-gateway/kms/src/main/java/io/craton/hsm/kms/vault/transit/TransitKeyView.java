@@ -8,8 +8,8 @@ import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.usage.UserAndTime;
-import io.craton.hsm.keys.KeyConfiguration;
-import io.craton.hsm.keys.PublishedKey;
+import io.craton.hsm.keys.lifecycle.NamedKeys;
+import io.craton.hsm.keys.use.PublishedKey;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.VaultCall;
 import java.time.Instant;
@@ -36,7 +36,7 @@ final class TransitKeyView {
                 .put("deletion_allowed", !settings.isDeletionProtected())
                 .put("exportable", isExportable(key))
                 .put("allow_plaintext_backup", settings.allowsPlaintextBackup())
-                .put("auto_rotate_period", KeyConfiguration.periodOf(key).toSeconds())
+                .put("auto_rotate_period", NamedKeys.periodOf(key).toSeconds())
                 .put("imported_key", !main.isGenerated())
                 .put("supports_encryption", encrypts)
                 .put("supports_decryption", main.decrypts())

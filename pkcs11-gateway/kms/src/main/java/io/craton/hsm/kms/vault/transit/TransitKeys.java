@@ -7,9 +7,9 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.object.KeyDerivation;
-import io.craton.hsm.keys.KeyConfiguration;
-import io.craton.hsm.keys.KeyEstablishment.NewKey;
+import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.keys.transfer.WrappingKey;
+import io.craton.hsm.keys.use.KeyEstablishment.NewKey;
 import io.craton.hsm.kms.ListedNames;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
@@ -52,7 +52,7 @@ public final class TransitKeys {
     /** The same refusal for a missing and a hidden key. */
     static Key find(VaultCall call) {
         return call.keys()
-                .configuration()
+                .namedKeys()
                 .lookUp(call.name())
                 .orElseThrow(() -> new Refusal(
                         ProblemKind.NOT_FOUND,
@@ -78,7 +78,7 @@ public final class TransitKeys {
         return TransitKeyView.of(
                 call,
                 call.keys()
-                        .configuration()
+                        .namedKeys()
                         .generate(key.name(), key.spec(), key.properties(), period(call, Duration.ZERO)));
     }
 
@@ -167,29 +167,29 @@ public final class TransitKeys {
         if (allowsBackup(request, TransitKeyView.isExportable(key))) {
             edits.add(new KeyEdit.PlaintextBackup(true));
         }
-        Duration period = period(call, KeyConfiguration.periodOf(key));
-        return TransitKeyView.of(call, call.keys().configuration().change(key, List.copyOf(edits), period));
+        Duration period = period(call, NamedKeys.periodOf(key));
+        return TransitKeyView.of(call, call.keys().namedKeys().change(key, List.copyOf(edits), period));
     }
 
     private static Reply rotate(VaultCall call) {
         refuseUnsupported(call.parameters());
-        return TransitKeyView.of(call, call.keys().configuration().rotate(find(call)));
+        return TransitKeyView.of(call, call.keys().namedKeys().rotate(find(call)));
     }
 
     private static Reply trim(VaultCall call) {
         int oldest = call.parameters().number("min_available_version", 0);
-        return TransitKeyView.of(call, call.keys().configuration().trim(find(call), oldest));
+        return TransitKeyView.of(call, call.keys().namedKeys().trim(find(call), oldest));
     }
 
     private static Reply upserts(VaultCall call) {
-        return Reply.of(Reply.object()
-                .put("disable_upsert", !call.keys().configuration().allowsUpsert()));
+        return Reply.of(
+                Reply.object().put("disable_upsert", !call.keys().namedKeys().allowsUpsert()));
     }
 
     private static Reply configureUpserts(VaultCall call) {
         call.parameters()
                 .flag("disable_upsert")
-                .ifPresent(it -> call.keys().configuration().allowUpsert(!it));
+                .ifPresent(it -> call.keys().namedKeys().allowUpsert(!it));
         return upserts(call);
     }
 }

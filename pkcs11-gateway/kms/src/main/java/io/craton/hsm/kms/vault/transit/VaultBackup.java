@@ -8,8 +8,8 @@ import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.secret.SecretStore;
-import io.craton.hsm.keys.KeyHistoryImport;
-import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.keys.lifecycle.KeyHistoryImport;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
@@ -102,7 +102,7 @@ final class VaultBackup {
                 versions.add(version(entry(first + i), call.keys().secretMemory()));
             }
             new KeyHistoryImport(name, type.spec(), properties.with(settings), period)
-                    .run(call.keys().configuration(), first, versions);
+                    .run(call.keys().namedKeys(), first, versions);
         } finally {
             versions.forEach(SuppliedKey::close);
         }

@@ -7,8 +7,8 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
-import io.craton.hsm.keys.KeyConfiguration;
 import io.craton.hsm.keys.exchange.ReadableKey;
+import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.vault.Reply;
@@ -93,7 +93,7 @@ record VaultBackupWriter(VaultCall call, Key key, TransitKeyType type) {
                 .put("archive_min_version", oldest == 1 ? 0 : oldest)
                 .put("min_decryption_version", Math.max(oldest, settings.minDecryptionVersion()))
                 .put("min_encryption_version", minEncryption == 0 ? 0 : Math.max(oldest, minEncryption))
-                .put("auto_rotate_period", KeyConfiguration.periodOf(key).toNanos())
+                .put("auto_rotate_period", NamedKeys.periodOf(key).toNanos())
                 .put("Imported", settings.isImportOnly());
     }
 

@@ -11,7 +11,7 @@ import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.object.KeyTags;
-import io.craton.hsm.keys.VersionedSecrets;
+import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.vault.VaultClient;
 import io.craton.hsm.kms.vault.VaultClient.Answer;

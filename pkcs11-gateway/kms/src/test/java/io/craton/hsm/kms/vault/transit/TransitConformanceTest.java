@@ -9,7 +9,7 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.vault.VaultClient;
 import io.craton.hsm.kms.vault.VaultClient.Answer;

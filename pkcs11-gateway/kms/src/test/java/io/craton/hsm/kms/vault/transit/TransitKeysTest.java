@@ -16,7 +16,7 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.rules.KeyRule;
-import io.craton.hsm.keys.TokenAccess;
+import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.vault.VaultClient;
 import io.craton.hsm.kms.vault.VaultClient.Answer;

@@ -1,0 +1,54 @@
+package io.craton.hsm.keys.lifecycle;
+
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyCreation;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.TokenAccess;
+import io.craton.hsm.keys.token.TokenKeyAccess;
+import java.util.List;
+import java.util.function.Function;
+
+/** Generates or imports the first version of a key. The token refuses a name or ID that another key has. */
+public record KeyCreator(TokenKeyAccess access) {
+
+    public Key generate(String name, KeySpec spec, KeyProperties properties) {
+        NameRules.check(name);
+        TokenAccess token = access.token();
+        Function<ObjectClass, Template> part = it -> Template.of(spec.template(name, properties, it));
+        ObjectHandle key = spec.type().isSecret()
+                ? token.create(
+                        name,
+                        properties.creation(),
+                        session -> new HsmRequest.GenerateKey(
+                                session, spec.mechanism(), part.apply(ObjectClass.SECRET_KEY)))
+                : token.create(
+                                name,
+                                properties.creation(),
+                                session -> new HsmRequest.GenerateKeyPair(
+                                        session,
+                                        spec.mechanism(),
+                                        part.apply(ObjectClass.PUBLIC_KEY),
+                                        part.apply(ObjectClass.PRIVATE_KEY)))
+                        .privateKey();
+        return access.find(key);
+    }
+
+    /** @param version the number of its first version */
+    public Key importKey(String name, SuppliedKey material, KeyProperties properties, int version) {
+        NameRules.check(name);
+        TokenAccess token = access.token();
+        List<Template> parts = material.parts(token, it -> properties.attributes(name, it, material.type()));
+        List<ObjectHandle> created = token.create(
+                name,
+                new KeyCreation(version, properties.edits()),
+                session -> new HsmRequest.CreateObjects(session, new NewObjects(token).copies(parts)));
+        return access.find(created.getFirst());
+    }
+}

@@ -1,0 +1,119 @@
+package io.craton.hsm.keys.lifecycle;
+
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.limit.Limit;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitLedger;
+import io.craton.hsm.core.limit.LimitStatus;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.keys.token.TokenAccess;
+import io.craton.hsm.keys.token.TokenObject;
+import java.util.Optional;
+
+/** Reads and changes the usage limits of keys. The two keys of a pair each have their own. */
+public final class KeyLimitChanges {
+
+    private final TokenAccess token;
+
+    public KeyLimitChanges(TokenAccess token) {
+        this.token = token;
+    }
+
+    /** The exact counts. Nodes return the uses that they have reserved, which briefly slows down the key. */
+    public LimitStatus status(TokenObject key) {
+        if (!key.isKey() || key.handle().isSessionObject()) {
+            throw refused("Only keys that are stored in a token can have usage limits.");
+        }
+        return token.ask(new KeyRequest.ReadLimits(token.scope(), key.handle()));
+    }
+
+    /** As {@link #status}, for a part with limits. One that was just destroyed must not fail a list. */
+    public LimitStatus exactCounts(Key.Part part) {
+        try {
+            return status(TokenObject.of(part));
+        } catch (Refusal refusal) {
+            if (refusal.is(Fault.OBJECT_HANDLE_INVALID)) {
+                return part.limits().orElseThrow();
+            }
+            throw refusal;
+        }
+    }
+
+    /** Returns the present limits, or throws the refusal that {@link #apply} would throw. */
+    public LimitStatus check(TokenObject key, LimitChange change) {
+        LimitStatus status = status(key);
+        LimitedOperation operation = change.operation();
+        if (change instanceof LimitChange.RemoveLimits) {
+            if (change.applyTo(status.limits()).equals(status.limits())) {
+                throw refused("The key has no such limit.");
+            }
+            return status;
+        }
+        if (!operation.isGroup() && !key.is(ObjectClass.SECRET_KEY) && !key.is(operation.halfOfPair())) {
+            throw refused("The other key of the pair is used to " + operation.label() + ". Select it by its handle.");
+        }
+        boolean computesHmacs = (operation == LimitedOperation.SIGN || operation == LimitedOperation.VERIFY)
+                && key.attributes().flag(AttributeType.DECRYPT)
+                && key.attributes().keyType().filter(KeyType::hasHmacKey).isPresent();
+        // A limit that an application has set must stay changeable, or a restore would block it for ever.
+        if (!operation.isPermittedBy(key.attributes())
+                && !computesHmacs
+                && !status.limits().restrict(operation)) {
+            throw refused("The key cannot " + operation.label() + ", so this limit would have no effect.");
+        }
+        Optional<String> problem = change.problem(status);
+        if (problem.isPresent()) {
+            throw refused(problem.get());
+        }
+        return status;
+    }
+
+    /** Returns when the change applies on every node. */
+    public void apply(TokenObject key, LimitChange change) {
+        check(key, change);
+        try {
+            token.ask(new KeyRequest.Change(token.scope(), key.handle(), new KeyChange.SetLimits(change)));
+        } catch (Refusal refusal) {
+            if (refusal.is(Fault.ARGUMENTS_BAD)) {
+                throw refused("The key was used in the meantime, and counts never decrease. Give a higher count.");
+            }
+            throw refusal.is(Fault.DEVICE_MEMORY)
+                    ? refused("At most " + LimitLedger.MAX_KEYS + " keys of a token can have usage limits.")
+                    : refusal;
+        }
+    }
+
+    /** Counts uses that the caller makes outside the token. Refused with KEY_EXHAUSTED if fewer are left. */
+    public void allocate(TokenObject key, LimitedOperation operation, long units) {
+        // This also makes the nodes return the uses that they have reserved.
+        LimitStatus status = status(key);
+        for (Limit limit : status.limits().on(operation)) {
+            if (units < 0 || units > status.left(limit)) {
+                throw Refusal.of(
+                        Fault.KEY_EXHAUSTED, "The usage limit of the key has " + status.left(limit) + " units left.");
+            }
+        }
+        token.ask(new KeyRequest.Change(token.scope(), key.handle(), new KeyChange.AllocateUses(operation, units)));
+    }
+
+    /**
+     * Whether the HSS and XMSS keys of the token may sign.
+     *
+     * @param change turns it on or off first
+     */
+    public boolean statefulSigning(Optional<Boolean> change) {
+        return token.ask(new KeyRequest.StatefulSigning(token.scope().slot(), change));
+    }
+
+    private static Refusal refused(String detail) {
+        return new Refusal(ProblemKind.REFUSED, detail);
+    }
+}

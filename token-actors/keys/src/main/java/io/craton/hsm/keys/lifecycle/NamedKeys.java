@@ -1,0 +1,271 @@
+package io.craton.hsm.keys.lifecycle;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.KeyCondition;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyEdits;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.usage.UserAndTime;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.TokenAccess;
+import io.craton.hsm.keys.token.TokenKeyAccess;
+import io.craton.hsm.keys.token.TokenRefusals;
+import io.craton.hsm.keys.use.PublishedKey;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/**
+ * The life of a key that applications manage by its name: previous versions stay active until a minimum version of its
+ * {@link KeyConstraints} passes them.
+ *
+ * <p>A method can make several changes. If its outcome is unknown, calling it again completes them. Methods block, and
+ * throw a {@link Refusal}. Not thread-safe.
+ */
+public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
+    private static final Attributes NO_UPSERT = Attributes.builder()
+            .put(ObjectClass.DATA)
+            .put(AttributeType.TOKEN, true)
+            .put(AttributeType.PRIVATE, true)
+            .put(AttributeType.LABEL, KeyWording.utf8(NameRules.NO_UPSERT))
+            .build();
+
+    private static final Duration MAX_PERIOD = Duration.ofMillis(RotationSchedule.MAX_MILLIS);
+
+    /** The interval of the key's schedule; zero if it has none. */
+    public static Duration periodOf(Key key) {
+        return Duration.ofMillis(
+                key.schedule().map(RotationSchedule::everyMillis).orElse(0L));
+    }
+
+    /** How long a replaced version stays active: as long as possible, unless an operator has scheduled less. */
+    static Duration overlapOf(Key key) {
+        return key.schedule().map(it -> Duration.ofMillis(it.overlapMillis())).orElse(MAX_PERIOD);
+    }
+
+    /** The whole key with this name. Secrets, certificates and the labels of single versions do not count. */
+    public Optional<Key> lookUp(String name) {
+        return keys.lookUp(KeySelector.name(name))
+                .filter(key -> key.main().isKey() && key.name().equals(name));
+    }
+
+    /**
+     * Generates a key unless the caller has one with this name, which is then returned whatever its type.
+     *
+     * @param period of its schedule; zero for none
+     */
+    public Key generate(String name, KeySpec spec, KeyProperties properties, Duration period) {
+        try {
+            return create(name, spec, properties, period, () -> new KeyCreator(keys).generate(name, spec, properties));
+        } catch (Refusal refusal) {
+            Key key = (refusal.kind() == ProblemKind.NAME_TAKEN ? lookUp(name) : Optional.<Key>empty())
+                    .orElseThrow(() -> refusal);
+            if (key.deletion().isPresent()) {
+                throw TokenAccess.refusal(KeyRefusal.DELETED);
+            }
+            // An earlier attempt may have ended before it set the schedule.
+            return key.schedule().isEmpty()
+                            && key.current().number() == 1
+                            && !key.constraints().isImportOnly()
+                    ? schedule(key, period)
+                    : key;
+        }
+    }
+
+    /**
+     * A UUID for a new key, for protocols in which the server names keys. If the caller may create keys only under
+     * prefixes of labels, it follows the first of them.
+     */
+    public String randomName() {
+        ByteBuffer random = ByteBuffer.wrap(NewObjects.randomId().toByteArray());
+        // The version and the variant of RFC 9562, section 5.4.
+        UUID id = new UUID((random.getLong() & ~0xF000L) | 0x4000, (random.getLong() >>> 2) | Long.MIN_VALUE);
+        List<String> prefixes = keys.token().policy().grants().stream()
+                .filter(grant -> grant.covers(keys.token().scope().slot())
+                        && grant.rights().contains(Right.CREATE))
+                .flatMap(grant -> labelPrefix(grant).stream())
+                .toList();
+        return (prefixes.isEmpty() || prefixes.contains("") ? "" : prefixes.getFirst()) + id;
+    }
+
+    /** Empty if the grant is for a single label. */
+    private static Optional<String> labelPrefix(Grant grant) {
+        for (KeyCondition it : grant.keys()) {
+            if (it.type() == AttributeType.LABEL && it.value() instanceof AttributeValue.Bytes(Octets label)) {
+                return Optional.of(new String(label.toByteArray(), StandardCharsets.UTF_8))
+                        .filter(_ -> it.isPrefix());
+            }
+        }
+        return Optional.of("");
+    }
+
+    /** Creates a key with a schedule, or nothing if the caller may not schedule it. */
+    Key create(String name, KeySpec spec, KeyProperties properties, Duration period, Supplier<Key> creation) {
+        NameRules.check(name);
+        checkPeriod(period, KeyEdits.applied(properties.edits(), KeyConstraints.NONE));
+        if (!period.isZero()) {
+            requireLifecycle(name, spec, "rotate a key on a schedule");
+        }
+        return schedule(creation.get(), period);
+    }
+
+    /**
+     * Whether a protocol may create a key that an operation names by mistake or for the first time. It may not if the
+     * caller's grants hide the token's setting.
+     */
+    public boolean allowsUpsert() {
+        return keys.token().policy().selects(keys.token().scope().slot(), NO_UPSERT)
+                && keys.lookUp(KeySelector.name(NameRules.NO_UPSERT)).isEmpty();
+    }
+
+    /** Applies to all applications of the token, and needs the rights to create and destroy {@link NameRules#NO_UPSERT}. */
+    public void allowUpsert(boolean isAllowed) {
+        if (!keys.token().permits(Right.CREATE, NO_UPSERT) || !keys.token().permits(Right.DESTROY, NO_UPSERT)) {
+            throw TokenRefusals.notGranted(
+                    Fault.ACTION_PROHIBITED, "change the object " + NameRules.NO_UPSERT, "create,destroy");
+        }
+        Optional<Key> marker = keys.lookUp(KeySelector.name(NameRules.NO_UPSERT));
+        if (isAllowed) {
+            marker.ifPresent(it -> keys.destroy(it, true));
+        } else if (marker.isEmpty()) {
+            new NewObjects(keys.token()).createKey(NameRules.NO_UPSERT, List.of(Template.of(NO_UPSERT)));
+        }
+    }
+
+    /** The token checks the right again. This check only keeps a key from being created in part. */
+    public void requireLifecycle(String name, KeySpec spec, String purpose) {
+        ObjectClass main = spec.type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY;
+        Attributes key = spec.template(name, KeyProperties.DEFAULT, main).toBuilder()
+                .put(main)
+                .put(spec.type())
+                .build();
+        if (!keys.token().permits(Right.LIFECYCLE, key)) {
+            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, purpose, Right.LIFECYCLE.text());
+        }
+    }
+
+    /** The token checks this again. This check only keeps a request with two changes from being done in part. */
+    static void checkPeriod(Duration period, KeyConstraints constraints) {
+        if (!period.isZero()
+                && (period.compareTo(RotationSchedule.MIN_INTERVAL) < 0 || period.compareTo(MAX_PERIOD) > 0)) {
+            throw Refusal.malformed("The rotation period must be between one hour and ten years, or 0 for none.");
+        }
+        if (!period.isZero() && constraints.isImportOnly()) {
+            throw TokenAccess.refusal(KeyRefusal.IMPORT_ONLY);
+        }
+    }
+
+    /**
+     * Edits a key, and then changes its schedule.
+     *
+     * @param period zero for no schedule
+     */
+    public Key change(Key key, List<KeyEdit> edits, Duration period) {
+        if (period.equals(periodOf(key))) {
+            return keys.edit(key, edits);
+        }
+        checkPeriod(period, key.constraints());
+        return schedule(keys.edit(key, edits), period);
+    }
+
+    /** The first rotation is due one period after the current version was created. */
+    Key schedule(Key key, Duration period) {
+        if (period.equals(periodOf(key))) {
+            return key;
+        }
+        if (period.isZero()) {
+            return rotation.unschedule(key);
+        }
+        long now = keys.time().millis();
+        long age = now
+                - key.current().totals().created().map(UserAndTime::atMillis).orElse(now);
+        return rotation.schedule(
+                key.selecting(key.current()),
+                period,
+                Duration.ofMillis(Math.clamp(period.toMillis() - age, 0, period.toMillis())),
+                overlapOf(key),
+                key.schedule().filter(RotationSchedule::isStaged).isPresent());
+    }
+
+    /** Generates the next version, and makes it current. */
+    public Key rotate(Key key) {
+        return rotate(key, List.of());
+    }
+
+    /** @param edits of the new version */
+    public Key rotate(Key key, List<KeyEdit> edits) {
+        return rotation.rotate(key.selecting(key.current()), overlapOf(key), Staging.REFUSE, edits);
+    }
+
+    /**
+     * As {@link #rotate}, with a value that the caller gives and closes. Two versions with one public key would share
+     * their changes of state, so repeating the import of a key pair adds none.
+     */
+    public Key addVersion(Key key, SuppliedKey material, List<KeyEdit> edits) {
+        requireImported(key);
+        Attributes checked =
+                material.check(keys.token(), it -> KeyProperties.DEFAULT.attributes(key.name(), it, material.type()));
+        Octets publicKey = checked.bytes(AttributeType.PUBLIC_KEY_INFO).orElse(Octets.EMPTY);
+        Optional<PublishedKey> same = PublishedKey.ofVersions(keys.token(), key).reversed().stream()
+                .filter(it -> it.info().equals(publicKey))
+                .findFirst();
+        if (same.isEmpty()) {
+            return rotation.addVersion(key.selecting(key.current()), material, overlapOf(key), Staging.REFUSE, edits);
+        }
+        if (same.get().version() != key.versions().getLast().number()) {
+            throw Refusal.conflict(
+                    "The key already has this value, as version " + same.get().version() + ".");
+        }
+        new NewObjects(keys.token()).requireUsable(key.versions().getLast(), checked);
+        return keys.editVersion(key.selecting(key.versions().getLast()), edits);
+    }
+
+    /** The users of a generated key rely on nobody knowing its value, so only an operator may add a known one. */
+    public static void requireImported(Key key) {
+        if (key.main().isGenerated()) {
+            throw Refusal.conflict("The latest version of the key was generated, so it takes no imported versions.");
+        }
+    }
+
+    /** Destroys the versions before {@code oldest}, which must all be below both minimum versions. */
+    public Key trim(Key key, int oldest) {
+        if (key.constraints().minEncryptionVersion() == 0
+                || oldest > key.constraints().minDecryptionVersion()) {
+            throw Refusal.conflict("Set the minimum encryption and decryption versions to " + oldest
+                    + " or more before you destroy the older versions.");
+        }
+        if (oldest < key.versions().getFirst().number()
+                || oldest > key.current().number()) {
+            throw Refusal.malformed("The oldest version to keep must be between "
+                    + key.versions().getFirst().number() + " and "
+                    + key.current().number() + ".");
+        }
+        key.versions().stream()
+                .filter(version -> version.number() < oldest)
+                .forEach(version -> keys.destroy(key.selecting(version), false));
+        return keys.find(key.current().handle());
+    }
+}

@@ -1,0 +1,128 @@
+package io.craton.hsm.keys.lifecycle;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.Successor;
+import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.mechanism.Hash;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.keys.use.KeyEstablishment;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The import of keys that their owner has wrapped for this token ("bring your own key"). The
+ * token unwraps them, so they are never readable. Methods block, and throw a {@link Refusal}.
+ *
+ * @param wrappingKey finds the private key that unwraps
+ */
+public record WrappedImport(NamedKeys named, Supplier<ObjectHandle> wrappingKey) {
+    private static final int AES_BITS = 256;
+
+    /** They get one message, which says nothing about the content of a wrapped key. */
+    private static final Set<Fault> BAD_INPUT = Set.of(
+            Fault.WRAPPED_KEY_INVALID,
+            Fault.WRAPPED_KEY_LEN_RANGE,
+            Fault.KEY_SIZE_RANGE,
+            Fault.ATTRIBUTE_VALUE_INVALID,
+            Fault.TEMPLATE_INCONSISTENT);
+
+    /**
+     * @param hash of RSA-OAEP
+     * @param value for CKM_RSA_AES_KEY_WRAP, an AES-256 key under RSA-OAEP, followed by the secret key or PKCS#8 under
+     *     AES-KWP; for CKM_RSA_PKCS_OAEP, the secret key under RSA-OAEP
+     */
+    public record Wrapped(Mechanism mechanism, Hash hash, Octets value) {
+        public Wrapped(Hash hash, Octets value) {
+            this(Mechanism.RSA_AES_KEY_WRAP, hash, value);
+        }
+
+        public OperationSpec use(ObjectHandle wrappingKey) {
+            if (value.length() > KeyEstablishment.MAX_INPUT_BYTES) {
+                throw Refusal.malformed("The wrapped key is too long.");
+            }
+            MechanismParameters.Oaep oaep = new MechanismParameters.Oaep(hash, hash, Octets.EMPTY);
+            return new OperationSpec(
+                    mechanism,
+                    mechanism == Mechanism.RSA_PKCS_OAEP ? oaep : new MechanismParameters.RsaAes(AES_BITS, oaep),
+                    wrappingKey);
+        }
+    }
+
+    /**
+     * @param period of the rotation schedule; zero for none
+     * @throws Refusal NAME_TAKEN if another key has the name
+     */
+    public Key importKey(KeyEstablishment.NewKey key, Duration period, Wrapped wrapped) {
+        // An HMAC key may have any length.
+        String kind =
+                key.spec().type() == KeyType.GENERIC_SECRET ? "" : key.spec().toString();
+        return named.create(key.name(), key.spec(), key.properties(), period, () -> {
+            OperationSpec use = wrapped.use(wrappingKey.get());
+            List<ObjectHandle> created = explained(
+                    kind,
+                    () -> named.keys()
+                            .token()
+                            .create(
+                                    key.name(),
+                                    key.properties().creation(),
+                                    session -> key.unwrapped(session, use, wrapped.value(), kind)));
+            return named.keys().find(created.getFirst());
+        });
+    }
+
+    /** Adds the version after the current one, unless that has the same public key. */
+    public Key addVersion(Key key, Wrapped wrapped) {
+        Key.Version seen = key.current();
+        if (!seen.main().attributes().flag(AttributeType.SENSITIVE)) {
+            throw Refusal.conflict("The key is exportable, so a wrapped version of it would be readable. Rotate it.");
+        }
+        Successor like = named.rotation().successor(seen);
+        String kind = KeySpec.describe(seen.main().attributes());
+        VersionTerms next = named.rotation().nextVersion(key.selecting(seen), NamedKeys.overlapOf(key), Staging.REFUSE);
+        OperationSpec use = wrapped.use(wrappingKey.get());
+        explained(
+                kind,
+                () -> named.keys()
+                        .token()
+                        .inSession(session -> new KeyRequest.Unwrap(
+                                session,
+                                use,
+                                wrapped.value(),
+                                SuppliedKey.withoutSize(like.key()),
+                                SuppliedKey.withoutSize(like.publicKey()),
+                                kind,
+                                Optional.of(new KeyRequest.Predecessor(seen.handle(), next)))));
+        return named.keys().find(seen.handle());
+    }
+
+    /** Gives all faults of the wrapped key one refusal, with WRAPPED_KEY_INVALID. */
+    public static <T> T explained(String kind, Supplier<T> unwrap) {
+        try {
+            return unwrap.get();
+        } catch (Refusal refusal) {
+            if (refusal.fault().filter(BAD_INPUT::contains).isEmpty()) {
+                throw refusal;
+            }
+            throw new Refusal(
+                    ProblemKind.MALFORMED_REQUEST,
+                    Fault.WRAPPED_KEY_INVALID,
+                    "The wrapped key is damaged, or was made with another wrapping key or hash"
+                            + (kind.isEmpty() ? "." : ", or is not of the type " + kind + "."));
+        }
+    }
+}

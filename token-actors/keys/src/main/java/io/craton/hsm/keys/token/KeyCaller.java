@@ -1,0 +1,38 @@
+package io.craton.hsm.keys.token;
+
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.KeyScope;
+import io.craton.hsm.core.hsm.TokenView;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.SearchPage;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * A principal's way into one token. The admin API uses a login for each request, and adapters for applications use
+ * {@link ResidentSessions}. Implementations are thread-safe.
+ */
+public interface KeyCaller {
+    /** The token, and the session if there is one. Without a session, only states and limits can be changed. */
+    KeyScope scope();
+
+    /** Runs one request with a new call, which carries the principal, the request number and the deadline. */
+    <T> T call(Function<Call, T> request);
+
+    /** Present if the caller knows that the token still has this label and device. */
+    default Optional<TokenView> knownToken() {
+        return Optional.empty();
+    }
+
+    /** The result of {@code lookUp}, or an earlier one that the token has not changed since. */
+    default Optional<Key> key(KeySelector selector, Supplier<Optional<Key>> lookUp) {
+        return lookUp.get();
+    }
+
+    /** As {@link #key}, for the first page of a search. An earlier result can lack objects that were created since. */
+    default SearchPage found(String term, Supplier<SearchPage> search) {
+        return search.get();
+    }
+}

@@ -1,0 +1,311 @@
+package io.craton.hsm.keys.token;
+
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Owner;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.audit.RequestTrace;
+import io.craton.hsm.core.device.DeviceBinding;
+import io.craton.hsm.core.device.DeviceHealth;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.AttributeAnswer;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.FoundObjects;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.KeyScope;
+import io.craton.hsm.core.hsm.Principal;
+import io.craton.hsm.core.hsm.TokenView;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyCreation;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.key.SearchPage;
+import io.craton.hsm.core.key.TokenPage;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.ModeRefusal;
+import io.craton.hsm.core.secret.SecretStore;
+import io.craton.hsm.core.usage.KeyUser;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the requests of the key service to one token, and throws their refusals. It is for the packages of this module;
+ * adapters use {@link KeyService}. Every method blocks at most until the caller's deadline. Not thread-safe.
+ */
+public final class TokenAccess {
+    /** A search names a value such as a public key, which only a few objects share. */
+    private static final int MAX_FOUND = 1_000;
+
+    /** Puts a refusal into words. Its reason is kept in any case. */
+    public interface Explanation {
+        Refusal of(Outcome.Refused<?> refused, Call call);
+    }
+
+    private final HsmService hsm;
+    private final KeyCaller caller;
+    private final Map<DeviceBinding, DeviceHealth> devices = new HashMap<>();
+    private @Nullable TokenView view;
+
+    public TokenAccess(HsmService hsm, KeyCaller caller) {
+        this.hsm = hsm;
+        this.caller = caller;
+    }
+
+    public KeyScope scope() {
+        return caller.scope();
+    }
+
+    public SecretStore secretMemory() {
+        return hsm.secrets();
+    }
+
+    public boolean isInApprovedMode() {
+        return hsm.isInApprovedMode();
+    }
+
+    /** Read once, so that a list is consistent and cheap. */
+    public DeviceHealth deviceHealth(DeviceBinding device) {
+        return devices.computeIfAbsent(device, hsm::deviceHealth);
+    }
+
+    /** Read once. */
+    public TokenView view() {
+        if (view == null) {
+            view = ask(new HsmRequest.GetToken(scope().slot()));
+        }
+        return view;
+    }
+
+    public <R> R ask(HsmRequest<R> request) {
+        return caller.call(call -> valueOf(
+                hsm.ask(call, request),
+                call,
+                (refused, _) -> (isOfApplication(call) ? TokenRefusals.of(request, refused) : Optional.<Refusal>empty())
+                        .orElseGet(() -> explained(refused, call))));
+    }
+
+    /** Whether the caller's grants have the right. The token checks every request itself. */
+    public boolean permits(Right right, Attributes object) {
+        return policy().permits(right, scope().slot(), object);
+    }
+
+    /** The caller, as the token records the creator of an object. */
+    public KeyUser user() {
+        return caller.call(call -> KeyUser.of(call.principal().caller()));
+    }
+
+    public AccessPolicy policy() {
+        return caller.call(call -> call.principal().policy());
+    }
+
+    /** From the caller's cache if it has one. */
+    Optional<Key> key(KeySelector selector, Supplier<Optional<Key>> lookUp) {
+        return noted(selector, caller.key(selector, lookUp));
+    }
+
+    /** Tells the audit log which key the request is about. */
+    Optional<Key> noted(KeySelector selector, Optional<Key> found) {
+        RequestTrace.noteToken(scope().slot());
+        String name = found.map(Key::name).orElseGet(() -> switch (selector) {
+            case KeySelector.Named it -> it.name();
+            case KeySelector.WithPermanentName it -> it.name();
+            case KeySelector _ -> selector.text();
+        });
+        if (!NameRules.isSetting(name)) {
+            RequestTrace.noteKey(name, found.isPresent());
+        }
+        return found;
+    }
+
+    /** See {@link KeyCaller#found}. */
+    public SearchPage found(String term, Supplier<SearchPage> search) {
+        return caller.found(term, search);
+    }
+
+    /** Sends a request that needs a session. */
+    public <R> R inSession(Function<SessionHandle, HsmRequest<R>> request) {
+        return ask(request.apply(session()));
+    }
+
+    /** The same for a caller that explains a refusal itself. */
+    public <R> R inSession(Function<SessionHandle, HsmRequest<R>> request, Explanation explanation) {
+        SessionHandle session = session();
+        return caller.call(call -> valueOf(hsm.ask(call, request.apply(session)), call, explanation));
+    }
+
+    /** Reads an attribute that is no key material, and has the audit log record that. */
+    public AttributeAnswer auditedValue(ObjectHandle object, AttributeType type) {
+        HsmRequest.GetAttributes request = new HsmRequest.GetAttributes(session(), object, List.of(type), true);
+        return caller.call(call -> valueOf(hsm.ask(call, request), call, this::explained))
+                .getFirst();
+    }
+
+    /** Sends a request that creates a key. The token refuses it if another key has the name or the ID. */
+    public <R> R create(String name, KeyCreation creation, Function<SessionHandle, HsmRequest.Creating<R>> request) {
+        return create(name, creation, request, this::explained);
+    }
+
+    /** The same for a caller that explains a refusal itself. */
+    public <R> R create(
+            String name,
+            KeyCreation creation,
+            Function<SessionHandle, HsmRequest.Creating<R>> request,
+            Explanation explanation) {
+        SessionHandle session = session();
+        try {
+            return caller.call(
+                    call -> valueOf(hsm.ask(call, request.apply(session).asKey(creation)), call, explanation));
+        } catch (Refusal refusal) {
+            if (refusal.reason().orElse(null) instanceof Owner owner) {
+                throw taken("with the name " + Wording.quote(name) + " or its ID", owner);
+            }
+            if (refusal.kind() != ProblemKind.NAME_TAKEN) {
+                throw refusal;
+            }
+            // The label of the token can take a call of its own, so it is added here.
+            Refusal taken = taken(refusal.is(KeyRefusal.ID_TAKEN) ? "with this ID" : "named " + Wording.quote(name));
+            throw refusal.reason().map(taken::because).orElse(taken);
+        }
+    }
+
+    /** @param what for example {@code named "web"} */
+    public Refusal taken(String what) {
+        return new Refusal(ProblemKind.NAME_TAKEN, "Token " + name() + " already has a key " + what + ".");
+    }
+
+    /** As {@link #taken(String)}, if the key belongs to an owner. */
+    public Refusal taken(String what, Owner owner) {
+        return new Refusal(
+                        ProblemKind.NAME_TAKEN,
+                        "Token " + name() + " already has a key " + what + ". It belongs to the owner "
+                                + Wording.quote(owner.text()) + ".")
+                .because(owner);
+    }
+
+    private static Refusal refusal(Owner owner) {
+        return new Refusal(
+                        ProblemKind.CONFLICT,
+                        owner.fault(),
+                        "The key or secret with this name belongs to the owner " + Wording.quote(owner.text())
+                                + ". Only applications with a grant for that owner can use it or add to it. Choose"
+                                + " another name, or rename it (docs/concepts/owners.md).")
+                .because(owner);
+    }
+
+    public String label() {
+        return caller.knownToken().orElseGet(this::view).label();
+    }
+
+    public Optional<DeviceBinding> device() {
+        return caller.knownToken().orElseGet(this::view).device();
+    }
+
+    /** The label of the token in quotation marks. */
+    public String name() {
+        return Wording.quote(label());
+    }
+
+    private SessionHandle session() {
+        return scope().session().orElseThrow(() -> Refusal.of(Fault.USER_NOT_LOGGED_IN));
+    }
+
+    private static <R> R valueOf(Outcome<R> outcome, Call call, Explanation explanation) {
+        return switch (outcome) {
+            case Outcome.Done<R>(R value) -> value;
+            case Outcome.Refused<R> refused -> {
+                Refusal refusal = refused.reason(ModeRefusal.class)
+                        .map(it -> Refusal.of(refused.fault(), it.text()))
+                        .orElseGet(() -> explanation.of(refused, call));
+                throw refusal.reason().or(refused::reason).map(refusal::because).orElse(refusal);
+            }
+        };
+    }
+
+    /** The refusal with the words for its reason. */
+    public Refusal explained(Outcome.Refused<?> refused, Call call) {
+        return (isOfApplication(call) ? TokenRefusals.of(refused) : Optional.<Refusal>empty())
+                .or(() -> refused.reason(KeyRefusal.class).map(TokenAccess::refusal))
+                .or(() -> refused.reason(Owner.class).map(TokenAccess::refusal))
+                .orElseGet(() -> Refusal.of(refused));
+    }
+
+    /** Operators have no grants, and the admin API has its own texts for faults. */
+    private static boolean isOfApplication(Call call) {
+        return call.principal() instanceof Principal.Application;
+    }
+
+    public static Refusal refusal(KeyRefusal reason) {
+        ProblemKind kind = switch (reason) {
+            case NO_SUCH_KEY -> ProblemKind.NOT_FOUND;
+            case AMBIGUOUS -> ProblemKind.AMBIGUOUS_NAME;
+            case NAME_TAKEN, ID_TAKEN -> ProblemKind.NAME_TAKEN;
+            case DISABLED, DISABLED_BY_OPERATOR -> ProblemKind.KEY_DISABLED;
+            case DELETED -> ProblemKind.KEY_DELETED;
+            case INVALID_MINIMUM, INVALID_PERIOD, TOO_MANY_TAGS -> ProblemKind.MALFORMED_REQUEST;
+            case NOT_GRANTED -> ProblemKind.NOT_ALLOWED;
+            case DEVICE_UNAVAILABLE -> ProblemKind.UNAVAILABLE;
+            default -> ProblemKind.CONFLICT;
+        };
+        return new Refusal(kind, reason.fault(), reason.text()).because(reason);
+    }
+
+    /**
+     * Reads one page after another, until the last one, until {@code wantsMore} declines, or until {@link #scanEndNanos}.
+     * Returns the page that was read last.
+     *
+     * @param wantsMore receives every page
+     */
+    public <P extends TokenPage> P scan(ObjectHandle after, Function<ObjectHandle, P> read, Predicate<P> wantsMore) {
+        long endNanos = scanEndNanos();
+        P page = read.apply(after);
+        while (wantsMore.test(page) && !page.isLast() && endNanos - System.nanoTime() > 0) {
+            page = read.apply(page.reached());
+        }
+        return page;
+    }
+
+    /** A scan that begins now gets half of the caller's time, so that it ends with an answer instead of a timeout. */
+    public long scanEndNanos() {
+        long now = System.nanoTime();
+        return now + (caller.call(Call::deadlineNanos) - now) / 2;
+    }
+
+    /** An object with all its public attributes. */
+    public TokenObject object(ObjectHandle handle) {
+        return new TokenObject(handle, inSession(session -> new HsmRequest.GetPublicAttributes(session, handle)));
+    }
+
+    /** The oldest token objects that have all these attributes. */
+    public List<ObjectHandle> find(Attributes wanted) {
+        Attributes stored = wanted.toBuilder().put(AttributeType.TOKEN, true).build();
+        List<ObjectHandle> found = new ArrayList<>();
+        FoundObjects page = FoundObjects.at(List.of(), false);
+        do {
+            ObjectHandle after = page.reached();
+            page = inSession(session -> new HsmRequest.FindObjects(session, Template.of(stored), after, MAX_FOUND));
+            found.addAll(page.handles());
+        } while (!page.isLast() && !page.handles().isEmpty() && found.size() < MAX_FOUND);
+        return found;
+    }
+
+    /** As {@link #find}, with the attributes of each object. */
+    public List<TokenObject> search(Attributes wanted) {
+        return find(wanted).stream().map(this::object).toList();
+    }
+}

@@ -1,0 +1,194 @@
+package io.craton.hsm.keys.token;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.FoundObjects;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyPage;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.ObjectPage;
+import io.craton.hsm.core.key.ObjectQuery;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.time.ClusterTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Finds and changes the keys of one token. The parts of the key service build on it. Adapters use the methods of the
+ * same names in {@code KeyService}, which describes them. Not thread-safe.
+ */
+public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
+
+    public static final int MAX_LISTED = 10_000;
+
+    public static final int KEYS_PER_READ = 250;
+
+    /** Bounds a list of keys with very long labels, IDs or public keys. */
+    private static final long MAX_LISTED_BYTES = 32L << 20;
+
+    /** The keys that the refusal of an ambiguous name lists. */
+    private static final int MAX_NAMED = 5;
+
+    public Key find(KeySelector selector) {
+        return lookUp(selector)
+                .orElseThrow(() -> Refusal.of(
+                        Fault.OBJECT_HANDLE_INVALID,
+                        "Token " + token.name() + " has no key " + KeyWording.selection(selector) + "."));
+    }
+
+    public Key find(ObjectHandle part) {
+        return find(new KeySelector.WithHandle(part));
+    }
+
+    public Optional<Key> lookUp(KeySelector selector) {
+        return token.noted(selector, askFor(selector, false));
+    }
+
+    /** Uses the caller's cache if it has one. See also {@link KeyRequest.Find}. */
+    public Optional<Key> lookUpForUse(KeySelector selector) {
+        return token.key(selector, () -> token.noted(selector, askFor(selector, true)));
+    }
+
+    private Optional<Key> askFor(KeySelector selector, boolean isForUse) {
+        try {
+            return Optional.of(token.ask(new KeyRequest.Find(token.scope(), selector, isForUse)));
+        } catch (Refusal refusal) {
+            if (refusal.kind() == ProblemKind.AMBIGUOUS_NAME) {
+                throw ambiguous(selector);
+            }
+            // The session and the slot can be missing too.
+            if (refusal.is(KeyRefusal.NO_SUCH_KEY.fault())) {
+                return Optional.empty();
+            }
+            throw refusal;
+        }
+    }
+
+    /** The refusal of a name or ID that several keys have, with the first of them. */
+    private Refusal ambiguous(KeySelector selector) {
+        Attributes.Builder wanted = switch (selector) {
+            case KeySelector.Named(String name) -> Attributes.builder().put(AttributeType.LABEL, KeyWording.utf8(name));
+            case KeySelector.WithId(Octets id) -> Attributes.builder().put(AttributeType.ID, id);
+            case KeySelector.WithUid(String uid) ->
+                Attributes.builder().put(AttributeType.VENDOR_KEY_UID, KeyWording.utf8(uid));
+            case KeySelector.WithPermanentName(String name) ->
+                Attributes.builder().put(AttributeType.VENDOR_PERMANENT_NAME, KeyWording.utf8(name));
+            case KeySelector.WithHandle _ -> throw new IllegalStateException("a handle names one key");
+        };
+        List<String> matches =
+                objects(new ObjectQuery(wanted.build(), "", FoundObjects.START, KEYS_PER_READ)).objects().stream()
+                        .flatMap(part -> lookUp(new KeySelector.WithHandle(part.handle())).stream())
+                        .map(Key::selectedVersion)
+                        .map(it -> KeyWording.handle(it.handle()) + " for "
+                                + TokenObject.of(it.main()).inWords())
+                        .distinct()
+                        .limit(MAX_NAMED)
+                        .toList();
+        return new Refusal(
+                ProblemKind.AMBIGUOUS_NAME,
+                "Token " + token.name() + " has several keys " + KeyWording.selection(selector)
+                        + ". Select one by its handle" + (matches.isEmpty() ? "" : ": " + String.join(", ", matches))
+                        + ".");
+    }
+
+    /** @throws Refusal NOT_FOUND if the key has no version with this number */
+    public Key.Version version(Key key, int number) {
+        return key.version(number)
+                .orElseThrow(() -> new Refusal(
+                        ProblemKind.NOT_FOUND,
+                        KeyWording.capitalized(inWords(key)) + " has no version " + number + "."));
+    }
+
+    public String inWords(Key key) {
+        return KeyWording.of(key.selectedVersion()) + " in token " + token.name();
+    }
+
+    public KeyPage page(String search, ObjectHandle after, int limit) {
+        return token.ask(new KeyRequest.ListPage(token.scope(), search, after, limit));
+    }
+
+    /** Returns whether the list is complete. */
+    public boolean list(String search, Consumer<Key> each) {
+        int[] count = {0};
+        long[] bytes = {0};
+        return token.scan(
+                        FoundObjects.START,
+                        after -> page(search, after, Math.min(KEYS_PER_READ, MAX_LISTED - count[0])),
+                        page -> {
+                            page.keys().forEach(each);
+                            count[0] += page.keys().size();
+                            bytes[0] += page.keys().stream()
+                                    .mapToLong(TokenKeyAccess::valueBytes)
+                                    .sum();
+                            return count[0] < MAX_LISTED && bytes[0] < MAX_LISTED_BYTES;
+                        })
+                .isLast();
+    }
+
+    public ObjectPage objects(ObjectQuery query) {
+        List<Key.Part> found = new ArrayList<>();
+        ObjectPage last = token.scan(
+                query.after(),
+                after -> token.ask(new KeyRequest.ListObjects(
+                        token.scope(),
+                        new ObjectQuery(query.wanted(), query.labelPart(), after, query.limit() - found.size()))),
+                page -> {
+                    found.addAll(page.objects());
+                    return found.size() < query.limit();
+                });
+        return new ObjectPage(found, last.reached(), last.isLast());
+    }
+
+    /** The size of the attribute values of all parts, to limit the memory of lists and caches. */
+    public static long valueBytes(Key key) {
+        return key.versions().stream()
+                .flatMap(version -> version.parts().stream())
+                .mapToLong(part -> valueBytes(part.attributes()))
+                .sum();
+    }
+
+    public static long valueBytes(Attributes object) {
+        return object.asMap().values().stream()
+                .mapToLong(value -> value instanceof AttributeValue.Bytes(Octets it) ? it.length() : Long.BYTES)
+                .sum();
+    }
+
+    /** Returns the key as it is after the change. */
+    public Key change(ObjectHandle key, KeyChange change) {
+        return keyOf(send(key, change));
+    }
+
+    /** For a change that may leave no key, or whose caller needs the changed objects. */
+    public KeyChangeResult send(ObjectHandle key, KeyChange change) {
+        return token.ask(new KeyRequest.Change(token.scope(), key, change));
+    }
+
+    /** Another request can destroy the key before the token describes it. */
+    public static Key keyOf(KeyChangeResult change) {
+        return change.key().orElseThrow(() -> TokenAccess.refusal(KeyRefusal.NO_SUCH_KEY));
+    }
+
+    public Key edit(Key key, List<KeyEdit> edits) {
+        return edits.isEmpty() ? key : change(key.selected(), new KeyChange.Edit(edits, false));
+    }
+
+    public Key editVersion(Key key, List<KeyEdit> edits) {
+        return edits.isEmpty() ? key : change(key.selected(), new KeyChange.Edit(edits, true));
+    }
+
+    public List<ObjectHandle> destroy(Key key, boolean allVersions) {
+        return send(key.selected(), new KeyChange.Destroy(allVersions)).objects();
+    }
+}

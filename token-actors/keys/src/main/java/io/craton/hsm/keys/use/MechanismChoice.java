@@ -1,0 +1,59 @@
+package io.craton.hsm.keys.use;
+
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.mechanism.Algorithm;
+import io.craton.hsm.core.mechanism.Hash;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a caller chooses of the mechanism of an operation. Whatever is null follows from the key. A choice that does not
+ * fit the key is refused, and never ignored. Immutable.
+ *
+ * @param hash of the message, of HMAC, of a key derivation or of OAEP, and also of MGF1; with ML-DSA and SLH-DSA, it
+ *     selects the pre-hash variant
+ * @param saltBytes of a PSS signature: a number, or one of the constants of this class
+ * @param isDer whether ECDSA signatures are in DER (RFC 3279, section 2.2.3) instead of {@code r || s}. Other
+ *     signatures have only one format.
+ * @param macBytes the length of a truncated CMAC; 0 for a whole MAC
+ */
+public record MechanismChoice(
+        @Nullable Algorithm algorithm, @Nullable Hash hash, int saltBytes, boolean isDer, int macBytes) {
+    /** The salt is as long as the hash. */
+    public static final int SALT_OF_HASH = -1;
+
+    /** The longest salt that the key allows. For a key of approved mode, that is the length of the hash. */
+    public static final int SALT_LONGEST = -2;
+
+    /** Signs like {@link #SALT_LONGEST}, and verifies a signature with a salt of any length. */
+    public static final int SALT_ANY = -3;
+
+    /** Everything follows from the key. */
+    public static final MechanismChoice DEFAULT = new MechanismChoice(null, null);
+
+    public MechanismChoice {
+        if (saltBytes < SALT_ANY) {
+            throw Refusal.malformed("The length of a salt must not be negative.");
+        }
+    }
+
+    public MechanismChoice(@Nullable Algorithm algorithm, @Nullable Hash hash) {
+        this(algorithm, hash, SALT_OF_HASH, false, 0);
+    }
+
+    public MechanismChoice withSalt(int bytes) {
+        return new MechanismChoice(algorithm, hash, bytes, isDer, macBytes);
+    }
+
+    public MechanismChoice withDer(boolean chosen) {
+        return new MechanismChoice(algorithm, hash, saltBytes, chosen, macBytes);
+    }
+
+    public MechanismChoice withMacLength(int bytes) {
+        return new MechanismChoice(algorithm, hash, saltBytes, isDer, bytes);
+    }
+
+    /** Whether the choice leaves the mechanism to the key. */
+    boolean isOpen() {
+        return algorithm == null && hash == null && saltBytes == SALT_OF_HASH;
+    }
+}
