@@ -1,9 +1,8 @@
 package io.craton.hsm.auth.totp;
 
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.core.PercentEncoding;
 import io.nayuki.qrcodegen.QrCode;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 
 /**
  * The QR code and secret with which an operator enrols an authenticator app. It holds the secret as a string, so show
@@ -24,9 +23,9 @@ public final class TotpEnrolment {
     /** @param cluster the name that the app shows next to the operator's name */
     public static TotpEnrolment of(String cluster, OperatorId operator, byte[] secret) {
         String base32 = Base32.encode(secret);
-        String uri =
-                "otpauth://totp/" + escape(cluster) + ":" + escape(operator.name()) + "?secret=" + base32 + "&issuer="
-                        + escape(cluster) + "&algorithm=SHA1&digits=" + Totp.DIGITS + "&period=" + Totp.STEP_SECONDS;
+        String uri = "otpauth://totp/" + PercentEncoding.encode(cluster) + ":" + PercentEncoding.encode(operator.name())
+                + "?secret=" + base32 + "&issuer=" + PercentEncoding.encode(cluster) + "&algorithm=SHA1&digits="
+                + Totp.DIGITS + "&period=" + Totp.STEP_SECONDS;
         return new TotpEnrolment(uri, base32);
     }
 
@@ -75,10 +74,6 @@ public final class TotpEnrolment {
             rows.append('\n');
         }
         return rows.toString();
-    }
-
-    private static String escape(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     @Override

@@ -28,7 +28,7 @@ import static io.craton.hsm.core.admin.Permission.UPGRADE_CLUSTER;
 import static io.craton.hsm.core.admin.Permission.VERIFY_AUDIT;
 import static io.craton.hsm.core.admin.Permission.VIEW_STATUS;
 
-import java.nio.charset.StandardCharsets;
+import io.craton.hsm.core.PercentEncoding;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -1404,7 +1404,7 @@ public enum AdminOperation {
     public String pathWith(Object... values) {
         Map<String, String> parameters = parametersOf(values);
         return VARIABLE.matcher(path)
-                .replaceAll(variable -> percentEncode(parameters.getOrDefault(variable.group(1), "")));
+                .replaceAll(variable -> PercentEncoding.encode(parameters.getOrDefault(variable.group(1), "")));
     }
 
     /** The values that {@link #pathWith} puts into the path, by the names of their variables. */
@@ -1422,16 +1422,6 @@ public enum AdminOperation {
                             : values[i].toString());
         }
         return parameters;
-    }
-
-    /** Encodes every byte except the unreserved characters of RFC 3986, section 2.3. */
-    private static String percentEncode(String value) {
-        StringBuilder encoded = new StringBuilder();
-        for (byte octet : value.getBytes(StandardCharsets.UTF_8)) {
-            boolean unreserved = octet > 0 && (Character.isLetterOrDigit(octet) || "-._~".indexOf(octet) >= 0);
-            encoded.append(unreserved ? Character.toString(octet) : "%%%02X".formatted(octet));
-        }
-        return encoded.toString();
     }
 
     /** The permission that the caller needs; empty if the operation needs no sign-in. */

@@ -1,10 +1,10 @@
 package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.PercentEncoding;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
 
@@ -25,7 +25,7 @@ public final class Pkcs11Uri {
     private Pkcs11Uri() {}
 
     public static String ofToken(String label) {
-        return "pkcs11:token=" + encoded(label.getBytes(StandardCharsets.UTF_8));
+        return "pkcs11:token=" + PercentEncoding.encode(label);
     }
 
     /** @param withId for a label that is missing or not unique. Without the ID, the URI follows rotations. */
@@ -33,7 +33,7 @@ public final class Pkcs11Uri {
         Octets label = object.bytes(AttributeType.LABEL).orElse(Octets.EMPTY);
         Octets id = object.bytes(AttributeType.ID).orElse(Octets.EMPTY);
         return ofToken(token)
-                + (label.isEmpty() ? "" : ";object=" + encoded(label.toByteArray()))
+                + (label.isEmpty() ? "" : ";object=" + PercentEncoding.encode(label.toByteArray()))
                 + (withId
                         ? ";id="
                                 + HexFormat.of().withUpperCase().withPrefix("%").formatHex(id.toByteArray())
@@ -42,14 +42,5 @@ public final class Pkcs11Uri {
                         .map(TYPES::get)
                         .map(type -> ";type=" + type)
                         .orElse("");
-    }
-
-    private static String encoded(byte[] value) {
-        StringBuilder text = new StringBuilder();
-        for (byte each : value) {
-            boolean isUnreserved = each > 0 && (Character.isLetterOrDigit(each) || "-._~".indexOf(each) >= 0);
-            text.append(isUnreserved ? Character.toString(each) : "%%%02X".formatted(each));
-        }
-        return text.toString();
     }
 }

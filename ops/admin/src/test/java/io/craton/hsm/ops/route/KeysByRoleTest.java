@@ -5,6 +5,7 @@ import static io.craton.hsm.ops.route.KeyFixture.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -17,7 +18,6 @@ import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.token.TokenApi.PinPolicyRequest;
 import io.craton.hsm.ops.api.token.TokenApi.TokenChanged;
 import io.craton.hsm.ops.api.token.TokenHeaders;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.key.InventoryResource;
@@ -215,7 +215,7 @@ class KeysByRoleTest {
     void theHeaderCarriesEveryPin() {
         String header = TokenHeaders.encode(Fixture.pin("ä 100%\r\n+"));
 
-        assertThat(header).isEqualTo("%c3%a4%20100%25%0d%0a+");
+        assertThat(header).isEqualTo("%C3%A4%20100%25%0D%0A+");
         assertThat(TokenHeaders.decode(header).orElseThrow())
                 .asString(StandardCharsets.UTF_8)
                 .isEqualTo("ä 100%\r\n+");

@@ -1,11 +1,10 @@
 package io.craton.hsm.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.PercentEncoding;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.api.application.ClientKind;
 import io.craton.hsm.ops.console.page.CommandLines;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -22,8 +21,7 @@ public final class ApplicationLinks {
     }
 
     public static String page(String name) {
-        return "/applications/"
-                + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+        return "/applications/" + PercentEncoding.encode(name);
     }
 
     /** The words of a credential, to stand alone. */

@@ -1,5 +1,6 @@
 package io.craton.hsm.kms.azure;
 
+import io.craton.hsm.core.PercentEncoding;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
@@ -9,8 +10,6 @@ import io.craton.hsm.keys.secret.SecretVersion;
 import io.craton.hsm.keys.use.VersionDetails;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsRequest;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -110,7 +109,6 @@ record AzureCall(
     }
 
     private String pathOf(Key key) {
-        return kind.collection() + "/"
-                + URLEncoder.encode(key.name(), StandardCharsets.UTF_8).replace("+", "%20");
+        return kind.collection() + "/" + PercentEncoding.encode(key.name());
     }
 }

@@ -1,6 +1,7 @@
 package io.craton.hsm.kms.rpc;
 
 import com.google.protobuf.Message;
+import io.craton.hsm.core.PercentEncoding;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -15,8 +16,8 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -168,14 +169,6 @@ public final class GrpcAdapter implements KmsAdapter {
 
     private static String percentEncoded(String message) {
         byte[] bytes = message.getBytes(StandardCharsets.UTF_8);
-        StringBuilder encoded = new StringBuilder();
-        for (int i = 0; i < Math.min(bytes.length, MAX_MESSAGE_BYTES); i++) {
-            if (bytes[i] >= ' ' && bytes[i] <= '~' && bytes[i] != '%') {
-                encoded.append((char) bytes[i]);
-            } else {
-                encoded.append('%').append(HexFormat.of().withUpperCase().toHexDigits(bytes[i]));
-            }
-        }
-        return encoded.toString();
+        return PercentEncoding.encodeHeader(Arrays.copyOf(bytes, Math.min(bytes.length, MAX_MESSAGE_BYTES)), ' ');
     }
 }

@@ -6,6 +6,7 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.view.TokenDetails;
+import io.craton.hsm.core.PercentEncoding;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.application.ClientProfile;
@@ -15,8 +16,6 @@ import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.api.application.ClientInterface;
 import io.craton.hsm.ops.api.application.ClientSettings;
 import io.craton.hsm.ops.route.NodeAccess;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -128,7 +127,7 @@ final class ClientSettingsReader {
         String region = DNS_LABEL.matcher(label).matches() ? label : "default";
         return Map.ofEntries(
                 entry("label", Wording.shellWord(Printable.of(label))),
-                entry("path", URLEncoder.encode(label, StandardCharsets.UTF_8).replace("+", "%20")),
+                entry("path", PercentEncoding.encode(label)),
                 entry("region", region),
                 entry("vaultUrl", HTTPS + (isOnly ? "" : region + ".") + authority),
                 entry("authority", authority),

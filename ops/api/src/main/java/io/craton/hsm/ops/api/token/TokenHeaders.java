@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api.token;
 
+import io.craton.hsm.core.PercentEncoding;
 import io.craton.hsm.ops.api.Pin;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -18,16 +19,9 @@ public final class TokenHeaders {
     /** The value of {@link #USER_PIN}. */
     public static String encode(Pin pin) {
         byte[] bytes = pin.utf8();
-        StringBuilder text = new StringBuilder(3 * bytes.length);
-        for (byte octet : bytes) {
-            if (isVisible(octet) && octet != '%') {
-                text.append((char) octet);
-            } else {
-                HexFormat.of().toHexDigits(text.append('%'), octet);
-            }
-        }
+        String text = PercentEncoding.encodeHeader(bytes, '!');
         Arrays.fill(bytes, (byte) 0);
-        return text.toString();
+        return text;
     }
 
     /** The bytes of the PIN, which the caller must wipe; empty if the value is malformed. */

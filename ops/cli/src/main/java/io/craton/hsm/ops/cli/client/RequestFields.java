@@ -1,11 +1,10 @@
 package io.craton.hsm.ops.cli.client;
 
+import io.craton.hsm.core.PercentEncoding;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.lang.reflect.RecordComponent;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -64,10 +63,7 @@ public final class RequestFields {
     /** Without the question mark. */
     public static String query(Record request) {
         StringJoiner query = new StringJoiner("&");
-        fields(request)
-                .forEach((name, value) -> query.add(name + "="
-                        + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8)
-                                .replace("+", "%20")));
+        fields(request).forEach((name, value) -> query.add(name + "=" + PercentEncoding.encode(value.toString())));
         return query.toString();
     }
 

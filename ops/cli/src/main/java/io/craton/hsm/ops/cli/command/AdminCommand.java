@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.PercentEncoding;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.cli.client.PlainText;
@@ -10,8 +11,6 @@ import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -183,6 +182,6 @@ public abstract class AdminCommand implements Callable<Integer> {
 
     /** URL-encodes a path segment or query value. */
     public static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+        return PercentEncoding.encode(text);
     }
 }

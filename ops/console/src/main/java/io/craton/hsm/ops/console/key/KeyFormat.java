@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.console.key;
 
+import io.craton.hsm.core.PercentEncoding;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.key.Availability;
@@ -15,8 +16,6 @@ import io.craton.hsm.ops.api.key.KeyLimitView;
 import io.craton.hsm.ops.api.key.ObjectView;
 import io.craton.hsm.ops.console.page.Chart;
 import io.craton.hsm.ops.console.page.Format;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -215,6 +214,6 @@ public final class KeyFormat {
 
     /** Encodes a name as one segment of a path. */
     public static String segment(String name) {
-        return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+        return PercentEncoding.encode(name);
     }
 }

@@ -3,14 +3,13 @@ package io.craton.hsm.ops.console.page;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.core.PercentEncoding;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -99,10 +98,7 @@ public record Change(String path, AdminOperation operation, String next, String 
     String nextPage(Map<String, String> parameters) {
         String target = next;
         for (Map.Entry<String, String> parameter : parameters.entrySet()) {
-            target = target.replace(
-                    "{" + parameter.getKey() + "}",
-                    URLEncoder.encode(parameter.getValue(), StandardCharsets.UTF_8)
-                            .replace("+", "%20"));
+            target = target.replace("{" + parameter.getKey() + "}", PercentEncoding.encode(parameter.getValue()));
         }
         return target;
     }

@@ -1,7 +1,6 @@
 package io.craton.hsm.ops.console.page;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import io.craton.hsm.core.PercentEncoding;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -21,7 +20,7 @@ public final class Query {
         all.remove("limit");
         all.put(name, value);
         return all.entrySet().stream()
-                .map(entry -> entry.getKey() + "=" + URLEncoder.encode(entry.getValue(), StandardCharsets.UTF_8))
+                .map(entry -> entry.getKey() + "=" + PercentEncoding.encode(entry.getValue()))
                 .collect(Collectors.joining("&", path + "?", ""));
     }
 }
