@@ -1,8 +1,9 @@
 package io.craton.hsm.ops.cli.client;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.craton.hsm.core.SecretJson;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -13,41 +14,50 @@ import java.util.function.Consumer;
  */
 public final class RequestBody implements AutoCloseable {
     /** The limit of the API. */
-    private static final int MAX_CHARS = 64 * 1024;
+    private static final int MAX_BYTES = 64 * 1024;
 
-    private final char[] text;
-    private int length;
+    /** Without its closing brace, so that fields can be added. */
+    private final SecretJson json = new SecretJson().begin('{');
+
+    private final int maxBytes;
 
     public RequestBody() {
-        this(MAX_CHARS);
+        this(MAX_BYTES);
     }
 
     /** For an operation with another limit. */
-    public RequestBody(int maxChars) {
-        text = new char[maxChars];
-        append('{');
+    public RequestBody(int maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
     public RequestBody put(String field, String value) {
-        return secret(field, value.toCharArray());
+        json.name(field).string(value.getBytes(StandardCharsets.UTF_8));
+        return withinLimit();
     }
 
     public RequestBody put(String field, long value) {
-        name(field);
-        String.valueOf(value).chars().forEach(character -> append((char) character));
-        return this;
+        json.name(field).literal(String.valueOf(value));
+        return withinLimit();
     }
 
     public RequestBody put(String field, boolean value) {
-        name(field);
-        String.valueOf(value).chars().forEach(character -> append((char) character));
-        return this;
+        json.name(field).literal(String.valueOf(value));
+        return withinLimit();
     }
 
     /** The caller keeps ownership of {@code value} and must wipe it. */
     public RequestBody secret(String field, char[] value) {
-        name(field);
-        return quoted(value);
+        // With room for the worst case, the encoder leaves no outgrown buffer behind.
+        ByteBuffer encoded = ByteBuffer.allocate(3 * value.length);
+        StandardCharsets.UTF_8
+                .newEncoder()
+                .onMalformedInput(CodingErrorAction.REPLACE)
+                .encode(CharBuffer.wrap(value), encoded, true);
+        byte[] utf8 = Arrays.copyOf(encoded.array(), encoded.position());
+        json.name(field).string(utf8);
+        Arrays.fill(encoded.array(), (byte) 0);
+        Arrays.fill(utf8, (byte) 0);
+        return withinLimit();
     }
 
     /** Adds a secret, and wipes {@code value}. */
@@ -60,85 +70,47 @@ public final class RequestBody implements AutoCloseable {
     }
 
     public RequestBody put(String field, List<String> values) {
-        name(field);
-        append('[');
-        for (int i = 0; i < values.size(); i++) {
-            if (i > 0) {
-                append(',');
-            }
-            quoted(values.get(i).toCharArray());
-        }
-        append(']');
-        return this;
+        json.name(field).begin('[');
+        values.forEach(value -> json.string(value.getBytes(StandardCharsets.UTF_8)));
+        json.end(']');
+        return withinLimit();
     }
 
     /** Adds a list of objects. {@code fields} adds the fields of one of them to this body. */
     <T> RequestBody objects(String field, List<T> values, Consumer<T> fields) {
-        name(field);
-        append('[');
-        for (int i = 0; i < values.size(); i++) {
-            if (i > 0) {
-                append(',');
-            }
-            append('{');
-            fields.accept(values.get(i));
-            append('}');
+        json.name(field).begin('[');
+        for (T value : values) {
+            json.begin('{');
+            fields.accept(value);
+            json.end('}');
         }
-        append(']');
-        return this;
+        json.end(']');
+        return withinLimit();
     }
 
     public boolean isEmpty() {
-        return length == 1;
+        return json.length() == 1;
     }
 
-    private RequestBody quoted(char[] value) {
-        append('"');
-        for (char character : value) {
-            if (character < ' ' || character == '"' || character == '\\') {
-                append('\\');
-                append('u');
-                String hex = "%04x".formatted((int) character);
-                hex.chars().forEach(digit -> append((char) digit));
-            } else {
-                append(character);
-            }
+    private RequestBody withinLimit() {
+        if (json.length() >= maxBytes) {
+            close();
+            throw new IllegalArgumentException("the request is longer than " + maxBytes + " bytes");
         }
-        append('"');
         return this;
-    }
-
-    private void name(String field) {
-        if (text[length - 1] != '{') {
-            append(',');
-        }
-        append('"');
-        for (char character : JsonStringEncoder.getInstance().quoteAsString(field)) {
-            append(character);
-        }
-        append('"');
-        append(':');
-    }
-
-    private void append(char character) {
-        if (length >= text.length - 1) {
-            throw new IllegalArgumentException("the request is longer than " + text.length + " characters");
-        }
-        text[length++] = character;
     }
 
     /** Returns the body in UTF-8. The caller must wipe it. */
     public byte[] bytes() {
-        text[length] = '}';
-        ByteBuffer encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(text, 0, length + 1));
-        byte[] bytes = Arrays.copyOf(encoded.array(), encoded.limit());
-        Arrays.fill(encoded.array(), (byte) 0);
-        return bytes;
+        byte[] open = json.toBytes();
+        byte[] whole = Arrays.copyOf(open, open.length + 1);
+        whole[open.length] = '}';
+        Arrays.fill(open, (byte) 0);
+        return whole;
     }
 
     @Override
     public void close() {
-        Arrays.fill(text, '\0');
-        length = 0;
+        json.close();
     }
 }

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.console.page;
 
-import java.io.ByteArrayOutputStream;
+import io.craton.hsm.core.SecretJson;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
@@ -149,44 +149,18 @@ public final class Form implements AutoCloseable {
      * plain} are written as booleans or numbers if they have that form.
      */
     public byte[] json(List<String> names, List<String> plain) {
-        WipingOutput out = new WipingOutput();
-        try (out) {
-            out.write('{');
-            boolean first = true;
+        try (SecretJson json = new SecretJson()) {
+            json.begin('{');
             for (String name : names) {
-                byte[] value = fields.get(name);
-                if (value != null && value.length > 0) {
-                    if (!first) {
-                        out.write(',');
-                    }
-                    first = false;
-                    quote(name.getBytes(StandardCharsets.UTF_8), out);
-                    out.write(':');
-                    if (plain.contains(name) && text(name).matches("true|false|\\d{1,18}")) {
-                        out.writeBytes(value);
-                    } else {
-                        quote(value, out);
-                    }
+                byte[] value = fields.getOrDefault(name, new byte[0]);
+                if (plain.contains(name) && text(name).matches("true|false|\\d{1,18}")) {
+                    json.name(name).literal(text(name));
+                } else if (value.length > 0) {
+                    json.name(name).string(value);
                 }
             }
-            out.write('}');
-            return out.toByteArray();
+            return json.end('}').toBytes();
         }
-    }
-
-    private static void quote(byte[] utf8, ByteArrayOutputStream out) {
-        out.write('"');
-        for (byte b : utf8) {
-            if (b == '"' || b == '\\') {
-                out.write('\\');
-                out.write(b);
-            } else if (b >= 0 && b < ' ') {
-                out.writeBytes("\\u%04x".formatted((int) b).getBytes(StandardCharsets.US_ASCII));
-            } else {
-                out.write(b);
-            }
-        }
-        out.write('"');
     }
 
     @Override
@@ -194,17 +168,5 @@ public final class Form implements AutoCloseable {
         fields.values().forEach(value -> Arrays.fill(value, (byte) 0));
         fields.clear();
         listed.clear();
-    }
-
-    /** Sized for the largest form, so that the buffer never grows and leaves no copy behind. Wiped on close. */
-    private static final class WipingOutput extends ByteArrayOutputStream {
-        WipingOutput() {
-            super(CsrfGuard.MAX_BYTES * 7);
-        }
-
-        @Override
-        public void close() {
-            Arrays.fill(buf, (byte) 0);
-        }
     }
 }
