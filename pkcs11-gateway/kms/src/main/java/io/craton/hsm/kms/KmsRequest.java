@@ -56,7 +56,7 @@ public record KmsRequest(
     /** For the metrics of a protocol that sends its failures with the status 200. Does nothing outside the listener. */
     public static void countAs(ProblemKind failure) {
         if (KmsExchange.CURRENT.isBound()) {
-            var _ = KmsExchange.CURRENT.get().report(failure.httpStatus());
+            KmsExchange.CURRENT.get().report(failure.httpStatus());
         }
     }
 

@@ -13,6 +13,11 @@ record ApiTokenFile(Path file) implements Supplier<String> {
     private static final int MAX_BYTES = 8 * 1024;
     private static final Pattern TOKEN = Pattern.compile("\\p{Graph}+");
 
+    /** Fails at the start if the file cannot be used. */
+    void requireValid() {
+        get();
+    }
+
     @Override
     public String get() {
         try (InputStream in = Files.newInputStream(file)) {

@@ -44,7 +44,7 @@ final class ApplicationOptions {
     RemoteKey key(String name) throws SSLException {
         if (apiToken != null && certificate == null && privateKey == null) {
             ApiTokenFile file = new ApiTokenFile(apiToken);
-            var _ = file.get();
+            file.requireValid();
             return new RemoteKey(cluster.client(null), file, token, name);
         }
         if (apiToken == null && certificate != null && privateKey != null) {

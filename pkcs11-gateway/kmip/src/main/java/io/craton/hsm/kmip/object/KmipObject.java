@@ -298,7 +298,7 @@ public final class KmipObject {
         RecordedAttributes trial = new RecordedAttributes(stored.objectClass(), stored.limits(), recorded);
         attributes.forEach(this::checkProtection);
         attributes.forEach(trial::put);
-        var _ = trial.settings(1, true);
+        trial.requireStorable();
     }
 
     private void checkProtection(Ttlv attribute) {

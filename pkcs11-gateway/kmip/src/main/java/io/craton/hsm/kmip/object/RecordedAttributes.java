@@ -74,6 +74,7 @@ public final class RecordedAttributes {
         if (AttributeTable.isOfClients(item.tag())) {
             AttributeTable.check(item);
         }
+        // Each of these readers throws if the item is malformed.
         var _ = switch (item.tag()) {
             case LAST_CHANGE_DATE, ARCHIVE_DATE, COMPROMISE_OCCURRENCE_DATE -> item.time();
 
@@ -138,6 +139,11 @@ public final class RecordedAttributes {
             return false;
         }
         return true;
+    }
+
+    /** Throws unless the attributes are valid and fit into the object's metadata. */
+    void requireStorable() {
+        settings(1, true);
     }
 
     /** @param isCurrent whether the object's names pass to the next version */

@@ -90,7 +90,7 @@ final class DataKeys {
         Ciphers.Cipher cipher = Ciphers.Cipher.of(call, call.key(request.keyId()), null, request.encryptionContext());
         if (!call.keys().permits(Right.ENCRYPT, cipher.key().key())) {
             // The token refuses and records this before a pair has cost seconds.
-            var _ = cipher.encrypt(new byte[1]);
+            cipher.encrypt(new byte[1]);
         }
         SessionKeys.DataKeyPair pair = new SessionKeys(call.keys()).dataKeyPair(spec);
         byte[] key = call.secret(pair.privateKey());

@@ -215,9 +215,11 @@ final class KeyManagement {
         if (!key.key().isSoftDeleted()) {
             throw AwsError.INVALID_STATE.because("The key is not pending deletion.");
         }
-        var _ = key.isPendingImport()
-                ? call.keys().cancelDeletion(key.key())
-                : call.keys().cancelDeletionAndDisable(key.key());
+        if (key.isPendingImport()) {
+            call.keys().cancelDeletion(key.key());
+        } else {
+            call.keys().cancelDeletionAndDisable(key.key());
+        }
         return new AwsMessage.OfKey(call.arn(key));
     }
 }

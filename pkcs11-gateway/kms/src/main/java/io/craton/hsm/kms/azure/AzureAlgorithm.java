@@ -58,7 +58,7 @@ enum AzureAlgorithm {
 
     /** The key service refuses an algorithm that does not fit the operation. */
     static AzureAlgorithm named(@Nullable String name) {
-        String given = AzureCall.required("alg", name);
+        String given = AzureCall.require("alg", name);
         AzureAlgorithm found = BY_NAME.get(given);
         if (found == null) {
             throw Refusal.of(

@@ -30,7 +30,7 @@ record AzureCall(
         return Json.read(request.body(), type);
     }
 
-    static <T> T required(String field, @Nullable T value) {
+    static <T> T require(String field, @Nullable T value) {
         if (value == null) {
             throw Refusal.malformed("The field " + field + " is required.");
         }

@@ -40,8 +40,8 @@ public final class EkmAdapter implements KmsAdapter {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Context(@Nullable String correlationId, @Nullable String poolName) {
         Context {
-            var _ = AzureCall.required("request_context.correlation_id", correlationId);
-            var _ = AzureCall.required("request_context.pool_name", poolName);
+            AzureCall.require("request_context.correlation_id", correlationId);
+            AzureCall.require("request_context.pool_name", poolName);
         }
     }
 
@@ -51,7 +51,7 @@ public final class EkmAdapter implements KmsAdapter {
             @Nullable String alg,
             @Nullable Base64Url value) {
         Body {
-            var _ = AzureCall.required("request_context", requestContext);
+            AzureCall.require("request_context", requestContext);
         }
     }
 
@@ -159,7 +159,7 @@ public final class EkmAdapter implements KmsAdapter {
     }
 
     private static KmsResponse operate(AzureCall call, Body body, BiFunction<KeyOperations, byte[], byte[]> operation) {
-        try (Base64Url value = AzureCall.required("value", body.value())) {
+        try (Base64Url value = AzureCall.require("value", body.value())) {
             KeyOperations operations = AzureAlgorithm.named(body.alg())
                     .with(call.keys(), call.cached().current());
             return OperationRoutes.value(operation.apply(operations, value.bytes()));

@@ -103,7 +103,7 @@ final class ItemRoutes {
     /** Refuses a key that the response could not describe, before it is changed. */
     static Key known(Key key) {
         if (key.main().isKey()) {
-            var _ = WebKey.typeOf(key.current());
+            WebKey.requireKnownType(key.current());
         }
         return key;
     }

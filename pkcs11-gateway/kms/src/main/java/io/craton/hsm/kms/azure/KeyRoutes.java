@@ -74,7 +74,7 @@ final class KeyRoutes {
     static Item importKey(AzureCall call) {
         Import request = call.body(Import.class);
         KeyService keys = call.keys();
-        try (SuppliedWebKey given = AzureCall.required("key", request.key());
+        try (SuppliedWebKey given = AzureCall.require("key", request.key());
                 SuppliedKey material = given.material(keys.secretMemory())) {
             ItemChange change =
                     new ItemChange(request.attributes(), request.tags(), WebKey.operations(given.keyOps()), null);

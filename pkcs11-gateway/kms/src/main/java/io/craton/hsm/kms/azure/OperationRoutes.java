@@ -65,7 +65,7 @@ final class OperationRoutes {
 
     static KmsResponse sign(AzureCall call) {
         Plain request = call.body(Plain.class);
-        byte[] value = AzureCall.required("value", request.value()).bytes();
+        byte[] value = AzureCall.require("value", request.value()).bytes();
         OperationRoutes use = new OperationRoutes(call, request.alg());
         return use.output(
                 use.algorithm.is(Algorithm.HMAC)
@@ -75,22 +75,22 @@ final class OperationRoutes {
 
     static Verdict verify(AzureCall call) {
         Verify request = call.body(Verify.class);
-        byte[] digest = AzureCall.required("digest", request.digest()).bytes();
-        byte[] value = AzureCall.required("value", request.value()).bytes();
+        byte[] digest = AzureCall.require("digest", request.digest()).bytes();
+        byte[] value = AzureCall.require("value", request.value()).bytes();
         OperationRoutes use = new OperationRoutes(call, request.alg());
         boolean isValid = use.algorithm.is(Algorithm.HMAC)
                 ? use.operations.verifyMac(call.name(), use.number(), digest, value)
                 : use.operations.verifyDigest(call.name(), use.number(), digest, value);
-        var _ = use.sameKey();
+        use.requireSameKey();
         return new Verdict(isValid);
     }
 
     static Output encrypt(AzureCall call) {
         Cipher request = call.body(Cipher.class);
-        try (Base64Url plaintext = AzureCall.required("value", request.value())) {
+        try (Base64Url plaintext = AzureCall.require("value", request.value())) {
             OperationRoutes use = new OperationRoutes(call, request.alg());
-            var _ = use.sized("iv", request.iv(), 0);
-            var _ = use.sized("tag", request.tag(), 0);
+            use.requireLength("iv", request.iv(), 0);
+            use.requireLength("tag", request.tag(), 0);
             KeyOperations.Result result =
                     use.operations.encrypt(call.name(), plaintext.bytes(), use.associatedData(request));
             byte[] all = result.value().toByteArray();
@@ -113,10 +113,10 @@ final class OperationRoutes {
 
     static KmsResponse decrypt(AzureCall call) {
         Cipher request = call.body(Cipher.class);
-        byte[] value = AzureCall.required("value", request.value()).bytes();
+        byte[] value = AzureCall.require("value", request.value()).bytes();
         OperationRoutes use = new OperationRoutes(call, request.alg());
-        byte[] iv = use.sized("iv", request.iv(), use.isGcm() ? IV_BYTES : 0);
-        byte[] tag = use.sized("tag", request.tag(), use.isGcm() ? TAG_BYTES : 0);
+        byte[] iv = use.requireLength("iv", request.iv(), use.isGcm() ? IV_BYTES : 0);
+        byte[] tag = use.requireLength("tag", request.tag(), use.isGcm() ? TAG_BYTES : 0);
         byte[] all = ByteBuffer.allocate(iv.length + value.length + tag.length)
                 .put(iv)
                 .put(value)
@@ -128,7 +128,7 @@ final class OperationRoutes {
 
     static KmsResponse wrap(AzureCall call) {
         Plain request = call.body(Plain.class);
-        try (Base64Url value = AzureCall.required("value", request.value())) {
+        try (Base64Url value = AzureCall.require("value", request.value())) {
             OperationRoutes use = new OperationRoutes(call, request.alg());
             return use.output(use.operations.establishment().wrapData(call.name(), value.bytes()));
         }
@@ -136,7 +136,7 @@ final class OperationRoutes {
 
     static KmsResponse unwrap(AzureCall call) {
         Plain request = call.body(Plain.class);
-        byte[] value = AzureCall.required("value", request.value()).bytes();
+        byte[] value = AzureCall.require("value", request.value()).bytes();
         OperationRoutes use = new OperationRoutes(call, request.alg());
         return use.output(use.number(), use.operations.establishment().unwrapData(call.name(), use.number(), value));
     }
@@ -165,10 +165,10 @@ final class OperationRoutes {
     }
 
     private byte[] associatedData(Cipher request) {
-        return isGcm() ? Base64Url.orEmpty(request.aad()) : sized("aad", request.aad(), 0);
+        return isGcm() ? Base64Url.orEmpty(request.aad()) : requireLength("aad", request.aad(), 0);
     }
 
-    private byte[] sized(String field, @Nullable Base64Url value, int bytes) {
+    private byte[] requireLength(String field, @Nullable Base64Url value, int bytes) {
         byte[] given = Base64Url.orEmpty(value);
         if (given.length != bytes) {
             throw Refusal.malformed(
@@ -190,13 +190,13 @@ final class OperationRoutes {
 
     /** A rotation can have come between the lookup and the operation. */
     private String kid(int used) {
-        Key now = sameKey();
+        Key now = requireSameKey();
         return call.url(
                 now, used == number() ? named : call.details(now.version(used).orElseThrow(call.kind()::notFound)));
     }
 
     /** The operation has looked the name up again, which by then could belong to another key. */
-    private Key sameKey() {
+    private Key requireSameKey() {
         Key now = call.cached();
         if (!now.id().equals(key.id())) {
             throw call.kind().notFound();

@@ -68,10 +68,10 @@ record RotationPolicy(
         LifetimeAction only = lifetimeActions.getFirst();
         if (lifetimeActions.size() > 1
                 || !ROTATE.equalsIgnoreCase(
-                        AzureCall.required("action", only.action()).type())) {
+                        AzureCall.require("action", only.action()).type())) {
             throw Refusal.malformed("A policy can have one action of the type Rotate. Notify is not supported.");
         }
-        Trigger trigger = AzureCall.required("trigger", only.trigger());
+        Trigger trigger = AzureCall.require("trigger", only.trigger());
         int after = days("timeAfterCreate", trigger.timeAfterCreate());
         int before = days("timeBeforeExpiry", trigger.timeBeforeExpiry());
         int interval = after > 0 ? after : lifetime - before;

@@ -36,7 +36,7 @@ final class SecretRoutes {
 
     static Item set(AzureCall call) {
         Write request = call.body(Write.class);
-        String value = AzureCall.required("value", request.value());
+        String value = AzureCall.require("value", request.value());
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(value)) {
             throw Refusal.malformed("The field value must be valid Unicode.");
         }

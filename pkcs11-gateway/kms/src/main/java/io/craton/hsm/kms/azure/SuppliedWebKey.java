@@ -40,7 +40,7 @@ record SuppliedWebKey(
             throw Refusal.malformed("The field key.n is only for RSA keys.");
         }
         if (spec.type() == KeyType.EC) {
-            var _ = AzureCall.required("key.crv", crv);
+            AzureCall.require("key.crv", crv);
         }
         return spec;
     }
@@ -48,7 +48,7 @@ record SuppliedWebKey(
     SuppliedKey material(SecretStore secrets) {
         KeySpec spec = spec();
         if (spec.type() != KeyType.RSA) {
-            Base64Url value = spec.type().isSecret() ? AzureCall.required("key.k", k) : AzureCall.required("key.d", d);
+            Base64Url value = spec.type().isSecret() ? AzureCall.require("key.k", k) : AzureCall.require("key.d", d);
             return SuppliedKey.ofValue(spec, value.bytes(), secrets);
         }
         BigInteger first = number("key.p", p);
@@ -60,7 +60,7 @@ record SuppliedWebKey(
     }
 
     private static BigInteger number(String field, @Nullable Base64Url value) {
-        byte[] bytes = AzureCall.required(field, value).bytes();
+        byte[] bytes = AzureCall.require(field, value).bytes();
         if (bytes.length > MAX_NUMBER_BYTES) {
             throw Refusal.malformed("The field " + field + " is too long.");
         }

@@ -48,7 +48,7 @@ record WebKey(
     static final Set<Operation> SIGNING = Set.of(Operation.SIGN, Operation.VERIFY);
 
     static WebKey of(AzureCall call, Key key, VersionDetails details) {
-        String type = typeOf(details.version());
+        String type = requireKnownType(details.version());
         Map<String, String> members = details.version().main().is(ObjectClass.SECRET_KEY)
                 ? Map.of()
                 : call.keys().publicKey(key, details.version().number()).jwk().orElse(Map.of());
@@ -74,7 +74,7 @@ record WebKey(
     }
 
     /** @throws Refusal for the keys that Key Vault does not know */
-    static String typeOf(Key.Version version) {
+    static String requireKnownType(Key.Version version) {
         return knownType(version)
                 .orElseThrow(() -> Refusal.malformed(
                         "Keys of the type " + KeySpec.describe(version.main().attributes())
@@ -91,7 +91,7 @@ record WebKey(
 
     /** A size for an EC key has no effect, as in Azure: cosign sends one. A secret key that only signs is for HMAC. */
     static KeySpec spec(@Nullable String kty, @Nullable Integer bits, @Nullable String crv, Set<Operation> operations) {
-        String type = AzureCall.required("kty", kty);
+        String type = AzureCall.require("kty", kty);
         NamedCurve curve = CURVES.get(Objects.requireNonNullElse(crv, "P-256"));
         if (curve == null || (crv != null && !type.startsWith("EC"))) {
             throw Refusal.malformed(

@@ -78,7 +78,7 @@ public record SessionKeys(KeyService keys) {
         Attributes wanted = TEST_KEY.template(
                 "health-check", KeyProperties.DEFAULT.withPurposes(Set.of(KeyPurpose.ENCRYPT)), ObjectClass.SECRET_KEY);
         TokenAccess token = keys.token();
-        var _ = withKey(
+        withKey(
                 token.inSession(
                         session -> new HsmRequest.GenerateKey(session, TEST_KEY.mechanism(), temporary(wanted))),
                 key -> {

@@ -241,7 +241,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
     private void announceUse(Operation operation, Mechanism mechanism, int bytes) {
         if (KeyLimits.areOn(object.attributes())) {
             // Makes the nodes return the uses that they have reserved.
-            var _ = keys.limits().status(object.object());
+            keys.limits().status(object.object());
         }
         keys.token()
                 .ask(new KeyRequest.Change(

@@ -54,7 +54,7 @@ public final class KeyStateChanges {
 
     /** As {@link #set}, but leaves the other parts of the version alone, and ends no suspension. */
     public void setOfPart(Key key, KeyState to, String reason) {
-        var _ = set(key, to, reason, true);
+        set(key, to, reason, true);
     }
 
     private List<ObjectHandle> set(Key key, KeyState to, String reason, boolean isForPart) {

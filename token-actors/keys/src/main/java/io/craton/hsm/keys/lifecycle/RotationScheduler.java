@@ -214,7 +214,7 @@ public final class RotationScheduler {
                 }
             }
             if (!possible.isEmpty() && token.next().isEmpty()) {
-                var _ = read(rotations, slot, pass);
+                read(rotations, slot, pass);
             }
         }
         failures.keySet().removeIf(job -> !due.contains(job) && sinceFailure(job, nanos) >= RETRY.toNanos());

@@ -345,7 +345,7 @@ public record ManagedObjects(KeyService keys) {
     public boolean change(ManagedObject object, ObjectSettings settings) {
         boolean isChanged = changeAttributes(object, settings);
         if (isChanged) {
-            var _ = keys.edit(object.key(), settings.edits());
+            keys.edit(object.key(), settings.edits());
         }
         return isChanged;
     }
@@ -373,7 +373,7 @@ public record ManagedObjects(KeyService keys) {
     }
 
     public void setArchived(ManagedObject object, boolean isArchived) {
-        var _ = keys.states().setHold(object.key(), KeyHold.ARCHIVE, isArchived);
+        keys.states().setHold(object.key(), KeyHold.ARCHIVE, isArchived);
     }
 
     /** The token checks this again. This check only keeps a request with several changes from being done in part. */
@@ -387,7 +387,7 @@ public record ManagedObjects(KeyService keys) {
         if (!token().permits(Right.DESTROY, object.attributes())) {
             throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right destroy on the object.");
         }
-        var _ = keys.requireDestroyable(List.of(object.handle()));
+        keys.requireDestroyable(List.of(object.handle()));
     }
 
     /** Destroys an object, and passes its label to another one if that frees it. */

@@ -319,7 +319,7 @@ public final class VersionedSecrets {
 
     /** Destroys versions. An object without a value replaces the current one, so that its number is not used again. */
     public void destroy(String name, List<Integer> numbers) {
-        var _ = retrying(name, present -> {
+        retrying(name, present -> {
             present.filter(_ -> !NameRules.isSetting(name)).ifPresent(secret -> destroy(secret, numbers));
             return present;
         });
@@ -364,7 +364,7 @@ public final class VersionedSecrets {
     }
 
     private void store(String name, List<KeyEdit> edits) {
-        var _ = retrying(
+        retrying(
                 name,
                 present -> present.isEmpty()
                         ? create(name, Placeholder.UNWRITTEN_SECRET.attributes(""), edits)

@@ -123,7 +123,7 @@ public final class IncomingTransfer {
                         it -> keys.token().inSession(session -> new HsmRequest.CreateObject(session, Template.of(it))));
         if (known.isEmpty() && !missing.isEmpty()) {
             // The public key was created on its own, and so without constraints.
-            var _ = keys.edit(
+            keys.edit(
                     keys.find(new KeySelector.WithHandle(key)),
                     manifest.constraints().edits());
         }
