@@ -7,6 +7,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyCreation;
+import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
@@ -27,6 +28,16 @@ import java.util.Optional;
 
 /** The RSA keys under which other keys are transferred. Methods block, and throw a {@link Refusal}. */
 public record TransportKeys(KeyService keys) {
+    /**
+     * A label that an operator has chosen. It obeys the {@link NameRules}, so it cannot be one that the key service
+     * reserves for its own wrapping key. Creating it checks that, before a request waits for its approval.
+     */
+    public record Label(String text) {
+        public Label {
+            NameRules.check(text);
+        }
+    }
+
     static final int BITS = 3_072;
 
     private static final AttributeValue ONLY_TRANSFERS = AttributeValue.of(List.of(TransferFile.MECHANISM));
@@ -98,15 +109,15 @@ public record TransportKeys(KeyService keys) {
     }
 
     /** Generates a transport key unless the token has one with this label, so that a request can be repeated. */
-    public TokenObject prepare(String label) {
-        return prepare(label, BITS);
+    public TokenObject prepare(Label label) {
+        return prepare(label.text(), BITS, Attributes.NONE);
     }
 
-    public TokenObject prepare(String label, int bits) {
-        return prepare(label, bits, Attributes.NONE);
-    }
-
-    /** @param only restrictions of the private key that replace those of a transport key */
+    /**
+     * Also for the labels that the key service makes itself, which may be reserved.
+     *
+     * @param only restrictions of the private key that replace those of a transport key
+     */
     TokenObject prepare(String label, int bits, Attributes only) {
         return find(label, only).orElseGet(() -> generate(label, bits, only));
     }
@@ -165,7 +176,8 @@ public record TransportKeys(KeyService keys) {
     }
 
     /** Trusts a {@link #confirmed} key unless the token already does. Needs the security officer's login. */
-    public TokenObject trust(String label, Octets publicKey) {
+    public TokenObject trust(Label chosen, Octets publicKey) {
+        String label = chosen.text();
         Optional<TokenObject> known = trusted().stream()
                 .filter(it -> it.label().equals(label) || it.publicKey().equals(publicKey))
                 .findFirst();

@@ -6,6 +6,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.lifecycle.WrappedImport;
 import io.craton.hsm.keys.token.TokenObject;
@@ -26,7 +27,7 @@ public record WrappingKey(KeyService keys) {
     public Octets publicKey() {
         TransportKeys transport = new TransportKeys(keys);
         try {
-            return transport.prepare(LABEL, RSA_BITS).publicKey();
+            return transport.prepare(LABEL, RSA_BITS, Attributes.NONE).publicKey();
         } catch (Refusal refusal) {
             if (refusal.kind() == ProblemKind.NAME_TAKEN) {
                 return find().publicKey();

@@ -3,7 +3,6 @@ package io.craton.hsm.ops.route.key;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.certificate.CertificateText;
 import io.craton.hsm.keys.token.KeyWording;
@@ -55,17 +54,16 @@ final class TransferResource {
     }
 
     private static Plan<Transfers.TransportKey> prepare(KeyCall<Transfers.Prepare> call) {
-        String label = call.request().label();
-        NameRules.check(label);
+        TransportKeys.Label label = new TransportKeys.Label(call.request().label());
         return new Plan<>(
-                token -> "Generate the transport key " + Wording.quote(label) + " in " + token,
+                token -> "Generate the transport key " + Wording.quote(label.text()) + " in " + token,
                 "",
                 () -> entry(new TransportKeys(call.keys()).prepare(label)));
     }
 
     private static Plan<Transfers.TransportKey> trust(KeyCall<Transfers.Trust> call) {
         Transfers.Trust request = call.request();
-        NameRules.check(request.label());
+        TransportKeys.Label label = new TransportKeys.Label(request.label());
         Octets key = TransportKeys.confirmed(request.publicKey(), request.fingerprint());
         return new Plan<>(
                 token -> "Trust the transport key " + TransportKeys.fingerprint(key) + " as "
@@ -77,7 +75,7 @@ final class TransferResource {
                         call.api(),
                         call.keys().slot(),
                         request.soPin(),
-                        keys -> entry(new TransportKeys(keys).trust(request.label(), key))));
+                        keys -> entry(new TransportKeys(keys).trust(label, key))));
     }
 
     private static Plan<Transfers.Exported> export(KeyCall<Transfers.Export> call) {
