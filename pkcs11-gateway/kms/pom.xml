@@ -135,6 +135,9 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <protocVersion>${protobuf.version}</protocVersion>
+          <!-- The generated classes lack the comments, which the OpenAPI document needs. -->
+          <outputDescriptorFile>${project.build.outputDirectory}/io/craton/hsm/kms/rpc/kms.binpb</outputDescriptorFile>
+          <outputDescriptorIncludeSourceInfo>true</outputDescriptorIncludeSourceInfo>
         </configuration>
         <executions>
           <execution>

@@ -342,6 +342,19 @@ class KmsListenerTest {
         assertThat(listener.counts()).contains(new KmsListener.Count("echo", "failed", before + 1));
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
+    void anAnonymousConnectionHasRoomForTheOpenApiDocument(HttpClient.Version version) throws Exception {
+        try (HttpClient own = HttpClient.newBuilder()
+                .sslContext(withoutCertificate)
+                .version(version)
+                .build()) {
+            assertThat(own.send(to("/kms/v1/openapi.json").build(), BodyHandlers.ofString())
+                            .body())
+                    .contains("GenerateDataKey");
+        }
+    }
+
     @Test
     void anUnknownPathNamesTheApis() throws Exception {
         HttpResponse<String> response = send(to("/"));

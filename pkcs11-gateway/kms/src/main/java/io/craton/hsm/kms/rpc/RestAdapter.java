@@ -19,7 +19,7 @@ public final class RestAdapter implements KmsAdapter {
 
     private final List<RestRoute> routes =
             RpcMethod.all().stream().map(RestRoute::of).toList();
-    private final byte[] document = OpenApi.of(routes);
+    private final byte[] document = OpenApi.document();
     private final RpcService service;
 
     public RestAdapter(KmsAccess access) {

@@ -6,9 +6,10 @@ import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.Message;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.kms.rpc.v1.KmsProto;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 
 /**
  * An rpc of {@code kms.proto} with its handler. Every rpc has a request type of its own, which identifies it.
@@ -29,14 +30,19 @@ record RpcMethod(MethodDescriptor descriptor, Message prototype, BiFunction<RpcC
         return new RpcMethod(rpc, prototype, untyped);
     }
 
-    /** The one table of methods. A test checks that it covers the service. */
+    /** The one table of methods, under their tags in the OpenAPI document. A test checks that it covers the service. */
+    static Map<String, List<RpcMethod>> byTag() {
+        Map<String, List<RpcMethod>> table = new LinkedHashMap<>();
+        table.put("Keys", KeyMethods.all());
+        table.put("Cryptography", OperationMethods.all());
+        table.put("Key establishment", EstablishmentMethods.all());
+        table.put("Secrets", SecretMethods.all());
+        table.put("Batches", List.of(new Batches(OperationMethods.all()).method()));
+        return table;
+    }
+
     static List<RpcMethod> all() {
-        List<RpcMethod> single = Stream.of(
-                        KeyMethods.all(), OperationMethods.all(), EstablishmentMethods.all(), SecretMethods.all())
-                .flatMap(List::stream)
-                .toList();
-        return Stream.concat(single.stream(), Stream.of(new Batches(single).method()))
-                .toList();
+        return byTag().values().stream().flatMap(List::stream).toList();
     }
 
     /** @throws Refusal if the request is not carried out */

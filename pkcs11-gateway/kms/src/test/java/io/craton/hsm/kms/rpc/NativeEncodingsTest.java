@@ -4,10 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.MethodDescriptor;
+import io.craton.hsm.core.Golden;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -77,8 +81,39 @@ class NativeEncodingsTest {
                         .toList());
         assertThat(document.findValuesAsText("$ref"))
                 .isNotEmpty()
-                .allMatch(it -> document.at(it.substring(1)).has("properties"));
+                .map(it -> document.at(it.substring(1)))
+                .allMatch(it -> it.has("properties") || it.has("enum"));
         assertThat(document.findValuesAsText("summary")).doesNotContain("");
+        assertThat(document.findValuesAsText("description")).doesNotContain("");
+    }
+
+    @Test
+    void describesEveryParameterFieldAndType() {
+        JsonNode document = Json.read(OpenApi.document()).orElseThrow();
+
+        assertThat(document.findValues("parameters"))
+                .allSatisfy(all -> assertThat(all).allMatch(it -> it.has("description")));
+        document.at("/components/schemas").forEachEntry((type, schema) -> {
+            // Its method describes a request or response.
+            assertThat(schema.has("description") || type.matches(".*(Request|Response)"))
+                    .as(type)
+                    .isTrue();
+            schema.path("properties")
+                    .forEachEntry(
+                            (name, field) -> assertThat(field.has("description") || type.matches("Batch(Item|Result)"))
+                                    .as(type + "." + name)
+                                    .isTrue());
+        });
+    }
+
+    @Test
+    void servesTheCommittedOpenApiDocument() throws Exception {
+        String served = new ObjectMapper()
+                .writer(new DefaultPrettyPrinter(
+                        Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER)))
+                .writeValueAsString(Json.read(OpenApi.document()).orElseThrow());
+
+        Golden.verify(Repository.resolve("docs/reference/kms-api.openapi.json"), served + "\n");
     }
 
     @ParameterizedTest
