@@ -180,7 +180,7 @@ class ArchitectureTest {
                 .that(not(resideInAPackage(ROOT + "keys..")))
                 .should()
                 .dependOnClassesThat(nameMatching(
-                        ROOT + "keys\\..*\\b(TokenAccess|TokenKeyAccess|TokenRefusals|KeyCreator|VersionInUse)"))
+                        ROOT + "keys\\..*\\b(TokenAccess|TokenKeyAccess|TokenRefusals|KeyCreator|VersionOperation)"))
                 .orShould()
                 .callMethod(KeyService.class, "token")
                 .check(classes);

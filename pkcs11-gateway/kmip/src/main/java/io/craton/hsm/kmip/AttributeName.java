@@ -2,10 +2,10 @@ package io.craton.hsm.kmip;
 
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.kmip.ttlv.ItemType;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.TagRegistry;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Version;
-import io.craton.hsm.kmip.ttlv.Vocabulary;
 import java.util.List;
 
 /**
@@ -16,7 +16,7 @@ import java.util.List;
  */
 public record AttributeName(Tag tag, String vendor, String name) {
     public static AttributeName of(Tag tag) {
-        return new AttributeName(tag, "", Vocabulary.words(tag));
+        return new AttributeName(tag, "", TagRegistry.words(tag));
     }
 
     /** The name of an attribute of the internal model. */
@@ -27,7 +27,7 @@ public record AttributeName(Tag tag, String vendor, String name) {
     /** Reads an AttributeName of 1.x or an AttributeReference of 2.x. */
     public static AttributeName read(Ttlv reference) {
         if (reference.type() == ItemType.ENUMERATION) {
-            return of(Vocabulary.tag(reference.enumeration()));
+            return of(TagRegistry.tag(reference.enumeration()));
         }
         if (reference.type() == ItemType.STRUCTURE) {
             return custom(reference);
@@ -36,7 +36,7 @@ public record AttributeName(Tag tag, String vendor, String name) {
         if (text.startsWith("x-") || text.startsWith("y-")) {
             return new AttributeName(Tag.ATTRIBUTE, text.substring(0, 1), text.substring(2));
         }
-        return Vocabulary.tag(text)
+        return TagRegistry.tag(text)
                 .filter(it -> it != Tag.ATTRIBUTE)
                 .map(AttributeName::of)
                 .orElseGet(() -> new AttributeName(Tag.EXTENSION, "", text));
@@ -76,7 +76,7 @@ public record AttributeName(Tag tag, String vendor, String name) {
     }
 
     /** An AttributeName in 1.x, and an AttributeReference in 2.x. */
-    public Ttlv write(Version version) {
+    public Ttlv write(ProtocolVersion version) {
         if (!version.is2()) {
             return Tag.ATTRIBUTE_NAME.of(text());
         }

@@ -1,10 +1,10 @@
 package io.craton.hsm.kmip;
 
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.TagRegistry;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Version;
-import io.craton.hsm.kmip.ttlv.Vocabulary;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -62,7 +62,7 @@ public final class KmipAttributes {
                 ? AttributeName.read(item.get(Tag.ATTRIBUTE_NAME))
                 : AttributeName.of(item);
         Ttlv attribute = name.with(value(item));
-        attribute.checkType(Vocabulary.attributeType(name.tag())
+        attribute.checkType(TagRegistry.attributeType(name.tag())
                 .orElseThrow(() -> ResultReason.INVALID_ATTRIBUTE.because(name + " is not an attribute.")));
         return attribute;
     }
@@ -73,7 +73,7 @@ public final class KmipAttributes {
     }
 
     /** One Attributes in 2.x. In 1.x one Attribute for each, with the instances of a name numbered in their order. */
-    public static List<Ttlv> write(Version version, List<Ttlv> attributes) {
+    public static List<Ttlv> write(ProtocolVersion version, List<Ttlv> attributes) {
         if (version.is2()) {
             return List.of(Tag.ATTRIBUTES.of(attributes));
         }
@@ -86,7 +86,7 @@ public final class KmipAttributes {
     }
 
     /** A group such as COMMON_ATTRIBUTES, which is a template attribute in 1.x. */
-    public static Ttlv writeGroup(Version version, Tag group, List<Ttlv> attributes) {
+    public static Ttlv writeGroup(ProtocolVersion version, Tag group, List<Ttlv> attributes) {
         return version.is2()
                 ? group.of(attributes)
                 : Objects.requireNonNull(TEMPLATES.get(group)).of(write(version, attributes));
@@ -94,7 +94,7 @@ public final class KmipAttributes {
 
     /** The Attribute of 1.x. */
     public static Ttlv named(Ttlv attribute, int index) {
-        Ttlv name = AttributeName.of(attribute).write(Version.V1_0);
+        Ttlv name = AttributeName.of(attribute).write(ProtocolVersion.V1_0);
         Ttlv value = value(attribute).under(Tag.ATTRIBUTE_VALUE);
         return index == 0
                 ? Tag.ATTRIBUTE.of(name, value)

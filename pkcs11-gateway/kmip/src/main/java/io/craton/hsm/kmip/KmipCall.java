@@ -3,30 +3,30 @@ package io.craton.hsm.kmip;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Version;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What the operations of one request message share. Not thread-safe. */
 public final class KmipCall {
-    private final Version version;
+    private final ProtocolVersion version;
     private final Authenticated application;
     private final Supplier<KeyService> token;
     private @Nullable KeyService keys;
     private @Nullable String placeholder;
 
     /** @param token is asked only if an operation needs keys */
-    public KmipCall(Version version, Authenticated application, Supplier<KeyService> token) {
+    public KmipCall(ProtocolVersion version, Authenticated application, Supplier<KeyService> token) {
         this.version = version;
         this.application = application;
         this.token = token;
     }
 
-    public Version version() {
+    public ProtocolVersion version() {
         return version;
     }
 

@@ -2,11 +2,11 @@ package io.craton.hsm.kmip;
 
 import io.craton.hsm.kmip.server.KmipAdapter;
 import io.craton.hsm.kmip.ttlv.MaskBit;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.TtlvCodec;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.CryptographicUsageMask;
 import io.craton.hsm.kmip.ttlv.value.NameType;
@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A KMIP client for tests. It throws the failure of an operation as a {@link KmipError}. */
-public record KmipClient(UnaryOperator<byte[]> transport, Version version) {
+public record KmipClient(UnaryOperator<byte[]> transport, ProtocolVersion version) {
     /** The owner, in KMIP 2.1. */
     public static KmipClient of(KmsFixture fixture) {
         return of(fixture, KmsFixture.OWNER);
@@ -43,7 +43,7 @@ public record KmipClient(UnaryOperator<byte[]> transport, Version version) {
         return new KmipClient(
                 message -> withKmip.send(KmsFixture.request("POST", path, headers, message))
                         .body(),
-                Version.V2_1);
+                ProtocolVersion.V2_1);
     }
 
     /** A client of the KMIP port. */
@@ -57,7 +57,7 @@ public record KmipClient(UnaryOperator<byte[]> transport, Version version) {
                         throw new UncheckedIOException(e);
                     }
                 },
-                Version.V2_1);
+                ProtocolVersion.V2_1);
     }
 
     /** Reads one message. */
@@ -70,7 +70,7 @@ public record KmipClient(UnaryOperator<byte[]> transport, Version version) {
         return ByteBuffer.allocate(8 + rest.length).put(head).put(rest).array();
     }
 
-    public KmipClient in(Version other) {
+    public KmipClient in(ProtocolVersion other) {
         return new KmipClient(transport, other);
     }
 

@@ -7,10 +7,10 @@ import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.kmip.ttlv.MaskBit;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kmip.ttlv.value.BlockCipherMode;
 import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.CryptographicUsageMask;
@@ -41,11 +41,11 @@ class ProductCallsTest {
 
     private KmipClient client = KmipClient.of(FIXTURE);
 
-    private void connect(ClientProfile profile, Version version) {
+    private void connect(ClientProfile profile, ProtocolVersion version) {
         connect(profile, version, "owner=" + profile.text());
     }
 
-    private void connect(ClientProfile profile, Version version, String keys) {
+    private void connect(ClientProfile profile, ProtocolVersion version, String keys) {
         String grant = "slot=0 " + keys + " allow=" + String.join(",", Right.words(profile.rights()));
         client = KmipClient.of(FIXTURE, FIXTURE.application(profile.text(), profile, grant))
                 .in(version);
@@ -63,7 +63,7 @@ class ProductCallsTest {
     @Test
     void otherClientsHaveNoQuirksAndSeeOnlyTheirOwnObjects() {
         Ttlv foreign = client.createAes();
-        connect(ClientProfile.KMIP, Version.V1_4);
+        connect(ClientProfile.KMIP, ProtocolVersion.V1_4);
         Ttlv id = client.createAes();
 
         assertThat(state(id)).isEqualTo(State.PRE_ACTIVE);
@@ -75,7 +75,7 @@ class ProductCallsTest {
 
     @Test
     void vsphereGetsAnActiveKeyWithOrWithoutActivate() {
-        connect(ClientProfile.VSPHERE, Version.V1_1);
+        connect(ClientProfile.VSPHERE, ProtocolVersion.V1_1);
         Ttlv id = client.createAes();
 
         assertThat(get(id)).hasSize(32);
@@ -89,8 +89,8 @@ class ProductCallsTest {
 
     @Test
     void synologyStoresAndRenamesASecret() {
-        connect(ClientProfile.SYNOLOGY, Version.V1_2);
-        assertThat(client.call(Operation.DISCOVER_VERSIONS).items()).contains(Version.V1_2.item());
+        connect(ClientProfile.SYNOLOGY, ProtocolVersion.V1_2);
+        assertThat(client.call(Operation.DISCOVER_VERSIONS).items()).contains(ProtocolVersion.V1_2.item());
         Ttlv[] functions =
                 Stream.of(1, 2, 3, 4, 5, 6).map(Tag.QUERY_FUNCTION::enumeration).toArray(Ttlv[]::new);
         assertThat(client.call(Operation.QUERY, functions).items()).contains(ObjectType.SECRET_DATA.item());
@@ -114,7 +114,7 @@ class ProductCallsTest {
 
     @Test
     void veeamFetchesAndDestroysBothKeysOfAnActivePair() {
-        connect(ClientProfile.VEEAM, Version.V1_4);
+        connect(ClientProfile.VEEAM, ProtocolVersion.V1_4);
         assertThat(locate()).isEmpty();
         List<Ttlv> pair = activeRsaPair();
 
@@ -125,7 +125,7 @@ class ProductCallsTest {
 
     @Test
     void vastNamesAKeyAfterItsCreationAndReplacesIt() {
-        connect(ClientProfile.VAST, Version.V1_4);
+        connect(ClientProfile.VAST, ProtocolVersion.V1_4);
         client.call(Operation.DISCOVER_VERSIONS);
         Ttlv name = name("VAST_EKM_KEY_2_7f1c0a52-63d4-4b8e-9a11-5e0c2b7d9f34_0");
         Ttlv id = client.createAes();
@@ -144,7 +144,7 @@ class ProductCallsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"V1_0", "V1_4"})
-    void fortiGateLocatesWithATemplate(Version version) {
+    void fortiGateLocatesWithATemplate(ProtocolVersion version) {
         connect(ClientProfile.FORTIGATE, version);
         Ttlv id = client.createAes(name("tunnel"));
         client.createAes();
@@ -160,7 +160,7 @@ class ProductCallsTest {
     @ParameterizedTest
     @EnumSource(names = {"MYSQL", "PERCONA"})
     void aDatabaseFindsItsMasterKeysAgain(ClientProfile profile) {
-        connect(profile, profile == ClientProfile.MYSQL ? Version.V1_1 : Version.V1_4);
+        connect(profile, profile == ClientProfile.MYSQL ? ProtocolVersion.V1_1 : ProtocolVersion.V1_4);
         Ttlv name = name(profile.text() + "-master");
         Ttlv key = Tag.SYMMETRIC_KEY.of(Tag.KEY_BLOCK.of(
                 KeyFormatType.RAW.item(),
@@ -184,7 +184,7 @@ class ProductCallsTest {
 
     @Test
     void edbEncryptsWithAKeyThatItCannotFetch() {
-        connect(ClientProfile.EDB, Version.V2_1);
+        connect(ClientProfile.EDB, ProtocolVersion.V2_1);
         Ttlv id = client.createAes();
         client.call(Operation.ACTIVATE, id);
 
@@ -200,7 +200,7 @@ class ProductCallsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"V1_2", "V1_4"})
-    void openBaoSealsWithKeysOfSomeoneElse(Version version) {
+    void openBaoSealsWithKeysOfSomeoneElse(ProtocolVersion version) {
         connect(ClientProfile.NONE, version);
         Ttlv aes = client.createAes();
         client.call(Operation.ACTIVATE, aes);

@@ -45,7 +45,7 @@ import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.keys.use.KeyOperations;
-import io.craton.hsm.keys.use.PublishedKey;
+import io.craton.hsm.keys.use.PublicKeyVersion;
 import io.craton.hsm.keys.use.VersionDetails;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -306,13 +306,14 @@ public final class KeyService {
     }
 
     /** The public key of each version that has one, oldest first. */
-    public List<PublishedKey> publicKeys(Key key) {
-        return PublishedKey.ofVersions(token, key);
+    public List<PublicKeyVersion> publicKeys(Key key) {
+        return PublicKeyVersion.ofVersions(token, key);
     }
 
     /** @param version {@link KeyOperations#CURRENT} for the current one */
-    public PublishedKey publicKey(Key key, int version) {
-        return PublishedKey.of(token, version == KeyOperations.CURRENT ? key.current() : access.version(key, version))
+    public PublicKeyVersion publicKey(Key key, int version) {
+        return PublicKeyVersion.of(
+                        token, version == KeyOperations.CURRENT ? key.current() : access.version(key, version))
                 .orElseThrow(() -> Refusal.conflict(KeyWording.capitalized(inWords(key)) + " has no public key."));
     }
 

@@ -16,7 +16,7 @@ import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.keys.use.KeyOperations.DataKey;
 import io.craton.hsm.keys.use.KeyOperations.Result;
 import io.craton.hsm.keys.use.MechanismChoice;
-import io.craton.hsm.keys.use.PublishedKey;
+import io.craton.hsm.keys.use.PublicKeyVersion;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
@@ -72,7 +72,7 @@ class KeyFormatsTest {
         assertRefused(() -> use.withVersion(3).sign("web", DATA), ProblemKind.NOT_FOUND, "no version 3");
         assertRefused(() -> keys.operations().using(DER.withSalt(8)).sign("web", DATA), ProblemKind.REFUSED, "salt");
         assertThat(keys.publicKeys(rotated))
-                .extracting(PublishedKey::info)
+                .extracting(PublicKeyVersion::info)
                 .hasSize(2)
                 .doesNotHaveDuplicates()
                 .startsWith(keys.publicKey(first, 1).info());
@@ -130,7 +130,7 @@ class KeyFormatsTest {
         Octets info = Octets.ofHex(
                 "302a300506032b6570032100d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a");
 
-        assertThat(new PublishedKey(1, KeyState.ACTIVE, info).jwk())
+        assertThat(new PublicKeyVersion(1, KeyState.ACTIVE, info).jwk())
                 .contains(Map.of(
                         "kty",
                         "OKP",

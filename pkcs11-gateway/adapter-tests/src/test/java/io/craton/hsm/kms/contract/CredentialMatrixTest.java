@@ -50,7 +50,7 @@ import io.craton.hsm.keys.lifecycle.KeyGrants;
 import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.server.KmipAdapter;
 import io.craton.hsm.kmip.ttlv.KmipError;
-import io.craton.hsm.kmip.ttlv.Version;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.value.Operation;
 import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.KmsAdapter;
@@ -340,7 +340,7 @@ class CredentialMatrixTest {
                 new KmipClient(
                                 message -> send(client, "POST", "/kmip", headers, message)
                                         .body(),
-                                Version.V2_1)
+                                ProtocolVersion.V2_1)
                         .call(Operation.LOCATE);
                 return true;
             } catch (KmipError _) {

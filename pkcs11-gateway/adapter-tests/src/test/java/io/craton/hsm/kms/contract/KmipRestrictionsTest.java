@@ -29,10 +29,10 @@ import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.MaskBit;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.CryptographicUsageMask;
 import io.craton.hsm.kmip.ttlv.value.DerivationMethod;
@@ -181,7 +181,7 @@ class KmipRestrictionsTest {
                         owner.refused(
                                 Operation.DELETE_ATTRIBUTE,
                                 id,
-                                AttributeName.of(looser).write(Version.V2_1)),
+                                AttributeName.of(looser).write(ProtocolVersion.V2_1)),
                         owner.refused(Operation.REKEY, id, owner.attributes(looser))))
                 .containsOnly(ResultReason.ATTRIBUTE_READ_ONLY);
         owner.call(Operation.SET_ATTRIBUTE, id, Tag.NEW_ATTRIBUTE.of(limit(3, UsageLimitsUnit.OBJECT)));

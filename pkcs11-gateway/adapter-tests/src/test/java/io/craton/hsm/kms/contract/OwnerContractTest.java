@@ -28,7 +28,7 @@ import io.craton.hsm.keys.certificate.CertificateSigner;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.exchange.ReadableKey;
 import io.craton.hsm.keys.lifecycle.SuppliedKey;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.ttlv.Tag;
@@ -172,7 +172,7 @@ class OwnerContractTest {
     @Test
     void makesNoPlantedPublicKeyAPartOfASharedKey() {
         Key shared = operator.generate(name, KeySpec.named("ec"), KeyProperties.DEFAULT);
-        Attributes copy = NewObjects.publicKey(
+        Attributes copy = ObjectCreator.publicKey(
                         operator.publicKey(shared, KeyOperations.CURRENT).info())
                 .toBuilder()
                 .putAll(ofStorage())
@@ -180,7 +180,7 @@ class OwnerContractTest {
                 .putText(AttributeType.LABEL, name)
                 .build();
 
-        new NewObjects(fixture.keys().token()).create(List.of(Template.of(copy)));
+        new ObjectCreator(fixture.keys().token()).create(List.of(Template.of(copy)));
 
         assertThat(operator.find(KeySelector.name(name)).handles()).isEqualTo(shared.handles());
     }
@@ -259,7 +259,7 @@ class OwnerContractTest {
         }
         Key generated = operator.generate(name + "3", KeySpec.named("aes"), KeyProperties.DEFAULT);
 
-        assertThat(new NewObjects(operator.token()).unusable(planted().current(), Attributes.NONE))
+        assertThat(new ObjectCreator(operator.token()).unusable(planted().current(), Attributes.NONE))
                 .hasValueSatisfying(it -> assertThat(it).contains("the application \"shop\" has created"));
         assertThat(operator.rotation().rotate(planted(), DAY, Staging.NEVER).origin())
                 .isEqualTo("application shop");

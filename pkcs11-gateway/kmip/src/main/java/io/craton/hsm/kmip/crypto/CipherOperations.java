@@ -10,8 +10,8 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.explicit.CipherChoice;
 import io.craton.hsm.keys.explicit.CipherStreams;
 import io.craton.hsm.keys.explicit.CipherStreams.Step;
+import io.craton.hsm.keys.explicit.ExplicitOperations;
 import io.craton.hsm.keys.explicit.Padding;
-import io.craton.hsm.keys.explicit.PartOperations;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.object.KmipObject;
 import io.craton.hsm.kmip.ttlv.Tag;
@@ -48,7 +48,8 @@ public final class CipherOperations {
                 Tag.AUTHENTICATED_ENCRYPTION_ADDITIONAL_DATA,
                 Tag.AUTHENTICATED_ENCRYPTION_TAG);
         KmipObject object = KmipObject.online(call, payload);
-        PartOperations key = new PartOperations(call.keys(), object.stored().key());
+        ExplicitOperations key =
+                new ExplicitOperations(call.keys(), object.stored().key());
         Request request = new Request(call, payload, object, operation);
         if (payload.has(Tag.CORRELATION_VALUE)) {
             if (payload.flag(Tag.INIT_INDICATOR) || payload.has(Tag.AUTHENTICATED_ENCRYPTION_ADDITIONAL_DATA)) {
@@ -76,14 +77,14 @@ public final class CipherOperations {
         return request.response(new Step(output, cipher.tagBytes()), cipher.randomIv(), Octets.EMPTY);
     }
 
-    private List<Ttlv> next(Request request, PartOperations key, Octets stream, Octets iv) {
+    private List<Ttlv> next(Request request, ExplicitOperations key, Octets stream, Octets iv) {
         Step step = streams.next(key, request.operation, stream, request.data(), request.tag(), request.isLast());
         return request.response(step, iv, stream);
     }
 
     /** Without a named hash for the mask of OAEP, most clients mean that of the label, and KMIP 1.4 means SHA-1. */
     private static byte[] decrypted(
-            PartOperations key, CryptoParameters parameters, CipherChoice cipher, byte[] ciphertext) {
+            ExplicitOperations key, CryptoParameters parameters, CipherChoice cipher, byte[] ciphertext) {
         try {
             return key.decrypt(cipher, ciphertext);
         } catch (Refusal refusal) {

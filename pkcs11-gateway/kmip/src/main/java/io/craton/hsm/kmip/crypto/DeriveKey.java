@@ -8,19 +8,19 @@ import io.craton.hsm.core.mechanism.KdfField;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.explicit.CipherChoice;
+import io.craton.hsm.keys.explicit.ExplicitEstablishment;
+import io.craton.hsm.keys.explicit.ExplicitEstablishment.Kdf;
 import io.craton.hsm.keys.explicit.Padding;
-import io.craton.hsm.keys.explicit.PartEstablishment;
-import io.craton.hsm.keys.explicit.PartEstablishment.Kdf;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.keys.use.KeyEstablishment.NewKey;
 import io.craton.hsm.keys.use.MechanismChoice;
-import io.craton.hsm.keys.use.PublishedKey;
+import io.craton.hsm.keys.use.PublicKeyVersion;
 import io.craton.hsm.kmip.KmipAttributes;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.material.KeyAlgorithms;
-import io.craton.hsm.kmip.material.Material;
-import io.craton.hsm.kmip.object.Creation;
+import io.craton.hsm.kmip.material.ObjectValue;
 import io.craton.hsm.kmip.object.KmipObject;
+import io.craton.hsm.kmip.object.ObjectCreation;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
@@ -82,9 +82,9 @@ public final class DeriveKey {
         }
         int bytes = length.integer() / Byte.SIZE;
 
-        PartEstablishment establishment = new PartEstablishment(call.keys(), base.stored());
+        ExplicitEstablishment establishment = new ExplicitEstablishment(call.keys(), base.stored());
         if (spec != null && !establishment.isReadable()) {
-            return Creation.create(
+            return ObjectCreation.create(
                     call,
                     ObjectClass.SECRET_KEY,
                     attributes,
@@ -95,9 +95,9 @@ public final class DeriveKey {
                 ? Tag.SECRET_DATA.of(SecretDataType.SEED.item(), Tag.KEY_BLOCK.of(KeyFormatType.OPAQUE.item()))
                 : Tag.SYMMETRIC_KEY.of(
                         Tag.KEY_BLOCK.of(KeyFormatType.RAW.item(), wanted.get(Tag.CRYPTOGRAPHIC_ALGORITHM)));
-        try (Material material =
-                new Material(Material.kindOf(form), spec, establishment.deriveValue(how, bytes), form)) {
-            return Creation.store(call, material, attributes);
+        try (ObjectValue material =
+                new ObjectValue(ObjectValue.kindOf(form), spec, establishment.deriveValue(how, bytes), form)) {
+            return ObjectCreation.store(call, material, attributes);
         }
     }
 
@@ -197,7 +197,7 @@ public final class DeriveKey {
                     "A second object must be secret data, in place of the Derivation Data.");
         }
 
-        try (Material material = data.material()) {
+        try (ObjectValue material = data.material()) {
             return fields.withItems(Stream.concat(
                             fields.items().stream(),
                             Stream.of(Tag.DERIVATION_DATA.of(material.value().clone())))
@@ -213,8 +213,8 @@ public final class DeriveKey {
                     "This method needs a private key, and then a public key on the same curve.");
         }
 
-        try (Material material = peer.material()) {
-            return PublishedKey.valueOf(Octets.copyOf(material.value()));
+        try (ObjectValue material = peer.material()) {
+            return PublicKeyVersion.valueOf(Octets.copyOf(material.value()));
         }
     }
 

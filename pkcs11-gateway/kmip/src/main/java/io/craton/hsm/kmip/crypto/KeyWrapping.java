@@ -5,13 +5,13 @@ import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.explicit.CipherChoice;
-import io.craton.hsm.keys.explicit.PartEstablishment;
+import io.craton.hsm.keys.explicit.ExplicitEstablishment;
 import io.craton.hsm.keys.use.KeyEstablishment.NewKey;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.material.KeyAlgorithms;
-import io.craton.hsm.kmip.material.Material;
-import io.craton.hsm.kmip.object.Creation;
+import io.craton.hsm.kmip.material.ObjectValue;
 import io.craton.hsm.kmip.object.KmipObject;
+import io.craton.hsm.kmip.object.ObjectCreation;
 import io.craton.hsm.kmip.ttlv.ItemType;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.ResultReason;
@@ -39,7 +39,7 @@ public final class KeyWrapping {
 
     private final Ttlv description;
     private final KmipObject key;
-    private final PartEstablishment establishment;
+    private final ExplicitEstablishment establishment;
     private final CipherChoice cipher;
 
     /** Whether the whole Key Value is wrapped in its TTLV encoding, and not only the bytes of its Key Material. */
@@ -57,7 +57,7 @@ public final class KeyWrapping {
                 .orElseThrow(() -> ResultReason.WRAPPING_OBJECT_NOT_FOUND.because(
                         "There is no such wrapping key, or the application has no grant for it."));
         key.requireOnline();
-        this.establishment = new PartEstablishment(call.keys(), key.stored());
+        this.establishment = new ExplicitEstablishment(call.keys(), key.stored());
         this.cipher = CryptoParameters.of(information, key)
                 .cipher(description, description.is(Tag.KEY_WRAPPING_SPECIFICATION));
         this.isEncoded = description.find(EncodingOption.class).orElse(EncodingOption.TTLV_ENCODING)
@@ -95,7 +95,7 @@ public final class KeyWrapping {
     }
 
     private static Ttlv plain(KmipObject object, Optional<Ttlv> format) {
-        try (Material material = object.material()) {
+        try (ObjectValue material = object.material()) {
             return material.write(format);
         }
     }
@@ -107,7 +107,7 @@ public final class KeyWrapping {
         boolean fitsToken = format.isPresent() && format.equals(formatOfToken(kind));
         // The token wraps keys in fewer states than those in which a client may read them.
         if (fitsToken && object.stored().isExtractable() && (object.stored().isSensitive() || isUnrestricted(object))) {
-            Material outline = Material.of(kind, object.spec().orElse(null), new byte[0], object.form());
+            ObjectValue outline = ObjectValue.of(kind, object.spec().orElse(null), new byte[0], object.form());
             return wrapped(
                     outline.withKeyValue(format.orElseThrow(), Tag.KEY_VALUE.of()),
                     establishment.wrap(cipher, object.stored().handle()));
@@ -169,8 +169,8 @@ public final class KeyWrapping {
     }
 
     private static String storePlain(KmipCall call, Ttlv structure, List<Ttlv> attributes) {
-        try (Material material = Material.read(structure)) {
-            return Creation.store(call, material, attributes);
+        try (ObjectValue material = ObjectValue.read(structure)) {
+            return ObjectCreation.store(call, material, attributes);
         }
     }
 
@@ -191,7 +191,7 @@ public final class KeyWrapping {
                 plain.wipe();
             }
         }
-        ObjectClass kind = Material.kindOf(structure);
+        ObjectClass kind = ObjectValue.kindOf(structure);
         if (!formatOfToken(kind).equals(Optional.of(block.get(Tag.KEY_FORMAT_TYPE)))) {
             throw ResultReason.ENCODING_OPTION_ERROR.because(
                     "A key that you cannot read unwraps only keys, with No Encoding and as Raw or PKCS#8.");
@@ -201,10 +201,10 @@ public final class KeyWrapping {
         if (spec.type().isSecret() != (kind == ObjectClass.SECRET_KEY)) {
             throw ResultReason.INVALID_FIELD.because("The algorithm does not fit the type of the object.");
         }
-        return Creation.create(
+        return ObjectCreation.create(
                 call,
                 kind,
-                Creation.withForm(attributes, kind, Material.formOf(structure)),
+                ObjectCreation.withForm(attributes, kind, ObjectValue.formOf(structure)),
                 (label, properties) -> establishment.unwrap(cipher, wrapped, new NewKey(label, spec, properties)));
     }
 
@@ -232,7 +232,7 @@ public final class KeyWrapping {
         Stream<Ttlv> rest = structure.get(Tag.KEY_BLOCK).items().stream()
                 .filter(it -> !it.is(Tag.KEY_WRAPPING_DATA))
                 .map(it -> it.is(Tag.KEY_VALUE) ? keyValue : it);
-        return Material.withBlock(
+        return ObjectValue.withBlock(
                 structure, Stream.concat(rest, wrappingData.stream()).toList());
     }
 

@@ -1,7 +1,7 @@
 package io.craton.hsm.kmip.crypto;
 
-import io.craton.hsm.keys.explicit.PartOperations;
-import io.craton.hsm.keys.explicit.PartOperations.Signed;
+import io.craton.hsm.keys.explicit.ExplicitOperations;
+import io.craton.hsm.keys.explicit.ExplicitOperations.Signed;
 import io.craton.hsm.keys.use.MechanismChoice;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.object.KmipObject;
@@ -42,14 +42,14 @@ public final class SignatureOperations {
         byte[] data = data(payload, what);
         return List.of(
                 object.identifier(),
-                result.of(new PartOperations(call.keys(), object.stored().key()).sign(what, choice, data)));
+                result.of(new ExplicitOperations(call.keys(), object.stored().key()).sign(what, choice, data)));
     }
 
     private static List<Ttlv> verify(KmipCall call, Ttlv payload, Signed what, Tag signature) {
         KmipObject object = KmipObject.online(call, payload);
         MechanismChoice choice = choice(CryptoParameters.of(payload, object), what, MechanismChoice.SALT_ANY);
         byte[] data = data(payload, what);
-        boolean isValid = new PartOperations(call.keys(), object.stored().key())
+        boolean isValid = new ExplicitOperations(call.keys(), object.stored().key())
                 .verify(what, choice, data, payload.get(signature).bytes());
         return List.of(object.identifier(), (isValid ? ValidityIndicator.VALID : ValidityIndicator.INVALID).item());
     }

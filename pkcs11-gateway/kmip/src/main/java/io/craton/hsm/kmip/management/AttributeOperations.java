@@ -6,10 +6,10 @@ import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.object.AttributeTable;
 import io.craton.hsm.kmip.object.KmipObject;
 import io.craton.hsm.kmip.ttlv.ItemType;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kmip.ttlv.value.AdjustmentType;
 import io.craton.hsm.kmip.ttlv.value.State;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class AttributeOperations {
     private AttributeOperations() {}
 
-    public static List<Ttlv> get(KmipCall call, Ttlv payload, RecentObjects recent) {
+    public static List<Ttlv> get(KmipCall call, Ttlv payload, RecentObjectCache recent) {
         String id = call.identifier(payload);
         Optional<KmipObject> object = KmipObject.lookUp(call, id);
         List<Ttlv> all = attributes(call, id, object, recent);
@@ -33,13 +33,13 @@ public final class AttributeOperations {
                         ? object.flatMap(one -> recent.digest(call, one)).orElse(it)
                         : it)
                 // Before 1.1, a digest must have a value.
-                .filter(it -> !it.is(Tag.DIGEST) || it.has(Tag.DIGEST_VALUE) || call.version() != Version.V1_0)
+                .filter(it -> !it.is(Tag.DIGEST) || it.has(Tag.DIGEST_VALUE) || call.version() != ProtocolVersion.V1_0)
                 .filter(it -> !names.isEmpty() || PyKmipQuirks.isReadable(call, it))
                 .toList();
         return answer(id, KmipAttributes.write(call.version(), shown).stream());
     }
 
-    public static List<Ttlv> list(KmipCall call, Ttlv payload, RecentObjects recent) {
+    public static List<Ttlv> list(KmipCall call, Ttlv payload, RecentObjectCache recent) {
         String id = call.identifier(payload);
         return answer(
                 id,
@@ -49,7 +49,8 @@ public final class AttributeOperations {
                         .map(it -> it.write(call.version())));
     }
 
-    private static List<Ttlv> attributes(KmipCall call, String id, Optional<KmipObject> object, RecentObjects recent) {
+    private static List<Ttlv> attributes(
+            KmipCall call, String id, Optional<KmipObject> object, RecentObjectCache recent) {
         return object.map(KmipObject::attributes)
                 .or(() -> recent.destroyed(call, id))
                 .orElseThrow(KmipObject::notFound);

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Converts between a KeyMaterial and the value of a {@link Material}. Results are new arrays. */
+/** Converts between a KeyMaterial and the value of an {@link ObjectValue}. Results are new arrays. */
 enum KeyFormat {
     SYMMETRIC(ObjectClass.SECRET_KEY, null, KeyFormatType.RAW, KeyFormatType.OPAQUE),
     SYMMETRIC_FIELD(ObjectClass.SECRET_KEY, null, KeyFormatType.TRANSPARENT_SYMMETRIC_KEY),

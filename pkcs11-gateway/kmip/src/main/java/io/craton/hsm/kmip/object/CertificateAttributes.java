@@ -3,8 +3,8 @@ package io.craton.hsm.kmip.object;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.TagRegistry;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Vocabulary;
 import io.craton.hsm.kmip.ttlv.value.CertificateType;
 import io.craton.hsm.kmip.ttlv.value.DigitalSignatureAlgorithm;
 import java.security.cert.X509Certificate;
@@ -44,11 +44,11 @@ final class CertificateAttributes {
                         Tag.SERIAL_NUMBER.of(x509.getSerialNumber().toString())),
                 Tag.CERTIFICATE_SUBJECT.of(Tag.CERTIFICATE_SUBJECT_DISTINGUISHED_NAME.of(subject.getName())),
                 Tag.CERTIFICATE_ISSUER.of(Tag.CERTIFICATE_ISSUER_DISTINGUISHED_NAME.of(issuer.getName()))));
-        String signature = Vocabulary.folded(x509.getSigAlgName()
+        String signature = TagRegistry.folded(x509.getSigAlgName()
                 .replaceAll("withRSA$", "withRSAEncryption")
                 .replaceAll("(.*)with(.*DSA)", "$2with$1"));
         Stream.of(DigitalSignatureAlgorithm.values())
-                .filter(it -> Vocabulary.folded(it.name()).equals(signature))
+                .filter(it -> TagRegistry.folded(it.name()).equals(signature))
                 .forEach(it -> all.add(it.item()));
         all.addAll(parts("Certificate Subject ", subject));
         all.addAll(parts("Certificate Issuer ", issuer));
@@ -60,7 +60,7 @@ final class CertificateAttributes {
             List<Ttlv> parts = new ArrayList<>();
             for (Rdn part : new LdapName(name.getName(X500Principal.RFC2253, KEYWORDS)).getRdns()) {
                 if (part.getValue() instanceof String text) {
-                    Vocabulary.tag(prefix + part.getType()).ifPresent(tag -> parts.add(tag.of(text)));
+                    TagRegistry.tag(prefix + part.getType()).ifPresent(tag -> parts.add(tag.of(text)));
                 }
             }
             return parts;

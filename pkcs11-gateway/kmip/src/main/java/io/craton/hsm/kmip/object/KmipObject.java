@@ -13,7 +13,7 @@ import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.material.KeyAlgorithms;
-import io.craton.hsm.kmip.material.Material;
+import io.craton.hsm.kmip.material.ObjectValue;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
@@ -230,9 +230,9 @@ public final class KmipObject {
     }
 
     /** Reads the value, which the audit log records. The caller closes it. */
-    public Material material() {
+    public ObjectValue material() {
         requireOnline();
-        return Material.of(stored.objectClass(), spec().orElse(null), objects.read(stored), form());
+        return ObjectValue.of(stored.objectClass(), spec().orElse(null), objects.read(stored), form());
     }
 
     /** Tells a client whether the uses that it plans are allowed. It may ask before it activates the object. */

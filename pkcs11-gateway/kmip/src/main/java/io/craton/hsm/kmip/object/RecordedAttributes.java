@@ -8,13 +8,13 @@ import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ObjectSettings;
 import io.craton.hsm.keys.token.KeyWording;
-import io.craton.hsm.kmip.material.Material;
+import io.craton.hsm.kmip.material.ObjectValue;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.TagRegistry;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.TtlvCodec;
-import io.craton.hsm.kmip.ttlv.Vocabulary;
 import io.craton.hsm.kmip.ttlv.value.NameType;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class RecordedAttributes {
     }
 
     private static void check(Ttlv item) {
-        Vocabulary.attributeType(item.tag()).ifPresent(item::checkType);
+        TagRegistry.attributeType(item.tag()).ifPresent(item::checkType);
         if (AttributeTable.isOfClients(item.tag())) {
             AttributeTable.check(item);
         }
@@ -78,12 +78,12 @@ public final class RecordedAttributes {
         var _ = switch (item.tag()) {
             case LAST_CHANGE_DATE, ARCHIVE_DATE, COMPROMISE_OCCURRENCE_DATE -> item.time();
 
-            default -> isNote(item) && !item.is(IMPORTED_ID) ? Material.formOf(item) : AttributeTable.term(item);
+            default -> isNote(item) && !item.is(IMPORTED_ID) ? ObjectValue.formOf(item) : AttributeTable.term(item);
         };
     }
 
     static boolean isNote(Ttlv item) {
-        return Vocabulary.attributeType(item.tag()).isEmpty();
+        return TagRegistry.attributeType(item.tag()).isEmpty();
     }
 
     /** Adds an instance, or replaces the only one. */

@@ -7,7 +7,7 @@ import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.kmip.material.KeyAlgorithms;
-import io.craton.hsm.kmip.material.Material;
+import io.craton.hsm.kmip.material.ObjectValue;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.value.HashingAlgorithm;
@@ -119,7 +119,7 @@ record ServerAttributes(KeyService keys, KmipObject object) {
                 .ifPresent(defaults::add);
         object.spec().ifPresent(spec -> {
             defaults.addAll(KeyAlgorithms.attributes(spec));
-            defaults.add(Material.defaultFormat(stored.objectClass(), spec));
+            defaults.add(ObjectValue.defaultFormat(stored.objectClass(), spec));
         });
 
         if (stored.isGenerated()) {

@@ -8,10 +8,10 @@ import io.craton.hsm.core.hsm.IndicatorMark;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.ttlv.ItemType;
 import io.craton.hsm.kmip.ttlv.KmipError;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kmip.ttlv.value.BatchErrorContinuationOption;
 import io.craton.hsm.kmip.ttlv.value.Operation;
 import io.craton.hsm.kms.KmsAccess;
@@ -58,7 +58,7 @@ final class Batch {
         if (!header.get(Tag.PROTOCOL_VERSION).equals(response.version().item())
                 && !items.stream().allMatch(it -> it.get(Tag.OPERATION).is(Operation.DISCOVER_VERSIONS))) {
             throw ResultReason.UNSUPPORTED_PROTOCOL_VERSION.because(
-                    "The server speaks the versions " + List.of(Version.values()) + ".");
+                    "The server speaks the versions " + List.of(ProtocolVersion.values()) + ".");
         }
 
         if (header.items().contains(Tag.ASYNCHRONOUS_INDICATOR.enumeration(ASYNCHRONOUS_MANDATORY))) {

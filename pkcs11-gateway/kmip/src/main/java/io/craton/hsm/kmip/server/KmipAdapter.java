@@ -6,11 +6,11 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.ttlv.KmipError;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.TtlvCodec;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.KmsAdapter;
 import io.craton.hsm.kms.KmsNode;
@@ -106,15 +106,15 @@ public final class KmipAdapter implements KmsAdapter {
     }
 
     /** The version is the first item of the first item, so even a damaged message can be answered in it. */
-    private static Version versionOf(byte[] message) {
+    private static ProtocolVersion versionOf(byte[] message) {
         int start = 2 * TtlvCodec.HEADER_BYTES;
-        int end = start + TtlvCodec.size(Version.V1_0.item());
+        int end = start + TtlvCodec.size(ProtocolVersion.V1_0.item());
         try {
             return message.length < end
-                    ? Version.V1_0
-                    : Version.nearest(TtlvCodec.decode(Arrays.copyOfRange(message, start, end)));
+                    ? ProtocolVersion.V1_0
+                    : ProtocolVersion.nearest(TtlvCodec.decode(Arrays.copyOfRange(message, start, end)));
         } catch (KmipError _) {
-            return Version.V1_0;
+            return ProtocolVersion.V1_0;
         }
     }
 

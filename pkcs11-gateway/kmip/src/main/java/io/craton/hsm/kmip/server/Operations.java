@@ -6,15 +6,15 @@ import io.craton.hsm.kmip.crypto.DeriveKey;
 import io.craton.hsm.kmip.crypto.KeylessOperations;
 import io.craton.hsm.kmip.crypto.SignatureOperations;
 import io.craton.hsm.kmip.management.AttributeOperations;
-import io.craton.hsm.kmip.management.Generation;
-import io.craton.hsm.kmip.management.Lifecycle;
+import io.craton.hsm.kmip.management.CreateOperations;
+import io.craton.hsm.kmip.management.ImportExportOperations;
+import io.craton.hsm.kmip.management.LifecycleOperations;
 import io.craton.hsm.kmip.management.Locate;
-import io.craton.hsm.kmip.management.RecentObjects;
-import io.craton.hsm.kmip.management.Transfers;
+import io.craton.hsm.kmip.management.RecentObjectCache;
 import io.craton.hsm.kmip.ttlv.KmipError;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kmip.ttlv.value.Operation;
 import io.craton.hsm.kms.KmsNode;
 import java.util.EnumMap;
@@ -29,7 +29,7 @@ final class Operations {
     }
 
     private final Map<Operation, Handler> table = new EnumMap<>(Operation.class);
-    private final RecentObjects recent = new RecentObjects();
+    private final RecentObjectCache recent = new RecentObjectCache();
 
     Operations(KmsNode node) {
         // The server itself.
@@ -41,14 +41,14 @@ final class Operations {
         table.put(Operation.PING, (_, _) -> List.of());
 
         // Objects and their attributes.
-        table.put(Operation.CREATE, Generation::create);
-        table.put(Operation.CREATE_KEY_PAIR, Generation::createKeyPair);
-        table.put(Operation.REKEY, Generation::rekey);
-        table.put(Operation.REKEY_KEY_PAIR, Generation::rekeyPair);
-        table.put(Operation.REGISTER, Transfers::register);
-        table.put(Operation.IMPORT, Transfers::importObject);
-        table.put(Operation.GET, Transfers::get);
-        table.put(Operation.EXPORT, Transfers::export);
+        table.put(Operation.CREATE, CreateOperations::create);
+        table.put(Operation.CREATE_KEY_PAIR, CreateOperations::createKeyPair);
+        table.put(Operation.REKEY, CreateOperations::rekey);
+        table.put(Operation.REKEY_KEY_PAIR, CreateOperations::rekeyPair);
+        table.put(Operation.REGISTER, ImportExportOperations::register);
+        table.put(Operation.IMPORT, ImportExportOperations::importObject);
+        table.put(Operation.GET, ImportExportOperations::get);
+        table.put(Operation.EXPORT, ImportExportOperations::export);
         table.put(Operation.LOCATE, Locate::locate);
         table.put(Operation.GET_ATTRIBUTES, (call, payload) -> AttributeOperations.get(call, payload, recent));
         table.put(Operation.GET_ATTRIBUTE_LIST, (call, payload) -> AttributeOperations.list(call, payload, recent));
@@ -57,14 +57,14 @@ final class Operations {
         table.put(Operation.SET_ATTRIBUTE, AttributeOperations::set);
         table.put(Operation.ADJUST_ATTRIBUTE, AttributeOperations::adjust);
         table.put(Operation.DELETE_ATTRIBUTE, AttributeOperations::delete);
-        table.put(Operation.ACTIVATE, Lifecycle::activate);
-        table.put(Operation.REVOKE, Lifecycle::revoke);
-        table.put(Operation.DESTROY, (call, payload) -> Lifecycle.destroy(call, payload, recent));
-        table.put(Operation.ARCHIVE, Lifecycle::archive);
-        table.put(Operation.RECOVER, Lifecycle::recover);
-        table.put(Operation.CHECK, Lifecycle::check);
-        table.put(Operation.OBTAIN_LEASE, Lifecycle::obtainLease);
-        table.put(Operation.GET_USAGE_ALLOCATION, Lifecycle::getUsageAllocation);
+        table.put(Operation.ACTIVATE, LifecycleOperations::activate);
+        table.put(Operation.REVOKE, LifecycleOperations::revoke);
+        table.put(Operation.DESTROY, (call, payload) -> LifecycleOperations.destroy(call, payload, recent));
+        table.put(Operation.ARCHIVE, LifecycleOperations::archive);
+        table.put(Operation.RECOVER, LifecycleOperations::recover);
+        table.put(Operation.CHECK, LifecycleOperations::check);
+        table.put(Operation.OBTAIN_LEASE, LifecycleOperations::obtainLease);
+        table.put(Operation.GET_USAGE_ALLOCATION, LifecycleOperations::getUsageAllocation);
 
         // Cryptography.
         CipherOperations ciphers = new CipherOperations();
@@ -80,7 +80,7 @@ final class Operations {
         table.put(Operation.DERIVE_KEY, DeriveKey::derive);
     }
 
-    Handler handler(Ttlv operation, Version version) {
+    Handler handler(Ttlv operation, ProtocolVersion version) {
         return table.entrySet().stream()
                 .filter(it -> operation.is(it.getKey()) && version.knows(it.getKey()))
                 .map(it -> explaining(it.getValue()))

@@ -5,11 +5,11 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.kmip.ttlv.ItemType;
 import io.craton.hsm.kmip.ttlv.KmipError;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.TtlvCodec;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kmip.ttlv.value.ResultStatus;
 import io.craton.hsm.kms.KmsRequest;
 import java.util.ArrayList;
@@ -24,18 +24,18 @@ final class Response implements AutoCloseable {
     /** Asks for the service indicator. Only such requests get it, because many clients cannot read extensions. */
     private static final Ttlv INDICATOR = Tag.VENDOR_IDENTIFICATION.of("craton.fips_approved");
 
-    private final Version version;
+    private final ProtocolVersion version;
     private final List<Ttlv> items = new ArrayList<>();
     private final List<Ttlv> correlation = new ArrayList<>();
     private final List<Ttlv> toWipe = new ArrayList<>();
     private int maxBytes = KmsRequest.MAX_BODY_BYTES;
     private int itemBytes;
 
-    Response(Version version) {
+    Response(ProtocolVersion version) {
         this.version = version;
     }
 
-    Version version() {
+    ProtocolVersion version() {
         return version;
     }
 

@@ -2,10 +2,10 @@ package io.craton.hsm.kmip.server;
 
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.kmip.KmipCall;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kmip.ttlv.value.InteropFunction;
 import io.craton.hsm.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kmip.ttlv.value.Operation;
@@ -46,8 +46,8 @@ final class ServerOperations {
 
     static List<Ttlv> discoverVersions(Ttlv payload) {
         List<Ttlv> asked = payload.all(Tag.PROTOCOL_VERSION);
-        return List.of(Version.values()).reversed().stream()
-                .map(Version::item)
+        return List.of(ProtocolVersion.values()).reversed().stream()
+                .map(ProtocolVersion::item)
                 .filter(it -> asked.isEmpty() || asked.contains(it))
                 .toList();
     }

@@ -4,11 +4,11 @@ import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipAttributes;
 import io.craton.hsm.kmip.ttlv.ItemType;
 import io.craton.hsm.kmip.ttlv.KmipError;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.TagRegistry;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Version;
-import io.craton.hsm.kmip.ttlv.Vocabulary;
 import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -21,18 +21,18 @@ import java.util.Set;
  * Keeps from a client what its version does not know, because old clients fail on it. Every payload passes here. Unknown
  * fields, attributes and mask bits are left out, and so is an attribute or an entry of a list with an unknown value.
  */
-record VersionFilter(Version version) {
+record VersionFilter(ProtocolVersion version) {
     private static final Set<Tag> LISTED =
             EnumSet.of(Tag.ATTRIBUTE, Tag.ATTRIBUTE_NAME, Tag.ATTRIBUTE_REFERENCE, Tag.OPERATION);
 
     /** Fields that joined a structure later than their tag joined the standard. */
-    private static final Map<List<Tag>, Version> LATER_FIELDS = Map.of(
+    private static final Map<List<Tag>, ProtocolVersion> LATER_FIELDS = Map.of(
             List.of(Tag.DIGEST, Tag.KEY_FORMAT_TYPE),
-            Version.V1_1,
+            ProtocolVersion.V1_1,
             List.of(Tag.CRYPTOGRAPHIC_PARAMETERS, Tag.CRYPTOGRAPHIC_ALGORITHM),
-            Version.V1_2,
+            ProtocolVersion.V1_2,
             List.of(Tag.CRYPTOGRAPHIC_PARAMETERS, Tag.DIGITAL_SIGNATURE_ALGORITHM),
-            Version.V1_2);
+            ProtocolVersion.V1_2);
 
     /** @throws KmipError if a value that cannot be left out is unknown, such as the algorithm of a key */
     Ttlv payload(Ttlv payload) {
@@ -45,8 +45,8 @@ record VersionFilter(Version version) {
     boolean knowsValue(Ttlv enumeration) {
         int code = enumeration.enumeration();
         return code < 0
-                || Vocabulary.values(enumeration.tag()).isEmpty()
-                || Vocabulary.value(enumeration.tag(), code)
+                || TagRegistry.values(enumeration.tag()).isEmpty()
+                || TagRegistry.value(enumeration.tag(), code)
                         .filter(it -> it.isKnownTo(version))
                         .isPresent();
     }
@@ -76,10 +76,10 @@ record VersionFilter(Version version) {
                     ? Optional.of(CryptographicAlgorithm.ECDSA.item())
                     : Optional.of(item).filter(this::knowsValue);
         }
-        if (item.type() == ItemType.INTEGER && Vocabulary.isMask(item.tag())) {
-            int bits = Vocabulary.values(item.tag()).stream()
+        if (item.type() == ItemType.INTEGER && TagRegistry.isMask(item.tag())) {
+            int bits = TagRegistry.values(item.tag()).stream()
                     .filter(it -> it.isKnownTo(version))
-                    .mapToInt(Vocabulary.Value::code)
+                    .mapToInt(TagRegistry.Value::code)
                     .sum();
             return Optional.of(item.tag().of(item.integer() & bits));
         }
@@ -107,7 +107,7 @@ record VersionFilter(Version version) {
         // Only the value of a custom attribute can have a client's own tags.
         return (version.knows(tag)
                         || (tag == Tag.EXTENSION && (structure.is(Tag.ATTRIBUTE_VALUE) || structure.is(tag))))
-                && version.isAtLeast(LATER_FIELDS.getOrDefault(List.of(structure.tag(), tag), Version.V1_0));
+                && version.isAtLeast(LATER_FIELDS.getOrDefault(List.of(structure.tag(), tag), ProtocolVersion.V1_0));
     }
 
     private Optional<Ttlv> attribute(Ttlv attribute) {

@@ -1,15 +1,15 @@
 package io.craton.hsm.kmip.ttlv;
 
-/** A value of an enumeration. The Java enum is named after its tag, and {@link Vocabulary} has the numbers. */
+/** A value of an enumeration. The Java enum is named after its tag, and {@link TagRegistry} has the numbers. */
 public interface Enumerated {
     String name();
 
     default int code() {
-        return Vocabulary.of(this).code();
+        return TagRegistry.of(this).code();
     }
 
     /** The value under its usual tag. */
     default Ttlv item() {
-        return Vocabulary.of(this).tag().of(this);
+        return TagRegistry.of(this).tag().of(this);
     }
 }

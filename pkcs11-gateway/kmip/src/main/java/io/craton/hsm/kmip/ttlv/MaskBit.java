@@ -14,6 +14,6 @@ public interface MaskBit extends Enumerated {
 
     @Override
     default Ttlv item() {
-        return Vocabulary.of(this).tag().of(code());
+        return TagRegistry.of(this).tag().of(code());
     }
 }

@@ -76,7 +76,7 @@ public enum ResultReason implements Enumerated {
     }
 
     /** This reason, or the nearest that the version knows. */
-    public ResultReason in(Version version) {
+    public ResultReason in(ProtocolVersion version) {
         return version.knows(this) ? this : Objects.requireNonNullElse(older, GENERAL_FAILURE);
     }
 }

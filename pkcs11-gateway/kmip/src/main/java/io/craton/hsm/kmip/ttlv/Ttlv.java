@@ -45,7 +45,7 @@ public final class Ttlv {
 
     private Ttlv(int tagCode, ItemType type, byte[] value, List<Ttlv> children) {
         this.tagCode = tagCode;
-        this.tag = Vocabulary.tag(tagCode);
+        this.tag = TagRegistry.tag(tagCode);
         this.type = type;
         this.value = value;
         this.children = children;
@@ -104,7 +104,7 @@ public final class Ttlv {
     public Ttlv get(Tag wanted) {
         return find(wanted)
                 .orElseThrow(
-                        () -> ResultReason.MISSING_DATA.because(this + " has no " + Vocabulary.words(wanted) + "."));
+                        () -> ResultReason.MISSING_DATA.because(this + " has no " + TagRegistry.words(wanted) + "."));
     }
 
     public <E extends Enum<E> & Enumerated> E get(Class<E> enumeration) {
@@ -112,7 +112,7 @@ public final class Ttlv {
     }
 
     private static Tag tagOf(Class<? extends Enumerated> enumeration) {
-        return Vocabulary.of(enumeration.getEnumConstants()[0]).tag();
+        return TagRegistry.of(enumeration.getEnumConstants()[0]).tag();
     }
 
     public boolean has(Tag wanted) {
@@ -161,8 +161,8 @@ public final class Ttlv {
 
     /** The name of an enumeration's value, for messages. */
     public String valueName() {
-        return Vocabulary.value(tag, enumeration())
-                .map(Vocabulary.Value::name)
+        return TagRegistry.value(tag, enumeration())
+                .map(TagRegistry.Value::name)
                 .orElseGet(() -> "0x%08X".formatted(enumeration()));
     }
 
@@ -251,6 +251,6 @@ public final class Ttlv {
     /** The name of the tag, and never the value. */
     @Override
     public String toString() {
-        return tag == Tag.EXTENSION ? "Tag 0x%06X".formatted(tagCode) : Vocabulary.words(tag);
+        return tag == Tag.EXTENSION ? "Tag 0x%06X".formatted(tagCode) : TagRegistry.words(tag);
     }
 }

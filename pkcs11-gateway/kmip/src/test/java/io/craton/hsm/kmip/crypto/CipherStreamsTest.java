@@ -13,8 +13,8 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.explicit.CipherChoice;
 import io.craton.hsm.keys.explicit.CipherStreams;
+import io.craton.hsm.keys.explicit.ExplicitOperations;
 import io.craton.hsm.keys.explicit.Padding;
-import io.craton.hsm.keys.explicit.PartOperations;
 import io.craton.hsm.kms.KmsFixture;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,8 +28,8 @@ class CipherStreamsTest {
     private final AtomicLong nanos = new AtomicLong();
     private final CipherStreams streams = new CipherStreams(nanos::get);
     private final KeyService keys = new KmsFixture().keys();
-    private final PartOperations part =
-            new PartOperations(keys, keys.generate("key", KeySpec.named("aes"), KeyProperties.DEFAULT));
+    private final ExplicitOperations part =
+            new ExplicitOperations(keys, keys.generate("key", KeySpec.named("aes"), KeyProperties.DEFAULT));
 
     @Test
     void limitsTheStreamsOfASessionAndReplacesAbandonedOnes() {

@@ -19,10 +19,10 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.kmip.KmipClient;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kmip.ttlv.value.BlockCipherMode;
 import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.DigitalSignatureAlgorithm;
@@ -115,7 +115,7 @@ class KmipCryptographyTest {
 
     @Test
     void appendsTheTagInOldVersionsAndIgnoresTheIvLengthThatOpenBaoGivesInBytes() throws Exception {
-        CryptoClient old = new CryptoClient(kmip.in(Version.V1_2));
+        CryptoClient old = new CryptoClient(kmip.in(ProtocolVersion.V1_2));
         Ttlv key = old.register(KEY, CIPHER);
         Ttlv how = with(BlockCipherMode.GCM, CryptographicAlgorithm.AES, Tag.IV_LENGTH.of(12), Tag.TAG_LENGTH.of(16));
         byte[] expected = jdk("AES/GCM/NoPadding", KEY, new GCMParameterSpec(128, NONCE.bytes()), DATA.bytes());

@@ -17,11 +17,11 @@ import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.object.KmipObject;
 import io.craton.hsm.kmip.ttlv.KmipError;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.TtlvCodec;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kmip.ttlv.value.BlockCipherMode;
 import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.DerivationMethod;
@@ -83,7 +83,7 @@ class KmipKeyMaterialTest {
     })
     void convertsKeysAndRemembersTheirFormat(String type, KeyFormatType ofPrivate, KeyFormatType ofPublic)
             throws Exception {
-        CryptoClient old = new CryptoClient(kmip.in(type.equals("EC") ? Version.V1_4 : Version.V2_1));
+        CryptoClient old = new CryptoClient(kmip.in(type.equals("EC") ? ProtocolVersion.V1_4 : ProtocolVersion.V2_1));
         KeyPair pair = pair(type);
         Ttlv original = old.register(pair.getPrivate());
         Ttlv converted = old.get(original, ofPrivate.item());

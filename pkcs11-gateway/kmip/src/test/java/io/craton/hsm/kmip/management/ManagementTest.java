@@ -26,11 +26,11 @@ import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.object.KmipObject;
 import io.craton.hsm.kmip.object.RecordedAttributes;
 import io.craton.hsm.kmip.ttlv.MaskBit;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.TtlvCodec;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kmip.ttlv.value.AdjustmentType;
 import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.CryptographicUsageMask;
@@ -166,7 +166,7 @@ class ManagementTest {
         FIXTURE.operatorKeys().states().set(stored(), KeyState.SUSPENDED, "test");
         assertThat(List.of(
                         Operation.GET, Operation.EXPORT, Operation.ACTIVATE, Operation.REKEY, Operation.OBTAIN_LEASE))
-                .map(it -> client.in(Version.V1_4).refused(it, key))
+                .map(it -> client.in(ProtocolVersion.V1_4).refused(it, key))
                 .containsOnly(ResultReason.PERMISSION_DENIED);
 
         assertThat(client.refused(Operation.REVOKE, key, LEAKED)).isEqualTo(ResultReason.PERMISSION_DENIED);
@@ -174,7 +174,7 @@ class ManagementTest {
         FIXTURE.operatorKeys().states().setHold(stored(), KeyHold.OPERATOR, true);
         client.call(Operation.REVOKE, key, SUPERSEDED);
         assertThat(List.of(Operation.RECOVER, Operation.GET, Operation.DESTROY, Operation.REKEY))
-                .map(it -> client.in(Version.V1_4).refused(it, key))
+                .map(it -> client.in(ProtocolVersion.V1_4).refused(it, key))
                 .containsOnly(ResultReason.PERMISSION_DENIED);
     }
 
@@ -336,12 +336,12 @@ class ManagementTest {
     @Test
     void namesInstancesByIndexOrByValue() {
         Ttlv key = client.createAes(custom(1), custom(2), custom(3));
-        Ttlv reference = AttributeName.of(custom(0)).write(Version.V2_1);
-        client.in(Version.V1_2).call(Operation.MODIFY_ATTRIBUTE, key, KmipAttributes.named(custom(7), 1));
+        Ttlv reference = AttributeName.of(custom(0)).write(ProtocolVersion.V2_1);
+        client.in(ProtocolVersion.V1_2).call(Operation.MODIFY_ATTRIBUTE, key, KmipAttributes.named(custom(7), 1));
         assertThat(client.refused(Operation.SET_ATTRIBUTE, key, Tag.NEW_ATTRIBUTE.of(custom(0))))
                 .isEqualTo(ResultReason.MULTI_VALUED_ATTRIBUTE);
         client.call(Operation.DELETE_ATTRIBUTE, key, Tag.CURRENT_ATTRIBUTE.of(custom(3)));
-        client.in(Version.V1_0).call(Operation.DELETE_ATTRIBUTE, key, Tag.ATTRIBUTE_NAME.of("x-count"));
+        client.in(ProtocolVersion.V1_0).call(Operation.DELETE_ATTRIBUTE, key, Tag.ATTRIBUTE_NAME.of("x-count"));
         client.call(Operation.ADJUST_ATTRIBUTE, key, reference, AdjustmentType.INCREMENT.item());
 
         assertThat(client.attributesOf(key).all(Tag.ATTRIBUTE)).containsExactly(custom(8));

@@ -7,9 +7,9 @@ import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.ttlv.ItemType;
 import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.TagRegistry;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.TtlvCodec;
-import io.craton.hsm.kmip.ttlv.Vocabulary;
 import io.craton.hsm.kmip.ttlv.value.BatchErrorContinuationOption;
 import io.craton.hsm.kmip.ttlv.value.Operation;
 import io.craton.hsm.kmip.ttlv.value.RevocationReasonCode;
@@ -109,7 +109,7 @@ final class Playback {
         }
         Ttlv value = bound.get(item.value());
         if (value == null && item.isVariable()) {
-            value = Vocabulary.tag(item.value().replaceFirst("_[0-9]+$", ""))
+            value = TagRegistry.tag(item.value().replaceFirst("_[0-9]+$", ""))
                     .map(latest::get)
                     .orElseThrow(() -> new AssertionError("no response has given " + item.value()));
         }
@@ -179,7 +179,7 @@ final class Playback {
 
         private Optional<String> difference(XmlItem expected, Ttlv actual) {
             if (actual.is(expected.tag())
-                    && Vocabulary.folded(actual.type().name()).equals(Vocabulary.folded(expected.type()))) {
+                    && TagRegistry.folded(actual.type().name()).equals(TagRegistry.folded(expected.type()))) {
                 if (expected.isStructure()) {
                     return CHOSEN_BY_SERVER.contains(expected.meaning())
                             ? Optional.empty()

@@ -2,8 +2,8 @@ package io.craton.hsm.kmip.oasis;
 
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.TagRegistry;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Vocabulary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +45,7 @@ record XmlItem(Tag tag, Tag meaning, String type, String value, List<XmlItem> it
             if (node instanceof Element element) {
                 Tag tag = tagNamed(element.hasAttribute("tag") ? element.getAttribute("tag") : element.getTagName());
                 Tag meaning = tag == Tag.ATTRIBUTE_VALUE && items.getFirst().tag == Tag.ATTRIBUTE_NAME
-                        ? Vocabulary.tag(items.getFirst().value).orElse(tag)
+                        ? TagRegistry.tag(items.getFirst().value).orElse(tag)
                         : tag;
                 String type = element.hasAttribute("type") ? element.getAttribute("type") : "Structure";
                 // Some files were copied from documents, with their line breaks.
@@ -58,8 +58,8 @@ record XmlItem(Tag tag, Tag meaning, String type, String value, List<XmlItem> it
 
     private static Tag tagNamed(String name) {
         return name.startsWith("0x")
-                ? Vocabulary.tag(Integer.decode(name))
-                : Vocabulary.tag(name).orElseThrow(() -> new IllegalArgumentException("unknown tag " + name));
+                ? TagRegistry.tag(Integer.decode(name))
+                : TagRegistry.tag(name).orElseThrow(() -> new IllegalArgumentException("unknown tag " + name));
     }
 
     boolean isStructure() {
@@ -126,9 +126,9 @@ record XmlItem(Tag tag, Tag meaning, String type, String value, List<XmlItem> it
         if (word.matches("-?[0-9]+|0x\\p{XDigit}+") || word.isEmpty()) {
             return word.isEmpty() ? 0 : Long.decode(word).intValue();
         }
-        String name = OTHER_SPELLINGS.getOrDefault(Vocabulary.folded(word), Vocabulary.folded(word));
-        return Vocabulary.values(meaning).stream()
-                .filter(it -> Vocabulary.folded(it.name()).equals(name))
+        String name = OTHER_SPELLINGS.getOrDefault(TagRegistry.folded(word), TagRegistry.folded(word));
+        return TagRegistry.values(meaning).stream()
+                .filter(it -> TagRegistry.folded(it.name()).equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("unknown " + meaning + " " + word))
                 .code();

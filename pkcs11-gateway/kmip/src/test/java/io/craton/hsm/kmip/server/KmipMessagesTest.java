@@ -5,11 +5,11 @@ import static io.craton.hsm.kmip.KmipClient.name;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.kmip.KmipClient;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.TtlvCodec;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kmip.ttlv.value.BatchErrorContinuationOption;
 import io.craton.hsm.kmip.ttlv.value.InteropFunction;
 import io.craton.hsm.kmip.ttlv.value.Operation;
@@ -45,7 +45,7 @@ class KmipMessagesTest {
 
     @ParameterizedTest
     @EnumSource
-    void answersInTheVersionOfTheRequest(Version version) {
+    void answersInTheVersionOfTheRequest(ProtocolVersion version) {
         KmipClient old = client.in(version);
         Ttlv response = old.send(old.message(List.of(), FAILING));
 
@@ -56,7 +56,8 @@ class KmipMessagesTest {
                         .items()
                         .contains(Operation.LOG.item()))
                 .isEqualTo(version.is2());
-        assertThat(old.attributesOf(client.createAes()).has(Tag.SENSITIVE)).isEqualTo(version.isAtLeast(Version.V1_4));
+        assertThat(old.attributesOf(client.createAes()).has(Tag.SENSITIVE))
+                .isEqualTo(version.isAtLeast(ProtocolVersion.V1_4));
     }
 
     @Test
@@ -64,13 +65,13 @@ class KmipMessagesTest {
         KmipClient newer = new KmipClient(
                 message -> client.transport()
                         .apply(ByteBuffer.wrap(message).putInt(32, 3).array()),
-                Version.V2_0);
+                ProtocolVersion.V2_0);
 
         assertThat(newer.refused(Operation.PING)).isEqualTo(ResultReason.UNSUPPORTED_PROTOCOL_VERSION);
-        assertThat(newer.call(Operation.DISCOVER_VERSIONS).items()).hasSize(7).startsWith(Version.V2_1.item());
-        assertThat(client.call(Operation.DISCOVER_VERSIONS, Version.V1_1.item(), Version.V1_4.item())
+        assertThat(newer.call(Operation.DISCOVER_VERSIONS).items()).hasSize(7).startsWith(ProtocolVersion.V2_1.item());
+        assertThat(client.call(Operation.DISCOVER_VERSIONS, ProtocolVersion.V1_1.item(), ProtocolVersion.V1_4.item())
                         .items())
-                .containsExactly(Version.V1_4.item(), Version.V1_1.item());
+                .containsExactly(ProtocolVersion.V1_4.item(), ProtocolVersion.V1_1.item());
     }
 
     @Test

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipAttributes;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.HashingAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.KeyFormatType;
@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class VersionFilterTest {
-    private static List<Ttlv> shown(Version version, Ttlv... attributes) {
+    private static List<Ttlv> shown(ProtocolVersion version, Ttlv... attributes) {
         return KmipAttributes.read(new VersionFilter(version)
                 .payload(Tag.RESPONSE_PAYLOAD.of(KmipAttributes.write(version, List.of(attributes)))));
     }
@@ -30,10 +30,10 @@ class VersionFilterTest {
         Ttlv foreign = new AttributeName(Tag.ATTRIBUTE, "Object", "Group").with(fresh);
         Ttlv[] all = {policy, fresh, next, format, custom, foreign};
 
-        assertThat(shown(Version.V1_0, all)).containsExactly(policy, custom);
-        assertThat(shown(Version.V1_1, all)).containsExactly(policy, fresh, custom);
-        assertThat(shown(Version.V1_4, all)).containsExactly(policy, fresh, next, custom);
-        assertThat(shown(Version.V2_0, all)).containsExactly(fresh, next, format, custom, foreign);
+        assertThat(shown(ProtocolVersion.V1_0, all)).containsExactly(policy, custom);
+        assertThat(shown(ProtocolVersion.V1_1, all)).containsExactly(policy, fresh, custom);
+        assertThat(shown(ProtocolVersion.V1_4, all)).containsExactly(policy, fresh, next, custom);
+        assertThat(shown(ProtocolVersion.V2_0, all)).containsExactly(fresh, next, format, custom, foreign);
     }
 
     @Test
@@ -41,7 +41,7 @@ class VersionFilterTest {
         Ttlv hash = HashingAlgorithm.SHA_256.item();
 
         assertThat(shown(
-                        Version.V1_0,
+                        ProtocolVersion.V1_0,
                         Tag.DIGEST.of(hash, KeyFormatType.RAW.item()),
                         Tag.CRYPTOGRAPHIC_PARAMETERS.of(hash, Tag.RANDOM_IV.of(true)),
                         Tag.CRYPTOGRAPHIC_USAGE_MASK.of(0x100001),
@@ -58,14 +58,14 @@ class VersionFilterTest {
         Ttlv payload =
                 Tag.RESPONSE_PAYLOAD.of(Tag.PUBLIC_KEY.of(Tag.KEY_BLOCK.of(CryptographicAlgorithm.ED25519.item())));
 
-        assertThat(new VersionFilter(Version.V2_0).payload(payload)).isEqualTo(payload);
-        assertThatThrownBy(() -> new VersionFilter(Version.V1_4).payload(payload))
+        assertThat(new VersionFilter(ProtocolVersion.V2_0).payload(payload)).isEqualTo(payload);
+        assertThatThrownBy(() -> new VersionFilter(ProtocolVersion.V1_4).payload(payload))
                 .hasMessageContaining("KMIP 1.4");
     }
 
     @Test
     void leavesOutAMalformedFieldThatAClientHasStored() {
-        assertThat(shown(Version.V2_1, Tag.CRYPTOGRAPHIC_PARAMETERS.of(Tag.ATTRIBUTE_REFERENCE.of(1))))
+        assertThat(shown(ProtocolVersion.V2_1, Tag.CRYPTOGRAPHIC_PARAMETERS.of(Tag.ATTRIBUTE_REFERENCE.of(1))))
                 .containsExactly(Tag.CRYPTOGRAPHIC_PARAMETERS.of());
     }
 }

@@ -122,6 +122,6 @@ class TtlvCodecTest {
                 .contains(State.ACTIVE.item())
                 .doesNotHaveDuplicates();
         assertThat(ResultReason.values())
-                .allMatch(it -> Stream.of(Version.values()).allMatch(version -> version.knows(it.in(version))));
+                .allMatch(it -> Stream.of(ProtocolVersion.values()).allMatch(version -> version.knows(it.in(version))));
     }
 }

@@ -142,7 +142,7 @@ final class AwsCall implements AutoCloseable {
                 .lookUp(new KeySelector.WithPermanentName(name))
                 .filter(key -> key.permanentName().equals(Optional.of(name))
                         || (key.name().equals(name)
-                                && DeferredImport.Announced.of(key).isEmpty()));
+                                && DeferredImport.PendingKey.of(key).isEmpty()));
     }
 
     /** The key that an alias or a ciphertext refers to. */

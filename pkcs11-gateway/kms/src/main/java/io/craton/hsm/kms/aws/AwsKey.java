@@ -46,7 +46,7 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages, int versi
                                 key,
                                 spec,
                                 purpose -> purpose.isAllowedBy(main)))
-                : DeferredImport.Announced.of(key)
+                : DeferredImport.PendingKey.of(key)
                         .flatMap(it -> AwsKeySpec.of(it.spec())
                                 .flatMap(spec -> of(it.name(), key, spec, it.purposes()::contains)));
     }

@@ -17,7 +17,7 @@ import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.lifecycle.SuppliedKey;
 import io.craton.hsm.keys.token.KeyWording;
-import io.craton.hsm.keys.use.PublishedKey;
+import io.craton.hsm.keys.use.PublicKeyVersion;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.rpc.v1.Certificate;
 import io.craton.hsm.kms.rpc.v1.CreateKeyRequest;
@@ -151,7 +151,7 @@ final class KeyMethods {
     }
 
     private static Message publicKey(RpcCall call, GetPublicKeyRequest request) {
-        PublishedKey key = call.keys().publicKey(call.find(request.getName()), request.getVersion());
+        PublicKeyVersion key = call.keys().publicKey(call.find(request.getName()), request.getVersion());
         PublicKey.Builder response =
                 PublicKey.newBuilder().setVersion(key.version()).setPem(key.pem());
         key.jwk().map(KeyMethods::jwk).ifPresent(response::setJwk);

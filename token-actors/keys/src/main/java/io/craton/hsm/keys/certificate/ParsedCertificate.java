@@ -8,7 +8,7 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -86,7 +86,7 @@ public record ParsedCertificate(Attributes attributes, X509Certificate x509) {
     /** The template that stores it under a label and an ID. */
     public Template template(String label, Octets id) {
         return Template.of(
-                attributes.toBuilder().putAll(NewObjects.identity(label, id)).build());
+                attributes.toBuilder().putAll(ObjectCreator.identity(label, id)).build());
     }
 
     /**

@@ -15,7 +15,7 @@ import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.token.KeyWording;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenObject;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ public final class BatchImport implements AutoCloseable {
             AttributeType.EC_PARAMS);
 
     /** What became of an object. */
-    public enum Fate {
+    public enum Status {
         IMPORTED,
         PRESENT,
         /** Only in a dry run. */
@@ -58,13 +58,13 @@ public final class BatchImport implements AutoCloseable {
      * @param note why the object was refused, or a warning
      * @param check in hexadecimal: the SHA-256 digest of its public key, or the check value of a secret key
      */
-    public record Result(Fate fate, Optional<ObjectHandle> object, String note, String check) {}
+    public record Result(Status status, Optional<ObjectHandle> object, String note, String check) {}
 
     /** An object that the token accepts and does not have. {@code index} is its position in the batch. */
     private record Missing(int index, Template template, Attributes expected) {}
 
     private final TokenAccess token;
-    private final NewObjects objects;
+    private final ObjectCreator objects;
     private final TokenNames names;
     private final Migration migration;
     private final List<Template> templates = new ArrayList<>();
@@ -73,7 +73,7 @@ public final class BatchImport implements AutoCloseable {
 
     public BatchImport(KeyService keys, Migration migration) {
         this.token = keys.token();
-        this.objects = new NewObjects(token);
+        this.objects = new ObjectCreator(token);
         this.names = new TokenNames(keys);
         this.migration = migration;
     }
@@ -85,8 +85,8 @@ public final class BatchImport implements AutoCloseable {
      */
     public List<Result> run(List<byte[]> batch, boolean isDryRun) {
         batch.forEach(text -> results.add(examine(text, isDryRun)));
-        for (int from = 0; !isDryRun && from < missing.size(); from += NewObjects.MAX_PER_CHANGE) {
-            create(missing.subList(from, Math.min(missing.size(), from + NewObjects.MAX_PER_CHANGE)));
+        for (int from = 0; !isDryRun && from < missing.size(); from += ObjectCreator.MAX_PER_CHANGE) {
+            create(missing.subList(from, Math.min(missing.size(), from + ObjectCreator.MAX_PER_CHANGE)));
         }
         return List.copyOf(results);
     }
@@ -102,14 +102,14 @@ public final class BatchImport implements AutoCloseable {
         try {
             expected = objects.check(template);
         } catch (Refusal refusal) {
-            return refused(NewObjects.reason(refusal).orElseThrow(() -> refusal));
+            return refused(ObjectCreator.reason(refusal).orElseThrow(() -> refusal));
         }
         if (isDryRun && expected.objectClass().equals(Optional.of(ObjectClass.DATA))) {
             // A dry run needs no approval, so it must not confirm a guess of a secret.
             return claim(token.find(only(expected, NAME, List.of())))
                     .map(named ->
-                            new Result(Fate.PRESENT, Optional.of(named), "a dry run does not compare the values", ""))
-                    .orElseGet(() -> new Result(Fate.IMPORTABLE, Optional.empty(), "", ""));
+                            new Result(Status.PRESENT, Optional.of(named), "a dry run does not compare the values", ""))
+                    .orElseGet(() -> new Result(Status.IMPORTABLE, Optional.empty(), "", ""));
         }
         List<ObjectHandle> same = token.find(only(expected, NAME, content(expected)));
         Optional<ObjectHandle> known = claim(same).or(() -> claim(renamed(expected)));
@@ -123,10 +123,13 @@ public final class BatchImport implements AutoCloseable {
             String label = stored.label();
             boolean isRenamed = !label.equals(new TokenObject(known.get(), expected).label());
             return new Result(
-                    Fate.PRESENT, known, isRenamed ? "its label is now " + Wording.quote(label) : "", check(expected));
+                    Status.PRESENT,
+                    known,
+                    isRenamed ? "its label is now " + Wording.quote(label) : "",
+                    check(expected));
         }
         missing.add(new Missing(results.size(), template, expected));
-        return new Result(Fate.IMPORTABLE, Optional.empty(), namesake(expected, same.size()), check(expected));
+        return new Result(Status.IMPORTABLE, Optional.empty(), namesake(expected, same.size()), check(expected));
     }
 
     private Optional<ObjectHandle> claim(List<ObjectHandle> candidates) {
@@ -209,7 +212,7 @@ public final class BatchImport implements AutoCloseable {
             String note = results.get(object.index()).note();
             results.set(
                     object.index(),
-                    new Result(Fate.IMPORTED, Optional.of(stored.handle()), note, check(stored.attributes())));
+                    new Result(Status.IMPORTED, Optional.of(stored.handle()), note, check(stored.attributes())));
         }
     }
 
@@ -228,7 +231,7 @@ public final class BatchImport implements AutoCloseable {
     }
 
     private static Result refused(String reason) {
-        return new Result(Fate.REFUSED, Optional.empty(), reason, "");
+        return new Result(Status.REFUSED, Optional.empty(), reason, "");
     }
 
     private static String check(Attributes object) {

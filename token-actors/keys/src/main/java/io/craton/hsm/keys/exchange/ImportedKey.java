@@ -12,7 +12,7 @@ import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.token.KeyWording;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenObject;
 import java.time.Instant;
@@ -77,7 +77,7 @@ final class ImportedKey {
 
     /** Makes the changes, and adds the new objects to {@code created}. */
     void store(KeyService service, List<TokenObject> created) {
-        NewObjects objects = new NewObjects(service.token());
+        ObjectCreator objects = new ObjectCreator(service.token());
         List<Template> stored =
                 certificates.stream().map(it -> it.template(label, id)).toList();
         List<Template> parts = known.isPresent()
@@ -102,7 +102,7 @@ final class ImportedKey {
     }
 
     private void rename(TokenAccess token, TokenObject part) {
-        Attributes names = NewObjects.identity(label, id).toBuilder()
+        Attributes names = ObjectCreator.identity(label, id).toBuilder()
                 .remove(AttributeType.TOKEN)
                 .build();
         token.inSession(session -> new HsmRequest.SetAttributes(session, part.handle(), Template.of(names)));

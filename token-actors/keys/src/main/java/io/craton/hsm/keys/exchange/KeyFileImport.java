@@ -20,7 +20,7 @@ import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.file.KeyFile;
 import io.craton.hsm.keys.token.KeyWording;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -147,7 +147,7 @@ public final class KeyFileImport {
             throw Refusal.conflict("The token already has this key: "
                     + TokenObject.of(known.get().main()).inWords() + ".");
         }
-        known.ifPresent(it -> new NewObjects(keys.token()).requireUsable(it, facts));
+        known.ifPresent(it -> new ObjectCreator(keys.token()).requireUsable(it, facts));
         ImportedKey key = known.map(it -> addedTo(it, it.label())).orElseGet(() -> created(label, same));
         key.adopted.addAll(names.partsToRename(key, same));
         byPublicKey.put(publicKey, key);
@@ -163,7 +163,7 @@ public final class KeyFileImport {
         Optional<Key.Version> known = label.isEmpty()
                 ? Optional.empty()
                 : keys.token().find(same.build()).stream().findFirst().map(names::versionOf);
-        known.ifPresent(it -> new NewObjects(keys.token()).requireUsable(it, facts));
+        known.ifPresent(it -> new ObjectCreator(keys.token()).requireUsable(it, facts));
         ImportedKey key = known.map(it -> addedTo(it, label)).orElseGet(() -> created(label, List.of()));
         part(key, entry, entry.template(), known.isPresent());
     }
@@ -194,7 +194,7 @@ public final class KeyFileImport {
                 .flatMap(version -> version.all(ObjectClass.PUBLIC_KEY).stream())
                 .map(TokenObject::of)
                 .anyMatch(part -> key.known.isPresent() || key.hasId(part) || key.adopted.contains(part));
-        part(key, source, Template.of(NewObjects.publicKey(info)), isPresent);
+        part(key, source, Template.of(ObjectCreator.publicKey(info)), isPresent);
     }
 
     /** Finds the keys that the certificates are meant for, if the file itself has none. */
@@ -258,8 +258,8 @@ public final class KeyFileImport {
     }
 
     private void certificates(Octets publicKey, List<ParsedCertificate> ofKey) {
-        if (ofKey.size() > NewObjects.MAX_PER_CHANGE - 2) {
-            throw Refusal.malformed("A key may have at most " + (NewObjects.MAX_PER_CHANGE - 2) + " certificates.");
+        if (ofKey.size() > ObjectCreator.MAX_PER_CHANGE - 2) {
+            throw Refusal.malformed("A key may have at most " + (ObjectCreator.MAX_PER_CHANGE - 2) + " certificates.");
         }
         ImportedKey key = byPublicKey.get(publicKey);
         if (key == null) {
@@ -281,7 +281,8 @@ public final class KeyFileImport {
         ImportedKey key = TokenNames.holder(isPresent ? List.of() : names.versionsWith(certificate.publicKey(), ""), "")
                 .filter(it -> it.certificates().isEmpty())
                 .map(it -> new ImportedKey(it.label(), it.id(), Optional.empty(), false))
-                .orElseGet(() -> new ImportedKey(labelOf(certificate), NewObjects.randomId(), Optional.empty(), false));
+                .orElseGet(
+                        () -> new ImportedKey(labelOf(certificate), ObjectCreator.randomId(), Optional.empty(), false));
         planned.add(key);
         certificate(key, certificate, isPresent);
     }
@@ -330,7 +331,7 @@ public final class KeyFileImport {
                         .filter(it -> it.label().equals(label) && !it.id().isEmpty())
                         .map(Key.Version::id)
                         .findFirst())
-                .orElseGet(NewObjects::randomId);
+                .orElseGet(ObjectCreator::randomId);
         planned.add(new ImportedKey(label, chosen, Optional.empty(), true));
         return planned.getLast();
     }

@@ -16,7 +16,7 @@ import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.file.KeyFile;
 import io.craton.hsm.keys.file.KeyFileException;
 import io.craton.hsm.keys.token.KeyWording;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,9 +46,9 @@ public final class KeyFileReading {
     /** The attributes that an object of the file would have. Refuses one that the token does not accept. */
     static Attributes checked(KeyService keys, KeyFile.Entry source, Template template) {
         try {
-            return new NewObjects(keys.token()).check(template);
+            return new ObjectCreator(keys.token()).check(template);
         } catch (Refusal refusal) {
-            throw NewObjects.reason(refusal)
+            throw ObjectCreator.reason(refusal)
                     .map(reason -> new Refusal(
                             ProblemKind.REFUSED, "The token does not accept " + inWords(source) + ": " + reason + "."))
                     .orElse(refusal);

@@ -6,7 +6,7 @@ import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.keys.use.MechanismChoice;
-import io.craton.hsm.keys.use.VersionInUse;
+import io.craton.hsm.keys.use.VersionOperation;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
@@ -61,7 +61,7 @@ public record CipherChoice(Algorithm algorithm, MechanismParameters parameters, 
             return ciphertext;
         }
         if (tag.length() != tagBytes) {
-            throw VersionInUse.undecryptable();
+            throw VersionOperation.undecryptable();
         }
         byte[] both = Arrays.copyOf(ciphertext, ciphertext.length + tagBytes);
         tag.copyTo(both, ciphertext.length);

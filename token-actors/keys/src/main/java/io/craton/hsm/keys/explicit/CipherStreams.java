@@ -11,7 +11,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.use.KeyOperations;
-import io.craton.hsm.keys.use.VersionInUse;
+import io.craton.hsm.keys.use.VersionOperation;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,11 +68,11 @@ public final class CipherStreams {
      *
      * @throws Refusal TOO_MANY_REQUESTS if the session has {@link #MAX_PER_SESSION} streams
      */
-    public Octets begin(PartOperations part, Operation operation, CipherChoice cipher) {
+    public Octets begin(ExplicitOperations part, Operation operation, CipherChoice cipher) {
         if (!cipher.worksInParts()) {
             throw Refusal.of(Fault.MECHANISM_INVALID, "This cipher or padding does not work in several parts.");
         }
-        VersionInUse use = part.inUse(operation, cipher);
+        VersionOperation use = part.inUse(operation, cipher);
         Octets id = CipherChoice.newIv(ID_BYTES);
         long number = reserve(id, part, operation, cipher.tagBytes());
         boolean goesOn = false;
@@ -92,7 +92,7 @@ public final class CipherStreams {
      *
      * @param tag of a decryption, with any one of its parts; otherwise empty
      */
-    public Step next(PartOperations part, Operation operation, Octets id, byte[] data, Octets tag, boolean isLast) {
+    public Step next(ExplicitOperations part, Operation operation, Octets id, byte[] data, Octets tag, boolean isLast) {
         KeyOperations.checkLength("part", data, KeyOperations.MAX_DATA_BYTES);
         Open stream = acquire(id, part, operation);
         TokenAccess token = part.keys().token();
@@ -100,7 +100,7 @@ public final class CipherStreams {
         boolean goesOn = false;
         try {
             if (!tag.isEmpty() && tag.length() != stream.tagBytes) {
-                throw VersionInUse.undecryptable();
+                throw VersionOperation.undecryptable();
             }
             Octets known = stream.tag.updateAndGet(it -> tag.isEmpty() ? it : tag);
             Input input = Input.of(isLast ? CipherChoice.withTag(data, known, stream.tagBytes) : data);
@@ -119,7 +119,7 @@ public final class CipherStreams {
         }
     }
 
-    private synchronized long reserve(Octets id, PartOperations part, Operation operation, int tagBytes) {
+    private synchronized long reserve(Octets id, ExplicitOperations part, Operation operation, int tagBytes) {
         waiting.keySet().stream().filter(it -> !isWaiting(it)).toList().forEach(it -> release(it, false));
         KeyScope scope = part.keys().token().scope();
         List<Long> taken = streams.values().stream()
@@ -144,7 +144,7 @@ public final class CipherStreams {
         return number;
     }
 
-    private synchronized Open acquire(Octets id, PartOperations part, Operation operation) {
+    private synchronized Open acquire(Octets id, ExplicitOperations part, Operation operation) {
         Open stream = streams.get(id);
         if (stream == null
                 || !isWaiting(id)

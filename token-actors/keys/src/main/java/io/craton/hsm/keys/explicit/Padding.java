@@ -1,6 +1,6 @@
 package io.craton.hsm.keys.explicit;
 
-import io.craton.hsm.keys.use.VersionInUse;
+import io.craton.hsm.keys.use.VersionOperation;
 import java.util.Arrays;
 
 /** A padding to whole AES blocks that the key service adds, because no mechanism of the token has it. */
@@ -37,7 +37,7 @@ public enum Padding {
                 wrong |= ((i - count) >> (Integer.SIZE - 1)) & (padded[padded.length - 1 - i] ^ filler);
             }
             if (wrong != 0) {
-                throw VersionInUse.undecryptable();
+                throw VersionOperation.undecryptable();
             }
             return Arrays.copyOf(padded, padded.length - count);
         } finally {

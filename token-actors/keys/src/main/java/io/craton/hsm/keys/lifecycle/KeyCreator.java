@@ -9,7 +9,7 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import java.util.List;
@@ -48,7 +48,7 @@ public record KeyCreator(TokenKeyAccess access) {
         List<ObjectHandle> created = token.create(
                 name,
                 new KeyCreation(version, properties.edits()),
-                session -> new HsmRequest.CreateObjects(session, new NewObjects(token).copies(parts)));
+                session -> new HsmRequest.CreateObjects(session, new ObjectCreator(token).copies(parts)));
         return access.find(created.getFirst());
     }
 }

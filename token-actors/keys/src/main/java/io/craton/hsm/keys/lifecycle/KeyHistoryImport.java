@@ -15,7 +15,7 @@ import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import io.craton.hsm.keys.token.TokenObject;
@@ -94,7 +94,7 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
         try {
             facts = version.check(keys.token(), it -> properties.attributes(name, it, version.type()));
         } catch (Refusal refusal) {
-            throw NewObjects.reason(refusal)
+            throw ObjectCreator.reason(refusal)
                     .map(reason -> Refusal.malformed("A version of the key cannot be imported: " + reason + "."))
                     .orElse(refusal);
         }

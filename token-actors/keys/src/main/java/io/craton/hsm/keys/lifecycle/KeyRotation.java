@@ -12,7 +12,7 @@ import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import java.time.Duration;
@@ -100,7 +100,7 @@ public final class KeyRotation {
                 next.ifVersion(),
                 next.overlapMillis(),
                 next.staging(),
-                new NewObjects(token).copies(parts),
+                new ObjectCreator(token).copies(parts),
                 edits)));
     }
 
@@ -109,7 +109,7 @@ public final class KeyRotation {
                         token.object(seen.handle()).attributes(),
                         seen.first(ObjectClass.PUBLIC_KEY)
                                 .map(it -> token.object(it.handle()).attributes()),
-                        NewObjects.randomId())
+                        ObjectCreator.randomId())
                 .orElseThrow(() -> TokenAccess.refusal(KeyRefusal.NOT_ROTATABLE))
                 .validFrom(access.time().today(), seen.totals().created().map(it -> LocalDate.ofEpochDay(it.day())));
     }

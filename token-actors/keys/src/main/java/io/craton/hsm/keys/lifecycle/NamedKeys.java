@@ -25,11 +25,11 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.keys.token.KeyWording;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import io.craton.hsm.keys.token.TokenRefusals;
-import io.craton.hsm.keys.use.PublishedKey;
+import io.craton.hsm.keys.use.PublicKeyVersion;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -100,7 +100,7 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
      * prefixes of labels, it follows the first of them.
      */
     public String randomName() {
-        ByteBuffer random = ByteBuffer.wrap(NewObjects.randomId().toByteArray());
+        ByteBuffer random = ByteBuffer.wrap(ObjectCreator.randomId().toByteArray());
         // The version and the variant of RFC 9562, section 5.4.
         UUID id = new UUID((random.getLong() & ~0xF000L) | 0x4000, (random.getLong() >>> 2) | Long.MIN_VALUE);
         List<String> prefixes = keys.token().policy().grants().stream()
@@ -151,7 +151,7 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
         if (isAllowed) {
             marker.ifPresent(it -> keys.destroy(it, true));
         } else if (marker.isEmpty()) {
-            new NewObjects(keys.token()).createKey(NameRules.NO_UPSERT, List.of(Template.of(NO_UPSERT)));
+            new ObjectCreator(keys.token()).createKey(NameRules.NO_UPSERT, List.of(Template.of(NO_UPSERT)));
         }
     }
 
@@ -229,7 +229,7 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
         Attributes checked =
                 material.check(keys.token(), it -> KeyProperties.DEFAULT.attributes(key.name(), it, material.type()));
         Octets publicKey = checked.bytes(AttributeType.PUBLIC_KEY_INFO).orElse(Octets.EMPTY);
-        Optional<PublishedKey> same = PublishedKey.ofVersions(keys.token(), key).reversed().stream()
+        Optional<PublicKeyVersion> same = PublicKeyVersion.ofVersions(keys.token(), key).reversed().stream()
                 .filter(it -> it.info().equals(publicKey))
                 .findFirst();
         if (same.isEmpty()) {
@@ -239,7 +239,7 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
             throw Refusal.conflict(
                     "The key already has this value, as version " + same.get().version() + ".");
         }
-        new NewObjects(keys.token()).requireUsable(key.versions().getLast(), checked);
+        new ObjectCreator(keys.token()).requireUsable(key.versions().getLast(), checked);
         return keys.editVersion(key.selecting(key.versions().getLast()), edits);
     }
 

@@ -13,7 +13,7 @@ import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
 import io.craton.hsm.keys.file.Pkcs8;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -117,7 +117,7 @@ public final class SuppliedKey implements AutoCloseable {
 
     /** The attributes that the private or secret key would have in the token. */
     Attributes check(TokenAccess token, Function<ObjectClass, Attributes> chosen) {
-        return new NewObjects(token).check(Template.of(with(key.attributes(), chosen), key.keyMaterial()));
+        return new ObjectCreator(token).check(Template.of(with(key.attributes(), chosen), key.keyMaterial()));
     }
 
     /** The templates of the key, its public key and its certificates. They share the value with this object. */
@@ -127,7 +127,7 @@ public final class SuppliedKey implements AutoCloseable {
             return List.of(main);
         }
         Octets info = check(token, chosen).bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow();
-        Template publicKey = Template.of(with(NewObjects.publicKey(info), chosen));
+        Template publicKey = Template.of(with(ObjectCreator.publicKey(info), chosen));
         return Stream.concat(Stream.of(main, publicKey), certificates.stream()).toList();
     }
 

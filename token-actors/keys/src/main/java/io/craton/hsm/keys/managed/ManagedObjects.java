@@ -39,7 +39,7 @@ import io.craton.hsm.keys.lifecycle.SuppliedKey;
 import io.craton.hsm.keys.secret.SecretVersion;
 import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.keys.token.KeyWording;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import java.util.List;
 import java.util.Objects;
@@ -196,12 +196,12 @@ public record ManagedObjects(KeyService keys) {
                 SuppliedKey.ofValue(Objects.requireNonNull(spec), value.clone(), keys.secretMemory())
                         .template();
             case PRIVATE_KEY -> SuppliedKey.ofPkcs8(value, keys.secretMemory()).template();
-            case PUBLIC_KEY -> Template.of(NewObjects.publicKey(Octets.copyOf(value)));
+            case PUBLIC_KEY -> Template.of(ObjectCreator.publicKey(Octets.copyOf(value)));
             // Without an ID, every application would see it as the certificate of an issuer.
             case CERTIFICATE ->
                 ParsedCertificate.parse(Octets.copyOf(value))
                         .orElseThrow(() -> Refusal.malformed("The certificate is not X.509 in DER."))
-                        .template(label, NewObjects.randomId());
+                        .template(label, ObjectCreator.randomId());
             default -> data(value);
         }) {
             return store(label, properties, template);
@@ -226,7 +226,7 @@ public record ManagedObjects(KeyService keys) {
                 .orElseGet(() -> properties.ofPart(part));
         Template whole =
                 Template.of(value.attributes().toBuilder().putAll(chosen).build(), value.keyMaterial());
-        return keys.find(new KeySelector.WithHandle(new NewObjects(token())
+        return keys.find(new KeySelector.WithHandle(new ObjectCreator(token())
                 .createKey(label, properties.creation(), List.of(whole))
                 .getFirst()));
     }

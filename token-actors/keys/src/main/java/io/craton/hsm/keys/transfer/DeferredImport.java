@@ -22,7 +22,7 @@ import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.exchange.SessionKeys;
 import io.craton.hsm.keys.lifecycle.WrappedImport;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.keys.use.KeyEstablishment;
 import java.time.Duration;
@@ -43,15 +43,15 @@ public record DeferredImport(KeyService keys, String name) {
     private static final Duration WRAPPING_KEY_LIFETIME = Duration.ofDays(1);
 
     /** What a placeholder says about its key. */
-    public record Announced(String name, KeySpec spec, Set<KeyPurpose> purposes) {
+    public record PendingKey(String name, KeySpec spec, Set<KeyPurpose> purposes) {
         /** Empty for other objects, and if the placeholder was damaged through PKCS#11. */
-        public static Optional<Announced> of(Key object) {
+        public static Optional<PendingKey> of(Key object) {
             try {
                 return Placeholder.IMPORT
                         .subject(object.main().attributes())
                         .map(it -> it.split(" ", -1))
                         .filter(words -> words.length == 2 && object.name().endsWith(SUFFIX))
-                        .map(words -> new Announced(
+                        .map(words -> new PendingKey(
                                 object.name().substring(0, object.name().length() - SUFFIX.length()),
                                 KeySpec.named(words[0]),
                                 KeyPurpose.parse(words[1])));
@@ -81,12 +81,12 @@ public record DeferredImport(KeyService keys, String name) {
     /** It counts only while no key has the name. */
     public Optional<Key> placeholder() {
         return keys.lookUp(KeySelector.name(name + SUFFIX))
-                .filter(it -> Announced.of(it).isPresent());
+                .filter(it -> PendingKey.of(it).isPresent());
     }
 
     /** Whether this class has imported the key, or is waiting for it. */
     public static boolean manages(Key key) {
-        return Announced.of(key).isPresent()
+        return PendingKey.of(key).isPresent()
                 || (key.versions().getLast().number() == 1
                         && !key.main().isGenerated()
                         && key.main().attributes().has(AttributeType.VENDOR_IMPORT_CHECK));
@@ -143,8 +143,8 @@ public record DeferredImport(KeyService keys, String name) {
                         .equals(check)) {
             return false;
         }
-        new NewObjects(keys.token()).requireUsable(present.current(), facts);
-        Announced.of(present).ifPresent(announced -> {
+        new ObjectCreator(keys.token()).requireUsable(present.current(), facts);
+        PendingKey.of(present).ifPresent(announced -> {
             Attributes own = KeyEdits.describedLike(
                     present.main().attributes(),
                     Attributes.builder()

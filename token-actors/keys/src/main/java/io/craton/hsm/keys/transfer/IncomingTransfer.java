@@ -29,7 +29,7 @@ import io.craton.hsm.formats.statement.StatementVerifier;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.certificate.CertificateText;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenObject;
 import java.security.cert.X509Certificate;
@@ -107,7 +107,7 @@ public final class IncomingTransfer {
         Attributes template = TransferredObjects.key(manifest.key(), mayBeExtractable);
         Optional<ObjectHandle> known = find(keys.token(), template);
         // An unwrapped key would belong to the mode of the transport key.
-        known.ifPresent(it -> new NewObjects(keys.token())
+        known.ifPresent(it -> new ObjectCreator(keys.token())
                 .requireUsable(
                         keys.find(new KeySelector.WithHandle(it)).selectedVersion(),
                         keys.object(transportKey).attributes()));

@@ -21,7 +21,7 @@ import io.craton.hsm.crypto.encoding.KeyTemplates;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.token.KeyWording;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenObject;
 import java.util.List;
 import java.util.Optional;
@@ -131,7 +131,7 @@ public record TransportKeys(KeyService keys) {
     }
 
     private TokenObject generate(String label, int bits, Attributes only) {
-        Attributes identity = NewObjects.identity(label, NewObjects.randomId());
+        Attributes identity = ObjectCreator.identity(label, ObjectCreator.randomId());
         Attributes publicKey = identity.toBuilder()
                 .putAll(PUBLIC_KEY)
                 .putAll(only)
@@ -184,9 +184,9 @@ public record TransportKeys(KeyService keys) {
         if (known.filter(it -> !it.publicKey().equals(publicKey)).isPresent()) {
             throw Refusal.conflict("The token already trusts another transport key as " + Wording.quote(label) + ".");
         }
-        Attributes trusted = NewObjects.publicKey(publicKey).toBuilder()
+        Attributes trusted = ObjectCreator.publicKey(publicKey).toBuilder()
                 .put(AttributeType.PUBLIC_KEY_INFO, publicKey)
-                .putAll(NewObjects.identity(label, NewObjects.randomId()))
+                .putAll(ObjectCreator.identity(label, ObjectCreator.randomId()))
                 .putAll(PUBLIC_KEY)
                 .put(AttributeType.TRUSTED, true)
                 .build();

@@ -27,7 +27,7 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import io.craton.hsm.keys.use.KeyOperations.Result;
@@ -105,7 +105,7 @@ public final class KeyEstablishment {
     public Result wrap(String name, String keyToWrap) {
         ObjectHandle leaving = operations.key(keyToWrap).selectedVersion().handle();
         return operations.withChosen(name, version -> {
-            VersionInUse key = operations.inUse(name, version, Operation.WRAP, Purpose.WRAPPING);
+            VersionOperation key = operations.inUse(name, version, Operation.WRAP, Purpose.WRAPPING);
             byte[] wrapped = key.ask(wrapping(key), (session, use) -> new HsmRequest.WrapKey(session, use, leaving));
             return new Result(key.number(), key.scheme().mechanism(), Octets.wrap(wrapped));
         });
@@ -118,7 +118,7 @@ public final class KeyEstablishment {
      */
     public Key unwrap(String name, int version, byte[] wrapped, NewKey target) {
         KeyOperations.checkLength("wrapped key", wrapped, MAX_INPUT_BYTES);
-        VersionInUse key =
+        VersionOperation key =
                 operations.inUse(name, operations.version(name, version), Operation.UNWRAP, Purpose.WRAPPING);
         List<ObjectHandle> created = key.create(
                 target.name(),
@@ -135,7 +135,7 @@ public final class KeyEstablishment {
     public Result wrapData(String name, byte[] value) {
         KeyOperations.checkLength("key to wrap", value, MAX_DATA_KEY_BYTES);
         return operations.withChosen(name, version -> {
-            VersionInUse key = operations.inUse(name, version, Operation.ENCRYPT, Purpose.DATA_WRAPPING);
+            VersionOperation key = operations.inUse(name, version, Operation.ENCRYPT, Purpose.DATA_WRAPPING);
             byte[] wrapped =
                     key.ask(wrapping(key), (session, use) -> new HsmRequest.Encrypt(session, use, Input.of(value)));
             return new Result(key.number(), key.scheme().mechanism(), Octets.wrap(wrapped));
@@ -145,7 +145,7 @@ public final class KeyEstablishment {
     /** The reverse of {@link #wrapData}, which is a decryption to the token. The caller wipes the result. */
     public byte[] unwrapData(String name, int version, byte[] wrapped) {
         KeyOperations.checkLength("wrapped key", wrapped, MAX_DATA_KEY_BYTES + Long.BYTES);
-        VersionInUse key =
+        VersionOperation key =
                 operations.inUse(name, operations.version(name, version), Operation.DECRYPT, Purpose.DATA_WRAPPING);
         return key.ask(wrapping(key), (session, use) -> new HsmRequest.Decrypt(session, use, Input.of(wrapped)));
     }
@@ -168,10 +168,10 @@ public final class KeyEstablishment {
                 }
             }
         }
-        throw untried == null ? VersionInUse.undecryptable() : untried;
+        throw untried == null ? VersionOperation.undecryptable() : untried;
     }
 
-    private static MechanismParameters wrapping(VersionInUse key) {
+    private static MechanismParameters wrapping(VersionOperation key) {
         Optional<MechanismParameters.Oaep> oaep =
                 key.scheme().hash().map(it -> new MechanismParameters.Oaep(it, it, Octets.EMPTY));
         if (oaep.isEmpty()) {
@@ -188,7 +188,7 @@ public final class KeyEstablishment {
             throw Refusal.malformed("A derived secret can have at most " + MAX_SECRET_BYTES + " bytes.");
         }
         return operations.withChosen(name, version -> {
-            VersionInUse key = operations.inUse(name, version, Operation.DERIVE, Purpose.DERIVATION);
+            VersionOperation key = operations.inUse(name, version, Operation.DERIVE, Purpose.DERIVATION);
             int length = bytes > 0 ? bytes : hash(key, how).map(Hash::bytes).orElse(0);
             ObjectHandle secret = key.ask(
                     deriving(key, how), (session, use) -> new HsmRequest.DeriveKey(session, use, readable(length)));
@@ -211,7 +211,7 @@ public final class KeyEstablishment {
                         .put(type)
                         .build();
         ObjectHandle created = operations.withChosen(name, version -> {
-            VersionInUse key = operations.inUse(name, version, Operation.DERIVE, Purpose.DERIVATION);
+            VersionOperation key = operations.inUse(name, version, Operation.DERIVE, Purpose.DERIVATION);
             return key.create(
                     target.name(),
                     target.properties().creation(),
@@ -221,7 +221,7 @@ public final class KeyEstablishment {
         return keys.find(created);
     }
 
-    private static MechanismParameters deriving(VersionInUse key, Derivation how) {
+    private static MechanismParameters deriving(VersionOperation key, Derivation how) {
         if (Math.max(
                         how.peerPublicKey().length(),
                         Math.max(how.salt().length(), how.info().length()))
@@ -240,14 +240,14 @@ public final class KeyEstablishment {
                     "A key pair derives with ECDH, which takes the public key of the peer and no salt.");
         }
         Octets peer = KeyTemplates.canonical(how.peerPublicKey());
-        if (!KeySpec.describe(NewObjects.publicKey(peer)).equals(KeySpec.describe(key.attributes()))) {
+        if (!KeySpec.describe(ObjectCreator.publicKey(peer)).equals(KeySpec.describe(key.attributes()))) {
             throw Refusal.malformed(
                     "The public key of the peer must be of the type " + KeySpec.describe(key.attributes()) + ".");
         }
-        return new MechanismParameters.Ecdh(hash(key, how).orElse(null), how.info(), PublishedKey.valueOf(peer));
+        return new MechanismParameters.Ecdh(hash(key, how).orElse(null), how.info(), PublicKeyVersion.valueOf(peer));
     }
 
-    private static Optional<Hash> hash(VersionInUse key, Derivation how) {
+    private static Optional<Hash> hash(VersionOperation key, Derivation how) {
         return key.scheme()
                 .hash()
                 .or(() -> Optional.of(Hash.SHA_256).filter(_ -> !how.info().isEmpty()));
@@ -256,7 +256,7 @@ public final class KeyEstablishment {
     /** Makes a new secret, and the ciphertext from which the private key recovers it. This needs the right to wrap. */
     public SharedSecret encapsulate(String name) {
         return operations.withChosen(name, version -> {
-            VersionInUse key = operations.inUse(name, version, Operation.ENCAPSULATE, Purpose.ENCAPSULATION);
+            VersionOperation key = operations.inUse(name, version, Operation.ENCAPSULATE, Purpose.ENCAPSULATION);
             EncapsulatedKey made = key.ask(
                     MechanismParameters.None.NONE,
                     (session, use) -> new HsmRequest.EncapsulateKey(session, use, readable(0)));
@@ -267,7 +267,7 @@ public final class KeyEstablishment {
     /** A wrong ciphertext of the right length gives another secret, and no refusal (FIPS 203, section 6.3). */
     public SharedSecret decapsulate(String name, int version, byte[] ciphertext) {
         KeyOperations.checkLength("ciphertext", ciphertext, MAX_INPUT_BYTES);
-        VersionInUse key =
+        VersionOperation key =
                 operations.inUse(name, operations.version(name, version), Operation.DECAPSULATE, Purpose.ENCAPSULATION);
         ObjectHandle secret = key.ask(
                 MechanismParameters.None.NONE,
@@ -291,7 +291,7 @@ public final class KeyEstablishment {
         return Template.of((bytes == 0 ? secret : secret.put(AttributeType.VALUE_LEN, bytes)).build());
     }
 
-    private SharedSecret taken(VersionInUse key, ObjectHandle secret, Octets ciphertext) {
+    private SharedSecret taken(VersionOperation key, ObjectHandle secret, Octets ciphertext) {
         return new SharedSecret(key.number(), key.scheme().mechanism(), taken(secret), ciphertext);
     }
 

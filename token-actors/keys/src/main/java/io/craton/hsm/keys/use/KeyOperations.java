@@ -231,7 +231,7 @@ public final class KeyOperations {
         checkLength("plaintext", plaintext, MAX_DATA_BYTES);
         return withChosen(name, version -> {
             byte[] associatedData = associatedDataOfVersion.apply(version.number());
-            VersionInUse key = inUse(name, version, Operation.ENCRYPT, Purpose.ENCRYPTION);
+            VersionOperation key = inUse(name, version, Operation.ENCRYPT, Purpose.ENCRYPTION);
             boolean isConvergent = KeyDerivation.of(key.attributes()) == KeyDerivation.CONVERGENT;
             if (isConvergent && associatedData.length > 0) {
                 throw Refusal.malformed("Convergent encryption takes no associated data, because a repeated plaintext"
@@ -258,10 +258,10 @@ public final class KeyOperations {
     public byte[] decrypt(String name, int version, byte[] ciphertext, byte[] associatedData) {
         checkLength("ciphertext", ciphertext, MAX_DATA_BYTES + MAX_EXPANSION_BYTES);
         checkLength("associated data", associatedData, MAX_ASSOCIATED_BYTES);
-        VersionInUse key = inUse(name, version(name, version), Operation.DECRYPT, Purpose.ENCRYPTION);
+        VersionOperation key = inUse(name, version(name, version), Operation.DECRYPT, Purpose.ENCRYPTION);
         int ivBytes = key.scheme().ivBytes();
         if (ciphertext.length < ivBytes) {
-            throw VersionInUse.undecryptable();
+            throw VersionOperation.undecryptable();
         }
         Input encrypted = Input.of(ciphertext, ivBytes, ciphertext.length - ivBytes);
         return key.ask(
@@ -310,7 +310,7 @@ public final class KeyOperations {
 
     private Result sign(Purpose purpose, String name, byte[] data) {
         return withChosen(name, version -> {
-            VersionInUse key = inUse(name, version, Operation.SIGN, purpose);
+            VersionOperation key = inUse(name, version, Operation.SIGN, purpose);
             return new Result(version.number(), key.scheme().mechanism(), Octets.wrap(key.sign(data)));
         });
     }
@@ -360,18 +360,19 @@ public final class KeyOperations {
         Key key = key(name);
         // A trimmed version is reported like the others below the minimum.
         if (key.version(number).isEmpty() && number < key.constraints().minDecryptionVersion()) {
-            throw VersionInUse.tooOld(number, "decryption", key.constraints().minDecryptionVersion());
+            throw VersionOperation.tooOld(
+                    number, "decryption", key.constraints().minDecryptionVersion());
         }
         return keys.version(key, number);
     }
 
-    VersionInUse inUse(String name, Key.Version version, Operation operation, Purpose purpose) {
+    VersionOperation inUse(String name, Key.Version version, Operation operation, Purpose purpose) {
         // A new object revokes nothing, so a cached version can lack a public key that was added later.
         boolean mayLackPart = version.main().is(ObjectClass.PRIVATE_KEY)
                 && LimitedOperation.of(operation).orElseThrow().halfOfPair() == ObjectClass.PUBLIC_KEY
                 && version.first(ObjectClass.PUBLIC_KEY).isEmpty();
         Key.Version whole = mayLackPart ? keys.find(version.handle()).selectedVersion() : version;
-        return new VersionInUse(keys.token(), name, whole, operation, purpose, choice, context);
+        return new VersionOperation(keys.token(), name, whole, operation, purpose, choice, context);
     }
 
     public static void checkLength(String what, byte[] data, int maxBytes) {

@@ -75,7 +75,7 @@ final class MigrationResource {
             }
             return new Migrations.Results(batch.run(objects, isDryRun).stream()
                     .map(it -> new Migrations.MigratedObject(
-                            KeyWording.word(it.fate()),
+                            KeyWording.word(it.status()),
                             it.object().map(KeyWording::handle).orElse(null),
                             it.note(),
                             it.check()))

@@ -35,7 +35,7 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.formats.statement.TransferFile;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.transfer.TransferredObjects;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.AttestationFixture;
@@ -267,7 +267,7 @@ public class TransferTest {
                                 "type",
                                 type,
                                 "label",
-                                "moving-" + NewObjects.randomId().toHex(),
+                                "moving-" + ObjectCreator.randomId().toHex(),
                                 "extractable",
                                 true)))
                 .path("key")

@@ -14,7 +14,7 @@ import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.keys.lifecycle.WrappedImport;
 import io.craton.hsm.keys.transfer.WrappingKey;
 import io.craton.hsm.keys.use.KeyEstablishment;
-import io.craton.hsm.keys.use.PublishedKey;
+import io.craton.hsm.keys.use.PublicKeyVersion;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.Routes;
@@ -43,7 +43,7 @@ final class TransitExchange {
 
     private static Reply wrappingKey(VaultCall call) {
         Octets info = new WrappingKey(call.keys()).publicKey();
-        return Reply.of(Reply.object().put("public_key", new PublishedKey(1, KeyState.ACTIVE, info).pem()));
+        return Reply.of(Reply.object().put("public_key", new PublicKeyVersion(1, KeyState.ACTIVE, info).pem()));
     }
 
     private static Reply importKey(VaultCall call) {

@@ -9,7 +9,7 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.keys.lifecycle.NamedKeys;
-import io.craton.hsm.keys.use.PublishedKey;
+import io.craton.hsm.keys.use.PublicKeyVersion;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.VaultCall;
 import java.time.Instant;
@@ -127,7 +127,7 @@ final class TransitKeyView {
     }
 
     static String publicKey(VaultCall call, Key key, Key.Version version) {
-        PublishedKey published = call.keys().publicKey(key, version.number());
+        PublicKeyVersion published = call.keys().publicKey(key, version.number());
         return type(key) == KeyType.RSA || type(key) == KeyType.EC
                 ? published.pem()
                 : Base64.getEncoder().encodeToString(published.raw().toByteArray());

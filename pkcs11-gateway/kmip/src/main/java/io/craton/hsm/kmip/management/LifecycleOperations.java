@@ -17,8 +17,8 @@ import java.time.Instant;
 import java.util.List;
 
 /** The operations on the state and the permitted use of an object. */
-public final class Lifecycle {
-    private Lifecycle() {}
+public final class LifecycleOperations {
+    private LifecycleOperations() {}
 
     public static List<Ttlv> activate(KmipCall call, Ttlv payload) {
         KmipObject object = KmipObject.of(call, payload);
@@ -55,7 +55,7 @@ public final class Lifecycle {
         return List.of(object.identifier());
     }
 
-    public static List<Ttlv> destroy(KmipCall call, Ttlv payload, RecentObjects recent) {
+    public static List<Ttlv> destroy(KmipCall call, Ttlv payload, RecentObjectCache recent) {
         KmipObject object = KmipObject.of(call, payload);
         // Opaque objects have no state in the standard.
         if (object.type() != ObjectType.OPAQUE_DATA

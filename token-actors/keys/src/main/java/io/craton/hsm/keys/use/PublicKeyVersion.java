@@ -14,7 +14,7 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.keys.file.KeyEncodings;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -31,9 +31,9 @@ import java.util.stream.Collectors;
  *
  * @param info a SubjectPublicKeyInfo in DER
  */
-public record PublishedKey(int version, KeyState state, Octets info) {
+public record PublicKeyVersion(int version, KeyState state, Octets info) {
     /** Empty unless the version is a private or public key that states its public key. */
-    public static Optional<PublishedKey> of(TokenAccess token, Key.Version version) {
+    public static Optional<PublicKeyVersion> of(TokenAccess token, Key.Version version) {
         Key.Part main = version.main();
         if (!main.is(ObjectClass.PRIVATE_KEY) && !main.is(ObjectClass.PUBLIC_KEY)) {
             return Optional.empty();
@@ -42,11 +42,11 @@ public record PublishedKey(int version, KeyState state, Octets info) {
         Octets shown = main.bytes(AttributeType.PUBLIC_KEY_INFO);
         return Optional.of(shown.isEmpty() ? token.object(main.handle()).publicKey() : shown)
                 .filter(info -> !info.isEmpty())
-                .map(info -> new PublishedKey(version.number(), version.state(), info));
+                .map(info -> new PublicKeyVersion(version.number(), version.state(), info));
     }
 
     /** Oldest first. */
-    public static List<PublishedKey> ofVersions(TokenAccess token, Key key) {
+    public static List<PublicKeyVersion> ofVersions(TokenAccess token, Key key) {
         return key.versions().stream().flatMap(it -> of(token, it).stream()).toList();
     }
 
@@ -73,7 +73,7 @@ public record PublishedKey(int version, KeyState state, Octets info) {
      * if no standard defines one for the type of the key.
      */
     public Optional<Map<String, String>> jwk() {
-        SortedMap<String, String> members = new TreeMap<>(requiredMembers(NewObjects.publicKey(info)));
+        SortedMap<String, String> members = new TreeMap<>(requiredMembers(ObjectCreator.publicKey(info)));
         if (members.isEmpty()) {
             return Optional.empty();
         }

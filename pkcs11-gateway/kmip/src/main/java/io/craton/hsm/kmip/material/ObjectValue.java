@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *     secret data and the format in which a key was registered.
  */
 @SuppressWarnings("ArrayRecordComponent") // The value must be wipeable.
-public record Material(ObjectClass kind, @Nullable KeySpec spec, byte[] value, Ttlv form) implements AutoCloseable {
+public record ObjectValue(ObjectClass kind, @Nullable KeySpec spec, byte[] value, Ttlv form) implements AutoCloseable {
     private static final Map<Tag, ObjectClass> KINDS = Map.of(
             Tag.SYMMETRIC_KEY,
             ObjectClass.SECRET_KEY,
@@ -48,11 +48,12 @@ public record Material(ObjectClass kind, @Nullable KeySpec spec, byte[] value, T
             ObjectClass.DATA);
 
     /** Copies the value from the structure of a managed object, which must not be wrapped. */
-    public static Material read(Ttlv object) {
+    public static ObjectValue read(Ttlv object) {
         ObjectClass kind = kindOf(object);
         Ttlv form = formOf(object);
         if (!form.has(Tag.KEY_BLOCK)) {
-            return new Material(kind, null, object.get(valueTag(form)).bytes().clone(), form);
+            return new ObjectValue(
+                    kind, null, object.get(valueTag(form)).bytes().clone(), form);
         }
         Ttlv block = object.get(Tag.KEY_BLOCK);
         block.allowOnly(
@@ -66,7 +67,7 @@ public record Material(ObjectClass kind, @Nullable KeySpec spec, byte[] value, T
         try {
             value = KeyFormat.of(kind, block.get(Tag.KEY_FORMAT_TYPE))
                     .read(block.get(Tag.KEY_VALUE).get(Tag.KEY_MATERIAL));
-            return new Material(kind, kind.isKey() ? spec(kind, block, value) : null, value.clone(), form);
+            return new ObjectValue(kind, kind.isKey() ? spec(kind, block, value) : null, value.clone(), form);
         } catch (Der.MalformedException e) {
             throw malformed(e);
         } finally {
@@ -127,8 +128,8 @@ public record Material(ObjectClass kind, @Nullable KeySpec spec, byte[] value, T
      *
      * @param form empty unless the object was registered
      */
-    public static Material of(ObjectClass kind, @Nullable KeySpec spec, byte[] value, Optional<Ttlv> form) {
-        return new Material(kind, spec, value, form.orElseGet(() -> usualForm(kind, spec)));
+    public static ObjectValue of(ObjectClass kind, @Nullable KeySpec spec, byte[] value, Optional<Ttlv> form) {
+        return new ObjectValue(kind, spec, value, form.orElseGet(() -> usualForm(kind, spec)));
     }
 
     private static Ttlv usualForm(ObjectClass kind, @Nullable KeySpec spec) {

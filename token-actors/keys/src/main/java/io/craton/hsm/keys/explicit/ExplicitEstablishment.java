@@ -38,7 +38,7 @@ import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.keys.use.MechanismChoice;
 import io.craton.hsm.keys.use.Scheme;
 import io.craton.hsm.keys.use.Scheme.Purpose;
-import io.craton.hsm.keys.use.VersionInUse;
+import io.craton.hsm.keys.use.VersionOperation;
 import java.util.Arrays;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -50,7 +50,7 @@ import java.util.function.Function;
  * mechanism for that with the object itself, a temporary copy does the work, and the audit log shows a read. The caller
  * wipes plain results.
  */
-public record PartEstablishment(KeyService keys, ManagedObject object) {
+public record ExplicitEstablishment(KeyService keys, ManagedObject object) {
     /** Short keys are the beginning of longer ones, which could be guessed in smaller steps. */
     private static final int MIN_CONFINED_BYTES = 16;
 
@@ -210,8 +210,8 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
                 .build();
     }
 
-    private VersionInUse inUse(Operation operation, MechanismChoice choice) {
-        return VersionInUse.ofSelected(keys.token(), object.key(), operation, Purpose.EXPLICIT, choice);
+    private VersionOperation inUse(Operation operation, MechanismChoice choice) {
+        return VersionOperation.ofSelected(keys.token(), object.key(), operation, Purpose.EXPLICIT, choice);
     }
 
     private byte[] withCopy(
@@ -220,7 +220,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
             AttributeType usage,
             CipherChoice cipher,
             BiFunction<SessionHandle, OperationSpec, HsmRequest<byte[]>> request) {
-        VersionInUse original = inUse(operation, cipher.mechanism());
+        VersionOperation original = inUse(operation, cipher.mechanism());
         announceUse(operation, original.mechanism(), bytes);
         KeyType type = object.attributes().keyType().orElseThrow();
         byte[] value = value();

@@ -8,14 +8,14 @@ import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.keys.use.MechanismChoice;
 import io.craton.hsm.keys.use.Scheme.Purpose;
-import io.craton.hsm.keys.use.VersionInUse;
+import io.craton.hsm.keys.use.VersionOperation;
 import java.util.Arrays;
 
 /**
  * Like {@link KeyOperations}, with its limits and refusals, for the selected part of a key and a cipher that the caller
  * describes. Each method is one use of the key. Arrays are neither kept nor wiped.
  */
-public record PartOperations(KeyService keys, Key key) {
+public record ExplicitOperations(KeyService keys, Key key) {
     /** A block of padding, or a tag. */
     private static final int MAX_EXPANSION_BYTES = 16;
 
@@ -34,20 +34,20 @@ public record PartOperations(KeyService keys, Key key) {
     }
 
     public byte[] sign(Signed what, MechanismChoice choice, byte[] data) {
-        return VersionInUse.ofSelected(keys.token(), key, Operation.SIGN, what.purpose, choice)
+        return VersionOperation.ofSelected(keys.token(), key, Operation.SIGN, what.purpose, choice)
                 .sign(data);
     }
 
     /** False if the signature or MAC is wrong or malformed. */
     public boolean verify(Signed what, MechanismChoice choice, byte[] data, byte[] signature) {
-        return VersionInUse.ofSelected(keys.token(), key, Operation.VERIFY, what.purpose, choice)
+        return VersionOperation.ofSelected(keys.token(), key, Operation.VERIFY, what.purpose, choice)
                 .verify(data, signature);
     }
 
     /** Returns the ciphertext and its tag. */
     public byte[] encrypt(CipherChoice cipher, byte[] plaintext) {
         KeyOperations.checkLength("plaintext", plaintext, KeyOperations.MAX_DATA_BYTES);
-        VersionInUse use = inUse(Operation.ENCRYPT, cipher);
+        VersionOperation use = inUse(Operation.ENCRYPT, cipher);
         byte[] padded = cipher.padding().added(plaintext);
         try {
             return use.ask(
@@ -68,7 +68,7 @@ public record PartOperations(KeyService keys, Key key) {
         return cipher.padding().removed(padded);
     }
 
-    VersionInUse inUse(Operation operation, CipherChoice cipher) {
-        return VersionInUse.ofSelected(keys.token(), key, operation, Purpose.EXPLICIT, cipher.mechanism());
+    VersionOperation inUse(Operation operation, CipherChoice cipher) {
+        return VersionOperation.ofSelected(keys.token(), key, operation, Purpose.EXPLICIT, cipher.mechanism());
     }
 }

@@ -22,9 +22,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The operations that move values to and from clients: Register, Import, Get and Export. */
-public final class Transfers {
+public final class ImportExportOperations {
 
-    private Transfers() {}
+    private ImportExportOperations() {}
 
     public static List<Ttlv> register(KmipCall call, Ttlv payload) {
         return List.of(Tag.UNIQUE_IDENTIFIER.of(
@@ -36,7 +36,7 @@ public final class Transfers {
         // Import of 1.4 has the type among the attributes.
         Ttlv type = payload.find(Tag.OBJECT_TYPE)
                 .orElseGet(() -> Tag.ATTRIBUTES.of(KmipAttributes.read(payload)).get(Tag.OBJECT_TYPE));
-        Generation.checkStorage(call, payload, type.as(ObjectType.class));
+        CreateOperations.checkStorage(call, payload, type.as(ObjectType.class));
         Ttlv value = payload.get(
                 switch (type.as(ObjectType.class)) {
                     case SYMMETRIC_KEY -> Tag.SYMMETRIC_KEY;

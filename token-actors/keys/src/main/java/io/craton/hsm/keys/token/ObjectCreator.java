@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Validates and creates imported objects. The caller keeps ownership of all templates. */
-public record NewObjects(TokenAccess token) {
+public record ObjectCreator(TokenAccess token) {
     public static final int MAX_PER_CHANGE = HsmRequest.CreateObjects.MAX_OBJECTS;
 
     private static final int ID_BYTES = 16;

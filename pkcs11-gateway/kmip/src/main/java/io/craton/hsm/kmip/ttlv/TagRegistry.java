@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds tags and the values of {@code enumerations.txt} by number and by name. Thread-safe. */
-public final class Vocabulary {
+public final class TagRegistry {
     /** A value of an enumeration or a bit of a mask, with the first and the last version that know it. */
-    public record Value(Tag tag, String name, int code, Version first, Version last) {
-        public boolean isKnownTo(Version version) {
+    public record Value(Tag tag, String name, int code, ProtocolVersion first, ProtocolVersion last) {
+        public boolean isKnownTo(ProtocolVersion version) {
             return version.isAtLeast(first) && last.isAtLeast(version);
         }
     }
@@ -40,14 +40,14 @@ public final class Vocabulary {
             BY_NAME.put(folded(tag.name()), tag);
             WORDS.put(tag, inWords(tag.name()).replace("X 509", "X.509").replace("Pkcs", "PKCS#"));
         }
-        try (InputStream table = Objects.requireNonNull(Vocabulary.class.getResourceAsStream("enumerations.txt"))) {
+        try (InputStream table = Objects.requireNonNull(TagRegistry.class.getResourceAsStream("enumerations.txt"))) {
             read(new String(table.readAllBytes(), StandardCharsets.US_ASCII));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private Vocabulary() {}
+    private TagRegistry() {}
 
     private static void read(String table) {
         Tag tag = Tag.EXTENSION;
@@ -56,13 +56,17 @@ public final class Vocabulary {
                 table.lines().filter(it -> !it.isEmpty() && !it.startsWith("#")).toList()) {
             List<String> words = List.of(line.strip().split(" ", -1));
             if (line.startsWith(" ")) {
-                String[] versions = (words.getFirst() + "-" + Version.V2_1)
+                String[] versions = (words.getFirst() + "-" + ProtocolVersion.V2_1)
                         .replace('.', '_')
                         .split("-", -1);
                 int code = Integer.parseInt(words.get(1), 16);
                 for (String name : words.subList(2, words.size())) {
                     values.add(new Value(
-                            tag, name, code, Version.valueOf("V" + versions[0]), Version.valueOf("V" + versions[1])));
+                            tag,
+                            name,
+                            code,
+                            ProtocolVersion.valueOf("V" + versions[0]),
+                            ProtocolVersion.valueOf("V" + versions[1])));
                     code = isMask(tag) ? code << 1 : code + 1;
                 }
             } else {

@@ -12,10 +12,10 @@ import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipAttributes;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.material.KeyAlgorithms;
-import io.craton.hsm.kmip.material.Material;
+import io.craton.hsm.kmip.material.ObjectValue;
 import io.craton.hsm.kmip.object.AttributeTable;
-import io.craton.hsm.kmip.object.Creation;
 import io.craton.hsm.kmip.object.KmipObject;
+import io.craton.hsm.kmip.object.ObjectCreation;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Create, CreateKeyPair, ReKey and ReKeyKeyPair. */
-public final class Generation {
+public final class CreateOperations {
     /** ReKey does not end the use of the old key. The client revokes that when it has replaced it. */
     private static final Duration OVERLAP = RotationSchedule.LONGEST_OVERLAP;
 
@@ -46,12 +46,12 @@ public final class Generation {
             Tag.PUBLIC_PROTECTION_STORAGE_MASKS);
     private static final int QUANTUM_SAFE_BITS = 256;
 
-    private Generation() {}
+    private CreateOperations() {}
 
     public static List<Ttlv> create(KmipCall call, Ttlv payload) {
         ObjectType type = payload.get(ObjectType.class);
         checkStorage(call, payload, type);
-        Creation.Part part = new Creation.Part(ObjectClass.SECRET_KEY, KmipAttributes.read(payload));
+        ObjectCreation.Part part = new ObjectCreation.Part(ObjectClass.SECRET_KEY, KmipAttributes.read(payload));
         String id = switch (type) {
             case SYMMETRIC_KEY -> ManagedObject.uniqueId(generate(call, List.of(part)));
             case SECRET_DATA -> seed(call, part.attributes());
@@ -71,8 +71,8 @@ public final class Generation {
                         KeyFormatType.OPAQUE.item(),
                         Tag.KEY_VALUE.of(
                                 Tag.KEY_MATERIAL.of(call.keys().operations().random(bytes)))));
-        try (Material material = Material.read(seed)) {
-            return Creation.store(call, material, attributes);
+        try (ObjectValue material = ObjectValue.read(seed)) {
+            return ObjectCreation.store(call, material, attributes);
         } finally {
             seed.wipe();
         }
@@ -83,8 +83,10 @@ public final class Generation {
         return identifiers(generate(
                         call,
                         List.of(
-                                new Creation.Part(ObjectClass.PRIVATE_KEY, ofHalf(payload, Tag.PRIVATE_KEY_ATTRIBUTES)),
-                                new Creation.Part(ObjectClass.PUBLIC_KEY, ofHalf(payload, Tag.PUBLIC_KEY_ATTRIBUTES))))
+                                new ObjectCreation.Part(
+                                        ObjectClass.PRIVATE_KEY, ofHalf(payload, Tag.PRIVATE_KEY_ATTRIBUTES)),
+                                new ObjectCreation.Part(
+                                        ObjectClass.PUBLIC_KEY, ofHalf(payload, Tag.PUBLIC_KEY_ATTRIBUTES))))
                 .selectedVersion());
     }
 
@@ -112,7 +114,7 @@ public final class Generation {
                 .toList();
     }
 
-    private static Key generate(KmipCall call, List<Creation.Part> parts) {
+    private static Key generate(KmipCall call, List<ObjectCreation.Part> parts) {
         Ttlv main = Tag.ATTRIBUTES.of(parts.getFirst().attributes());
         KeySpec spec = spec(main);
         if (spec.type().isSecret() != (parts.size() == 1)
@@ -124,7 +126,8 @@ public final class Generation {
                 && (!spec.type().isSecret() || Integer.parseInt(spec.size()) < QUANTUM_SAFE_BITS)) {
             throw ResultReason.GENERAL_FAILURE.because(spec + " is not quantum safe.");
         }
-        return Creation.create(call, parts, (label, properties) -> call.keys().generate(label, spec, properties));
+        return ObjectCreation.create(
+                call, parts, (label, properties) -> call.keys().generate(label, spec, properties));
     }
 
     private static KeySpec spec(Ttlv attributes) {

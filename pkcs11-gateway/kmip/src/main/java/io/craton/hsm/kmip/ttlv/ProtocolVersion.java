@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The versions of the protocol, oldest first. Each has added its tags after those of the one before. */
-public enum Version {
+public enum ProtocolVersion {
     V1_0(1, 0, Tag.PASSWORD),
     V1_1(1, 1, Tag.X_509_CERTIFICATE_SUBJECT),
     V1_2(1, 2, Tag.ATTESTATION_CAPABLE_INDICATOR),
@@ -46,14 +46,14 @@ public enum Version {
     private final int minor;
     private final Tag lastTag;
 
-    Version(int major, int minor, Tag lastTag) {
+    ProtocolVersion(int major, int minor, Tag lastTag) {
         this.major = major;
         this.minor = minor;
         this.lastTag = lastTag;
     }
 
     /** Reads a ProtocolVersion. One that the server does not speak gives the newest before it, or else 1.0. */
-    public static Version nearest(Ttlv item) {
+    public static ProtocolVersion nearest(Ttlv item) {
         int major = item.get(Tag.PROTOCOL_VERSION_MAJOR).integer();
         int minor = item.get(Tag.PROTOCOL_VERSION_MINOR).integer();
         return Stream.of(values())
@@ -65,7 +65,7 @@ public enum Version {
         return Tag.PROTOCOL_VERSION.of(Tag.PROTOCOL_VERSION_MAJOR.of(major), Tag.PROTOCOL_VERSION_MINOR.of(minor));
     }
 
-    public boolean isAtLeast(Version other) {
+    public boolean isAtLeast(ProtocolVersion other) {
         return compareTo(other) >= 0;
     }
 
@@ -79,7 +79,7 @@ public enum Version {
     }
 
     public boolean knows(Enumerated value) {
-        return Vocabulary.of(value).isKnownTo(this);
+        return TagRegistry.of(value).isKnownTo(this);
     }
 
     public boolean knowsAttribute(Tag tag) {

@@ -40,7 +40,7 @@ import java.util.function.BiFunction;
  * One operation with one version of a key. The token decides whether it is allowed, and this class explains why not. It
  * is for the packages of this module.
  */
-public final class VersionInUse {
+public final class VersionOperation {
     private final TokenAccess token;
     private final String name;
     private final Key.Version version;
@@ -53,7 +53,7 @@ public final class VersionInUse {
     private final boolean wrapsData;
 
     /** @throws Refusal if no mechanism fits the key and the choice */
-    VersionInUse(
+    VersionOperation(
             TokenAccess token,
             String name,
             Key.Version version,
@@ -89,7 +89,7 @@ public final class VersionInUse {
     }
 
     /** Uses the selected part of a key, whatever the stage of its version. */
-    public static VersionInUse ofSelected(
+    public static VersionOperation ofSelected(
             TokenAccess token, Key key, Operation operation, Scheme.Purpose purpose, MechanismChoice choice) {
         Key.Version version = key.selectedVersion();
 
@@ -97,8 +97,8 @@ public final class VersionInUse {
                 .filter(it ->
                         it.handle().equals(version.handle()) || it.handle().equals(key.selected()))
                 .toList();
-        VersionInUse use =
-                new VersionInUse(token, key.name(), version.with(parts), operation, purpose, choice, Octets.EMPTY);
+        VersionOperation use =
+                new VersionOperation(token, key.name(), version.with(parts), operation, purpose, choice, Octets.EMPTY);
         if (!use.part().equals(key.selected())) {
             throw Refusal.of(
                             Fault.KEY_FUNCTION_NOT_PERMITTED,

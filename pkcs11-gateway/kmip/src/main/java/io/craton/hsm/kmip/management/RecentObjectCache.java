@@ -4,7 +4,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.kmip.KmipCall;
-import io.craton.hsm.kmip.material.Material;
+import io.craton.hsm.kmip.material.ObjectValue;
 import io.craton.hsm.kmip.object.KmipObject;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.ResultReason;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * What this node remembers for each application: the attributes of the objects that it has destroyed, which the standard
  * lets a server keep or drop, and the digests that it was given. The oldest entries make room. Thread-safe.
  */
-public final class RecentObjects {
+public final class RecentObjectCache {
     private static final int MAX_BYTES = 4 << 20;
     private static final int ENTRY_BYTES = 512;
 
@@ -44,7 +44,7 @@ public final class RecentObjects {
         }
         Subject subject = new Subject(call, object.stored().uniqueId(), Tag.DIGEST);
         return get(subject).or(() -> {
-            try (Material material = object.material()) {
+            try (ObjectValue material = object.material()) {
                 Ttlv digest = material.digest(call.keys().operations());
                 put(subject, digest);
                 return Optional.of(digest);

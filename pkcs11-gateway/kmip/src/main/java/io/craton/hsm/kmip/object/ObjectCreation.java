@@ -12,9 +12,9 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.keys.managed.ObjectSettings;
-import io.craton.hsm.keys.token.NewObjects;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.kmip.KmipCall;
-import io.craton.hsm.kmip.material.Material;
+import io.craton.hsm.kmip.material.ObjectValue;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
@@ -24,9 +24,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Creates objects together with their attributes, in one change. */
-public final class Creation {
+public final class ObjectCreation {
     /** Generates, stores, unwraps or derives the key. If the label is taken, it is called again with another one. */
-    public interface Maker {
+    public interface KeySource {
         Key make(String label, KeyProperties properties);
     }
 
@@ -39,10 +39,10 @@ public final class Creation {
 
     private static final String LABEL_PREFIX = "kmip-";
 
-    private Creation() {}
+    private ObjectCreation() {}
 
     /** Stores a value, which the caller closes. Returns its identifier. */
-    public static String store(KmipCall call, Material material, List<Ttlv> attributes) {
+    public static String store(KmipCall call, ObjectValue material, List<Ttlv> attributes) {
         List<Ttlv> all = withForm(attributes, material.kind(), material.form());
         ManagedObjects objects = new ManagedObjects(call.keys());
         return create(
@@ -70,12 +70,12 @@ public final class Creation {
     }
 
     /** Returns the identifier of the new object. */
-    public static String create(KmipCall call, ObjectClass objectClass, List<Ttlv> attributes, Maker maker) {
-        return ManagedObject.uniqueId(create(call, List.of(new Part(objectClass, attributes)), maker));
+    public static String create(KmipCall call, ObjectClass objectClass, List<Ttlv> attributes, KeySource source) {
+        return ManagedObject.uniqueId(create(call, List.of(new Part(objectClass, attributes)), source));
     }
 
     /** The first name becomes the label, unless that is no valid label or belongs to an object without this name. */
-    public static Key create(KmipCall call, List<Part> parts, Maker maker) {
+    public static Key create(KmipCall call, List<Part> parts, KeySource source) {
         Optional<String> name = parts.stream()
                 .flatMap(it -> it.find(Tag.NAME).stream())
                 .findFirst()
@@ -83,7 +83,7 @@ public final class Creation {
                 .filter(NameRules::isValid);
         if (name.isPresent()) {
             try {
-                return create(call, name.get(), parts, maker);
+                return create(call, name.get(), parts, source);
             } catch (Refusal refusal) {
                 // The label of an object outside the grants is not allowed.
                 if (refusal.kind() != ProblemKind.NAME_TAKEN && refusal.kind() != ProblemKind.NOT_ALLOWED) {
@@ -92,13 +92,13 @@ public final class Creation {
             }
         }
         // This checks the names again, so that one of two concurrent creations fails.
-        return create(call, LABEL_PREFIX + NewObjects.randomId().toHex(), parts, maker);
+        return create(call, LABEL_PREFIX + ObjectCreator.randomId().toHex(), parts, source);
     }
 
-    private static Key create(KmipCall call, String label, List<Part> parts, Maker maker) {
+    private static Key create(KmipCall call, String label, List<Part> parts, KeySource source) {
         List<ObjectSettings> settings =
                 parts.stream().map(it -> settings(call, it)).toList();
-        return maker.make(label, new ManagedObjects(call.keys()).properties(label, settings));
+        return source.make(label, new ManagedObjects(call.keys()).properties(label, settings));
     }
 
     private static ObjectSettings settings(KmipCall call, Part part) {
