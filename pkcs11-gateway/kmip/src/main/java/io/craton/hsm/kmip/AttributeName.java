@@ -9,7 +9,7 @@ import io.craton.hsm.kmip.ttlv.Ttlv;
 import java.util.List;
 
 /**
- * Says which attribute is meant. The custom attribute {@code x-ID} of 1.x is {@code ID} of the vendor {@code x} in 2.x.
+ * The name of a KMIP attribute. The custom attribute {@code x-ID} of 1.x is {@code ID} of the vendor {@code x} in 2.x.
  *
  * @param tag ATTRIBUTE for a custom attribute, and EXTENSION for a name that no attribute has
  * @param vendor empty unless the attribute is custom

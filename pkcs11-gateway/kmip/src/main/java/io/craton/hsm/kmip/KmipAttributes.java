@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The two encodings of attributes. The internal model is that of 2.x: a list of items under their own tags, with custom
+ * Reads and writes attributes in KMIP 1.x and 2.x. The internal model is that of 2.x: a list of items under their own tags, with custom
  * ones as Attribute{VendorIdentification, AttributeName, AttributeValue}. In 1.x each is an Attribute{AttributeName,
  * AttributeIndex, AttributeValue}. Readers take either encoding in any version.
  */

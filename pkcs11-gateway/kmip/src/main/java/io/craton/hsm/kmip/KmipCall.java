@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the operations of one request message share. Not thread-safe. */
+/** The context of one request message: its version, application, token and ID placeholder. Not thread-safe. */
 public final class KmipCall {
     private final ProtocolVersion version;
     private final Authenticated application;

@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpStatus;
 
 /**
- * The only way from an adapter to the keys: a request's credential gives an application, and the application gets a
- * {@link KeyService} for a token. Thread-safe.
+ * Authenticates and audits the requests of adapters, and gives each application a {@link KeyService} for a token.
+ * Adapters have no other way to the keys. Thread-safe.
  */
 public final class KmsAccess {
     /** For all applications and tokens of a node together. */

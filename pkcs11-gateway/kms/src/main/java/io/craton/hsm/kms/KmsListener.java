@@ -49,6 +49,7 @@ public final class KmsListener implements AutoCloseable {
     /** @param outcome {@code ok}, {@code refused} (the client's fault) or {@code failed} (the cluster's) */
     public record Count(String protocol, String outcome, long requests) {}
 
+    /** The settings of the second port, which serves only KMIP. */
     public record KmipPort(ListenerSettings settings, boolean allowsTls12) {}
 
     private final Server server;

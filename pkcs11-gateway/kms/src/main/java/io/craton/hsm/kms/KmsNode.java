@@ -3,7 +3,7 @@ package io.craton.hsm.kms;
 import java.util.function.BooleanSupplier;
 
 /**
- * What adapters tell clients about this node.
+ * The names, version and health of this node, which adapters report to clients.
  *
  * @param isServing whether the node can carry out requests at the moment; must not block
  */

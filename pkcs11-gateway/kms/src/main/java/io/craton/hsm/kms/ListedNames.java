@@ -6,7 +6,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The names in a list that has no pages. They are charged to the current request as they are added. Not thread-safe.
+ * Collects the names for a list without pages, and reserves the request's memory for each. Not thread-safe.
  */
 public final class ListedNames {
     /** For the objects that hold a name. */

@@ -16,7 +16,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The items that a scan has made of some keys of a token, oldest first. It can be short or empty without being the last.
+ * One page of a scan over the keys of a token, mapped to items, oldest first. It can be short or empty without being
+ * the last.
  *
  * @param next where the next scan begins; empty at the end of the token
  */

@@ -32,7 +32,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Takes managed objects from requests and puts them into responses, wrapped or not (KMIP 1.4, sections 2.1.5 and 2.1.6). */
+/**
+ * Reads managed objects from requests and writes them to responses, wrapped or plain (KMIP 1.4, sections 2.1.5 and 2.1.6).
+ */
 public final class KeyWrapping {
     private static final Set<Algorithm> ALGORITHMS =
             Set.of(Algorithm.AES_KW, Algorithm.AES_KWP, Algorithm.AES_GCM, Algorithm.RSA_OAEP);

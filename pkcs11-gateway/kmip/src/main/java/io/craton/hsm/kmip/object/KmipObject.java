@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A managed object as it was when one operation found it. Methods throw a KmipError or a Refusal. Not thread-safe. */
+/** A snapshot of a managed object for one KMIP operation. Methods throw a KmipError or a Refusal. Not thread-safe. */
 public final class KmipObject {
     private static final Logger LOG = LoggerFactory.getLogger(KmipObject.class);
 

@@ -20,7 +20,7 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * KMIP messages in their binary encoding, from {@code POST /kmip}, {@code POST /kmip/TOKEN} and the KMIP port
+ * Serves binary KMIP messages from {@code POST /kmip}, {@code POST /kmip/TOKEN} and the KMIP port
  * (docs/reference/kmip.md). Every message is authenticated anew, so a revocation also stops open connections.
  */
 public final class KmipAdapter implements KmsAdapter {

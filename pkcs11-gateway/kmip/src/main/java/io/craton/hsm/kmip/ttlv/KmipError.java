@@ -1,6 +1,6 @@
 package io.craton.hsm.kmip.ttlv;
 
-/** Ends an operation for a reason that only KMIP distinguishes. Like a refusal, it is an answer and has no stack trace. */
+/** A failure with a KMIP result reason. Like a refusal, it is expected, and has no stack trace. */
 public final class KmipError extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

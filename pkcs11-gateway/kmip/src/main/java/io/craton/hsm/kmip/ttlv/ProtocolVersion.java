@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The versions of the protocol, oldest first. Each has added its tags after those of the one before. */
+/** The versions of KMIP, oldest first. Each has added its tags after those of the one before. */
 public enum ProtocolVersion {
     V1_0(1, 0, Tag.PASSWORD),
     V1_1(1, 1, Tag.X_509_CERTIFICATE_SUBJECT),

@@ -2,7 +2,9 @@ package io.craton.hsm.kmip.ttlv;
 
 import org.jspecify.annotations.Nullable;
 
-/** The tags of KMIP 1.0 to 2.1. Those of attributes have the type of their value. {@link ProtocolVersion} says who knows them. */
+/**
+ * The tags of KMIP 1.0 to 2.1, with the value type of attributes. {@link ProtocolVersion} says which version has which.
+ */
 public enum Tag implements ItemFactory {
     ACTIVATION_DATE(0x420001, ItemType.DATE_TIME),
     APPLICATION_DATA(0x420002),

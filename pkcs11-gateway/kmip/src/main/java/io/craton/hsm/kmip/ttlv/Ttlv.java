@@ -15,7 +15,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One item of a KMIP message: a tag with a value, or with other items. A {@link Tag} makes them. Readers throw a {@link
+ * One item of a KMIP message in TTLV (tag, type, length, value). A {@link Tag} makes them. Readers throw a {@link
  * KmipError} if an item is missing or has another type. Immutable until it is wiped.
  */
 public final class Ttlv {

@@ -11,8 +11,8 @@ import io.craton.hsm.kms.KmsRequest;
 import java.util.Optional;
 
 /**
- * A token under the first segment of a path. Its label mounts both engines. If an application has only one token, each
- * engine is also at its usual path.
+ * A Vault mount: the token that the first segment of a path names. The token's label mounts both secrets engines. If an
+ * application has only one token, each engine is also at its usual path.
  */
 public record Mount(String name, Engines engines, KeyService keys) {
     public static final String TRANSIT_ALIAS = "transit";

@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/** The answer of a handler. */
+/** The result of a Vault route, before it is put into the JSON envelope of a response. */
 public record Reply(int status, Form form, @Nullable ObjectNode content) {
     /** Where the content stands in the response. */
     public enum Form {

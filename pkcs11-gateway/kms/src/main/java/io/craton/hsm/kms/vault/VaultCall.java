@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a handler knows about its request. Not thread-safe. */
+/** The context of one Vault route: its parameters, the application, the mount and the warnings. Not thread-safe. */
 public final class VaultCall {
     private final VaultRequest request;
     private final Parameters parameters;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An HTTP request in Vault's terms.
+ * An HTTP request, parsed into Vault's operation and path.
  *
  * @param path the decoded segments after {@code /v1/}; only the last one can be empty
  */

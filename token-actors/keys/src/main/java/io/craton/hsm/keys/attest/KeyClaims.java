@@ -36,7 +36,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a statement says about the value of a private or secret key, with all its copies. It reads no other object,
+ * The claims of an attestation statement about a private or secret key and all its copies. It reads no other object,
  * because applications can forge those.
  */
 public record KeyClaims(KeyService keys, TokenObject key, KeyStatements.GenerationRecords records) {

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Signs statements about the keys of a token. Methods block, and throw a {@link Refusal}. */
+/** Signs attestation statements about the keys of a token. Methods block, and throw a {@link Refusal}. */
 public record KeyStatements(KeyService keys, AttestationService signer, GenerationRecords records) {
     private static final String NONCE = "[!-~]{8,256}";
 

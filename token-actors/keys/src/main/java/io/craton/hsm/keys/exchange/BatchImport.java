@@ -45,7 +45,7 @@ public final class BatchImport implements AutoCloseable {
             AttributeType.HASH_OF_CERTIFICATE,
             AttributeType.EC_PARAMS);
 
-    /** What became of an object. */
+    /** The result of the import of one object. */
     public enum Status {
         IMPORTED,
         PRESENT,

@@ -20,7 +20,7 @@ import io.craton.hsm.keys.token.ObjectCreator;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Opens key files for an import, and puts their content into words. */
+/** Parses key files for an import, and describes their content for messages. */
 public final class KeyFileReading {
     /** Keeps a description within the size limit of an approval request. */
     private static final int MAX_NAMED = 6;

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The batches that an operator has announced, and may therefore import. Thread-safe. */
+/** The progress of a migration from another token. It admits only the batches declared at its start. Thread-safe. */
 public final class Migration {
     private final Set<Octets> batches;
     private int objectsLeft;

@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Work with keys that exist only during one request, and therefore need no grant. If the token does not answer, they end
- * with the session. Methods block, and throw a {@link Refusal}.
+ * Operations with session keys, which exist only during one request and therefore need no grant. If the token does not
+ * answer, they end with the session. Methods block, and throw a {@link Refusal}.
  */
 public record SessionKeys(KeyService keys) {
     private static final KeySpec TEST_KEY = KeySpec.named("aes-256");

@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
 /**
- * The encryptions and decryptions on one node that span several requests. The token holds their state in the caller's
+ * The multi-part encryptions and decryptions on one node. The token holds their state in the caller's
  * session, charges its memory, and checks the key again for each result. Thread-safe.
  */
 public final class CipherStreams {

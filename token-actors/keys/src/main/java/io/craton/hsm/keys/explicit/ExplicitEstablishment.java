@@ -44,7 +44,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Like {@link KeyEstablishment}, with one object and parameters that the caller gives.
+ * Wraps, unwraps and derives keys like {@link KeyEstablishment}, with one object and parameters that the caller gives.
  *
  * <p>A result is plain only for a caller that may read the object, and so could compute it anyway. Where the token has no
  * mechanism for that with the object itself, a temporary copy does the work, and the audit log shows a read. The caller

@@ -12,8 +12,8 @@ import io.craton.hsm.keys.use.VersionOperation;
 import java.util.Arrays;
 
 /**
- * Like {@link KeyOperations}, with its limits and refusals, for the selected part of a key and a cipher that the caller
- * describes. Each method is one use of the key. Arrays are neither kept nor wiped.
+ * Signs and encrypts with one object of a key, and with the mode and parameters that the caller gives, as in KMIP. The
+ * limits and refusals are those of {@link KeyOperations}. Each method is one use of the key. Arrays are neither kept nor wiped.
  */
 public record ExplicitOperations(KeyService keys, Key key) {
     /** A block of padding, or a tag. */

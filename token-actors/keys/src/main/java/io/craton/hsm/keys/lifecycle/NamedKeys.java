@@ -39,8 +39,8 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * The life of a key that applications manage by its name: previous versions stay active until a minimum version of its
- * {@link KeyConstraints} passes them.
+ * Creates, rotates and trims keys that applications manage by name, as in Vault, AWS and Azure. Previous versions stay
+ * active until they fall below a minimum version of the {@link KeyConstraints}.
  *
  * <p>A method can make several changes. If its outcome is unknown, calling it again completes them. Methods block, and
  * throw a {@link Refusal}. Not thread-safe.
@@ -97,7 +97,7 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
 
     /**
      * A UUID for a new key, for protocols in which the server names keys. If the caller may create keys only under
-     * prefixes of labels, it follows the first of them.
+     * prefixes of labels, it gets the first of these prefixes.
      */
     public String randomName() {
         ByteBuffer random = ByteBuffer.wrap(ObjectCreator.randomId().toByteArray());

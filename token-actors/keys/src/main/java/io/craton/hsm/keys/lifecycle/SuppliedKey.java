@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The value of a private or secret key that a caller brings. Closing it wipes the value. Not thread-safe. */
+/** The value of a private or secret key that a caller imports. Closing it wipes the value. Not thread-safe. */
 public final class SuppliedKey implements AutoCloseable {
     /** They select the size of a generated key, and follow from the value of an imported one. */
     private static final List<AttributeType> OF_GENERATION = List.of(

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** One part of one version of a key, or a version of a secret, as the token showed it. Immutable. */
+/** A managed object of KMIP: a snapshot of one part of a key version, or of a version of a secret. Immutable. */
 public record ManagedObject(SearchPage.Hit hit) {
     /** The key, with this object selected. */
     public Key key() {

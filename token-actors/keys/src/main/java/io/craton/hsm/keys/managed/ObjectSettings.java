@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What a caller chooses for a new {@link ManagedObject}, or changes in an existing one. Not thread-safe. */
+/** The attributes and constraints to set on a new or existing {@link ManagedObject}. Not thread-safe. */
 public final class ObjectSettings {
     private static final Map<Operation, AttributeType> USAGES = KeyPurpose.USAGES.stream()
             .collect(Collectors.toUnmodifiableMap(it -> Operation.valueOf(it.name()), it -> it));

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One number among the versions of a secret.
+ * One version of a secret, which may have been deleted or destroyed.
  *
  * @param object empty if the version is destroyed and was not the current one
  */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** A secret with all its versions, when the token answered. */
+/** A snapshot of a secret with all its versions, without their values. */
 public record StoredSecret(Key key) {
     /** Zero if the secret has only settings so far. */
     public int currentVersion() {

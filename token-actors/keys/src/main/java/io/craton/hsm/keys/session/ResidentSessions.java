@@ -24,8 +24,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets applications that send no PIN use unattended tokens. Opening a session and logging in are replicated writes, so a
- * node keeps one session for each application and token, from the first request until it is idle. Applications do not
+ * A pool of logged-in sessions with unattended tokens, for applications that send no PIN. Opening a session and logging
+ * in are replicated writes, so a node keeps one session for each application and token, from the first request until it is idle. Applications do not
  * share one, because crypto permits are queued by its owner. Thread-safe.
  */
 public final class ResidentSessions {

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A principal's way into one token. The admin API uses a login for each request, and adapters for applications use
- * {@link ResidentSessions}. Implementations are thread-safe.
+ * The identity and the session with which the key service calls one token. The admin API logs in for each request, and
+ * adapters for applications use {@code ResidentSessions}. Implementations are thread-safe.
  */
 public interface KeyCaller {
     /** The token, and the session if there is one. Without a session, only states and limits can be changed. */

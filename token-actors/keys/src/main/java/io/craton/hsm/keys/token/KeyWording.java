@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
-/** The pieces of messages about keys. */
+/** Formats the names of keys, handles and constants for messages. */
 public final class KeyWording {
     private KeyWording() {}
 

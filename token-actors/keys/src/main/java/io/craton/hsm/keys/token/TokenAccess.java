@@ -46,13 +46,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the requests of the key service to one token, and throws their refusals. It is for the packages of this module;
- * adapters use {@link KeyService}. Every method blocks at most until the caller's deadline. Not thread-safe.
+ * adapters use {@code KeyService}. Every method blocks at most until the caller's deadline. Not thread-safe.
  */
 public final class TokenAccess {
     /** A search names a value such as a public key, which only a few objects share. */
     private static final int MAX_FOUND = 1_000;
 
-    /** Puts a refusal into words. Its reason is kept in any case. */
+    /** Gives a refusal its message. Its reason is kept in any case. */
     public interface Explanation {
         Refusal of(Outcome.Refused<?> refused, Call call);
     }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A PKCS#11 object with public attributes, which it puts into words. It never holds key material. */
+/** A PKCS#11 object with its public attributes, and their text forms. It never holds key material. */
 public record TokenObject(ObjectHandle handle, Attributes attributes) {
     public static TokenObject of(Key.Part part) {
         return new TokenObject(part.handle(), part.attributes());

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The import of a key that is announced before its value arrives. Until then, a {@link Placeholder} named
+ * A two-step import, as in AWS KMS: the key is declared first, and its value arrives later. Until then, a {@link Placeholder} named
  * {@code NAME.import} holds its identity, type and tags. The key hides the placeholder, so that a single change completes the
  * import. Methods block, throw a {@link Refusal}, and can be repeated after an unknown outcome.
  */
@@ -42,7 +42,7 @@ public record DeferredImport(KeyService keys, String name) {
     private static final String SUFFIX = Placeholder.IMPORT_SUFFIX;
     private static final Duration WRAPPING_KEY_LIFETIME = Duration.ofDays(1);
 
-    /** What a placeholder says about its key. */
+    /** The name, type and purposes of a key that waits for its value. */
     public record PendingKey(String name, KeySpec spec, Set<KeyPurpose> purposes) {
         /** Empty for other objects, and if the placeholder was damaged through PKCS#11. */
         public static Optional<PendingKey> of(Key object) {

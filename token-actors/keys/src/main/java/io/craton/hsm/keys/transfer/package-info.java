@@ -1,4 +1,4 @@
-/** Transfers wrapped keys from one token to another. */
+/** Moves wrapped keys between tokens, and imports the wrapped keys of applications. */
 @NullMarked
 package io.craton.hsm.keys.transfer;
 

@@ -6,7 +6,7 @@ import io.craton.hsm.core.mechanism.Hash;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a caller chooses of the mechanism of an operation. Whatever is null follows from the key. A choice that does not
+ * The caller's options for the mechanism of an operation. A null value follows from the key. An option that does not
  * fit the key is refused, and never ignored. Immutable.
  *
  * @param hash of the message, of HMAC, of a key derivation or of OAEP, and also of MGF1; with ML-DSA and SLH-DSA, it

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mechanism of one of the {@link KeyOperations}, chosen from the catalogue for the type and size of a key.
+ * The mechanism and hash for one operation, chosen from the catalogue by the type and size of the key.
  *
  * @param hash also if it is a parameter of the mechanism, or if the caller has applied it
  */

@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.Enumerated;
 
-/** The values of {@code AdjustmentType} that the server refers to. */
+/** The values of KMIP's enumeration {@code AdjustmentType} that this server uses. */
 public enum AdjustmentType implements Enumerated {
     INCREMENT,
     DECREMENT,

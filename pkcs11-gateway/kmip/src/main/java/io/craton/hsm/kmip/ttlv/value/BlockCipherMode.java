@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.Enumerated;
 
-/** The values of {@code BlockCipherMode} that the server refers to. */
+/** The values of KMIP's enumeration {@code BlockCipherMode} that this server uses. */
 public enum BlockCipherMode implements Enumerated {
     CBC,
     ECB,

@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.Enumerated;
 
-/** The values of {@code CryptographicAlgorithm} that the server refers to. */
+/** The values of KMIP's enumeration {@code CryptographicAlgorithm} that this server uses. */
 public enum CryptographicAlgorithm implements Enumerated {
     DES,
     DES3,

@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.MaskBit;
 
-/** The bits of {@code CryptographicUsageMask} that the server refers to. */
+/** The bits of KMIP's mask {@code CryptographicUsageMask} that this server uses. */
 public enum CryptographicUsageMask implements MaskBit {
     SIGN,
     VERIFY,

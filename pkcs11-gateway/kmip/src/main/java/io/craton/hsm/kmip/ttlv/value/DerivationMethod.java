@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.Enumerated;
 
-/** The values of {@code DerivationMethod} that the server refers to. */
+/** The values of KMIP's enumeration {@code DerivationMethod} that this server uses. */
 public enum DerivationMethod implements Enumerated {
     PBKDF2,
     HASH,

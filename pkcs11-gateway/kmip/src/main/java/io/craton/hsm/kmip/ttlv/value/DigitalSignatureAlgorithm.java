@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.Enumerated;
 
-/** The values of {@code DigitalSignatureAlgorithm} that the server refers to. */
+/** The values of KMIP's enumeration {@code DigitalSignatureAlgorithm} that this server uses. */
 public enum DigitalSignatureAlgorithm implements Enumerated {
     MD2_WITH_RSA_ENCRYPTION,
     MD5_WITH_RSA_ENCRYPTION,

@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.Enumerated;
 
-/** The values of {@code KeyCompressionType} that the server refers to. */
+/** The values of KMIP's enumeration {@code KeyCompressionType} that this server uses. */
 public enum KeyCompressionType implements Enumerated {
     EC_PUBLIC_KEY_TYPE_UNCOMPRESSED,
     EC_PUBLIC_KEY_TYPE_X9_62_COMPRESSED_PRIME,

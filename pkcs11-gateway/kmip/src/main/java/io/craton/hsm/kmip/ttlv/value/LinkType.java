@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.Enumerated;
 
-/** The values of {@code LinkType} that the server refers to. */
+/** The values of KMIP's enumeration {@code LinkType} that this server uses. */
 public enum LinkType implements Enumerated {
     PUBLIC_KEY_LINK,
     PRIVATE_KEY_LINK,

@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.Enumerated;
 
-/** The values of {@code ObjectType} that the server refers to. */
+/** The values of KMIP's enumeration {@code ObjectType} that this server uses. */
 public enum ObjectType implements Enumerated {
     CERTIFICATE,
     SYMMETRIC_KEY,

@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.Enumerated;
 
-/** The values of {@code Operation} that the server refers to. */
+/** The values of KMIP's enumeration {@code Operation} that this server uses. */
 public enum Operation implements Enumerated {
     CREATE,
     CREATE_KEY_PAIR,

@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.MaskBit;
 
-/** The bits of {@code ProtectionStorageMask} that the server refers to. */
+/** The bits of KMIP's mask {@code ProtectionStorageMask} that this server uses. */
 public enum ProtectionStorageMask implements MaskBit {
     SOFTWARE,
     HARDWARE;

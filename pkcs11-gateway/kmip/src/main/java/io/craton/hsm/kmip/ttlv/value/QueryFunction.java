@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.Enumerated;
 
-/** The values of {@code QueryFunction} that the server refers to. */
+/** The values of KMIP's enumeration {@code QueryFunction} that this server uses. */
 public enum QueryFunction implements Enumerated {
     QUERY_OPERATIONS,
     QUERY_OBJECTS,

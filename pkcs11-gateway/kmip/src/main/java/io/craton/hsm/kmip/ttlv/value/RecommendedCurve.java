@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.Enumerated;
 
-/** The values of {@code RecommendedCurve} that the server refers to. */
+/** The values of KMIP's enumeration {@code RecommendedCurve} that this server uses. */
 public enum RecommendedCurve implements Enumerated {
     P_256,
     P_384,

@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.Enumerated;
 
-/** The values of {@code RevocationReasonCode} that the server refers to. */
+/** The values of KMIP's enumeration {@code RevocationReasonCode} that this server uses. */
 public enum RevocationReasonCode implements Enumerated {
     UNSPECIFIED,
     KEY_COMPROMISE,

@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.Enumerated;
 
-/** The values of {@code RNGAlgorithm} that the server refers to. */
+/** The values of KMIP's enumeration {@code RNGAlgorithm} that this server uses. */
 public enum RngAlgorithm implements Enumerated {
     UNSPECIFIED,
     FIPS186_2,

@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.Enumerated;
 
-/** The values of {@code State} that the server refers to. */
+/** The values of KMIP's enumeration {@code State} that this server uses. */
 public enum State implements Enumerated {
     PRE_ACTIVE,
     ACTIVE,

@@ -2,7 +2,7 @@ package io.craton.hsm.kmip.ttlv.value;
 
 import io.craton.hsm.kmip.ttlv.Enumerated;
 
-/** The values of {@code WrappingMethod} that the server refers to. */
+/** The values of KMIP's enumeration {@code WrappingMethod} that this server uses. */
 public enum WrappingMethod implements Enumerated {
     ENCRYPT,
     MAC_SIGN,

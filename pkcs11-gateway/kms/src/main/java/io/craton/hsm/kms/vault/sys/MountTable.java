@@ -12,8 +12,8 @@ import io.craton.hsm.kms.vault.VaultCall;
 import java.util.List;
 
 /**
- * Describes the mounts of the calling application. The label of a token has the type {@code kv}, because only the
- * clients of that engine check the type.
+ * The routes that describe the mounts of the calling application. A mount under a token's label has the type
+ * {@code kv}, because only the clients of that engine check the type.
  */
 public final class MountTable {
     private final KmsAccess access;

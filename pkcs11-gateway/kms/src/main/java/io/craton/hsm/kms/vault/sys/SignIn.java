@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Vault's ways to sign in. A role is an application.
+ * The routes of Vault's auth methods, and of tokens. A role is an application.
  *
  * <p>No node stores a sign-in token, so it has the type {@code batch}, which clients do not try to revoke. It claims to
  * be renewable, and a renewal returns the time that is left, as in Vault at the maximum lifetime. Clients such as Spring

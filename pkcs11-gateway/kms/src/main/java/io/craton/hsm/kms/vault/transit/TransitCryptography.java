@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** The routes of Transit that compute something, and the parameters that they share. */
+/** The routes of Transit for cryptographic operations, and the parameters that they share. */
 public final class TransitCryptography {
     static final byte[] EMPTY = {};
 
