@@ -9,12 +9,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
- * Reads and writes attributes in KMIP 1.x and 2.x. The internal model is that of 2.x: a list of items under their own tags, with custom
- * ones as Attribute{VendorIdentification, AttributeName, AttributeValue}. In 1.x each is an Attribute{AttributeName,
- * AttributeIndex, AttributeValue}. Readers take either encoding in any version.
+ * Reads and writes attributes in KMIP 1.x and 2.x. The internal model is that of 2.x: a list of items under their own
+ * tags, with custom ones as Attribute{VendorIdentification, AttributeName, AttributeValue}. In 1.x each is an
+ * Attribute{AttributeName, AttributeIndex, AttributeValue}. Readers take either encoding in any version.
  */
 public final class KmipAttributes {
     private static final Map<Tag, Tag> TEMPLATES = Map.of(
@@ -83,13 +82,6 @@ public final class KmipAttributes {
             items.add(named(attribute, counts.merge(AttributeName.of(attribute), 1, Integer::sum) - 1));
         }
         return items;
-    }
-
-    /** A group such as COMMON_ATTRIBUTES, which is a template attribute in 1.x. */
-    public static Ttlv writeGroup(ProtocolVersion version, Tag group, List<Ttlv> attributes) {
-        return version.is2()
-                ? group.of(attributes)
-                : Objects.requireNonNull(TEMPLATES.get(group)).of(write(version, attributes));
     }
 
     /** The Attribute of 1.x. */

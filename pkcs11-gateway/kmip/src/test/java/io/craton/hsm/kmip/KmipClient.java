@@ -112,7 +112,7 @@ public record KmipClient(UnaryOperator<byte[]> transport, ProtocolVersion versio
 
     /** Attributes, or a TemplateAttribute. */
     public Ttlv attributes(Ttlv... attributes) {
-        return KmipAttributes.writeGroup(version, Tag.ATTRIBUTES, List.of(attributes));
+        return group(Tag.ATTRIBUTES, attributes);
     }
 
     public static Ttlv name(String name) {
@@ -140,5 +140,11 @@ public record KmipClient(UnaryOperator<byte[]> transport, ProtocolVersion versio
     /** All attributes of an object, as the Attributes of 2.x. */
     public Ttlv attributesOf(Ttlv identifier) {
         return Tag.ATTRIBUTES.of(KmipAttributes.read(call(Operation.GET_ATTRIBUTES, identifier)));
+    }
+
+    /** A group such as COMMON_ATTRIBUTES, which is a template attribute in 1.x. */
+    public Ttlv group(Tag group, Ttlv... attributes) {
+        Tag template = Tag.valueOf(group.name().replace("ATTRIBUTES", "TEMPLATE_ATTRIBUTE"));
+        return version.is2() ? group.of(attributes) : template.of(KmipAttributes.write(version, List.of(attributes)));
     }
 }

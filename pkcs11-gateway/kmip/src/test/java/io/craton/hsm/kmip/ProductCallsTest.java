@@ -253,7 +253,7 @@ class ProductCallsTest {
     }
 
     private Ttlv group(Tag tag, Ttlv... attributes) {
-        return KmipAttributes.writeGroup(client.version(), tag, List.of(attributes));
+        return client.group(tag, attributes);
     }
 
     private static Ttlv mask(CryptographicUsageMask... usages) {

@@ -5,7 +5,8 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.limit.StatefulSigning;
 
 /**
- * The cause of a token's fault and the next step, as text for operators. For applications, see docs/reference/errors.md.
+ * The cause of a token's fault and the next step, as text for operators. For applications, see
+ * docs/reference/errors.md.
  *
  * @param cause one sentence without its full stop
  */

@@ -147,6 +147,11 @@ public final class KeyService {
         return access.find(selector);
     }
 
+    /** The key that an object belongs to, with that object selected. */
+    public Key find(ObjectHandle part) {
+        return access.find(part);
+    }
+
     /** As {@link #find}, but empty if there is no such key. */
     public Optional<Key> lookUp(KeySelector selector) {
         return access.lookUp(selector);

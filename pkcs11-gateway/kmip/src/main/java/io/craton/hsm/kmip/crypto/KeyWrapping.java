@@ -33,7 +33,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Reads managed objects from requests and writes them to responses, wrapped or plain (KMIP 1.4, sections 2.1.5 and 2.1.6).
+ * Reads managed objects from requests and writes them to responses, wrapped or plain (KMIP 1.4, sections 2.1.5 and
+ * 2.1.6).
  */
 public final class KeyWrapping {
     private static final Set<Algorithm> ALGORITHMS =

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Caches, for each application on this node, the attributes of destroyed objects and the digests of values. The standard
- * lets a server keep or drop the former. The oldest entries are evicted first. Thread-safe.
+ * Caches, for each application on this node, the attributes of destroyed objects and the digests of values. The
+ * standard lets a server keep or drop the former. The oldest entries are evicted first. Thread-safe.
  */
 public final class RecentObjectCache {
     private static final int MAX_BYTES = 4 << 20;

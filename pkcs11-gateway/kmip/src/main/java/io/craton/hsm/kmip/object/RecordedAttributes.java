@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Collects the KMIP attributes to store for a new or changed object. Those that the token enforces become its own
- * attributes, and the others go into the object's metadata as TTLV. Items whose tags are no attributes are internal notes of
- * the server, which clients can neither send nor see. Not thread-safe.
+ * attributes, and the others go into the object's metadata as TTLV. Items whose tags are no attributes are internal
+ * notes of the server, which clients can neither send nor see. Not thread-safe.
  */
 public final class RecordedAttributes {
     /** The note with the identifier that Import has chosen. */

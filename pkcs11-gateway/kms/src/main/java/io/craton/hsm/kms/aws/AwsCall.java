@@ -98,7 +98,7 @@ final class AwsCall implements AutoCloseable {
     }
 
     AwsKey refreshed(AwsKey cached) {
-        AwsKey now = described(keys.find(new KeySelector.WithHandle(cached.key().selected())), cached.id());
+        AwsKey now = described(keys.find(cached.key().selected()), cached.id());
         return cached.version() == KeyOperations.CURRENT
                 ? now
                 : now.inVersion(cached.version()).orElseThrow(() -> missing(cached.id()));

@@ -1,7 +1,6 @@
 package io.craton.hsm.kms.aws;
 
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.keys.KeyDescription;
@@ -67,7 +66,7 @@ final class XksKeys {
 
     static Metadata metadata(AwsCall call, String name) {
         Key cached = key(call, name);
-        Key found = cached.hasLimits() ? call.keys().find(new KeySelector.WithHandle(cached.selected())) : cached;
+        Key found = cached.hasLimits() ? call.keys().find(cached.selected()) : cached;
         KeyDescription key = new KeyDescription(found.current());
         return new Metadata(
                 constant(key.algorithm()),

@@ -42,10 +42,6 @@ public final class Parameters {
         return Optional.ofNullable(members.get(name)).filter(value -> !value.isNull());
     }
 
-    public boolean has(String name) {
-        return json(name).isPresent();
-    }
-
     public Optional<String> text(String name) {
         return json(name).map(value -> {
             if (value.isContainerNode()) {

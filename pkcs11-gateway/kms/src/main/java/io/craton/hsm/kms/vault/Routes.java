@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The routes of one secrets engine. In a pattern, {@code {name}} stands for one segment, and {@code {path...}} for all remaining
- * ones. Their values become parameters that override the body, as in Vault. The route that was added first wins.
- * Thread-safe once all routes are added.
+ * The routes of one secrets engine. In a pattern, {@code {name}} stands for one segment, and {@code {path...}} for all
+ * remaining ones. Their values become parameters that override the body, as in Vault. The route that was added first
+ * wins. Thread-safe once all routes are added.
  */
 public final class Routes {
     private static final String REST = "...}";

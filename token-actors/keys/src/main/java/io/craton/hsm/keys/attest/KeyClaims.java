@@ -11,7 +11,6 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyPurpose;
-import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyValidity;
@@ -48,8 +47,7 @@ public record KeyClaims(KeyService keys, TokenObject key, KeyStatements.Generati
         Optional<LimitStatus> limits =
                 isCopy() ? Optional.empty() : Optional.of(keys.limits().status(key));
         // Copies are read last: one that was made since the attributes were read is then included.
-        Key.Version version =
-                keys.find(new KeySelector.WithHandle(key.handle())).selectedVersion();
+        Key.Version version = keys.find(key.handle()).selectedVersion();
         ObjectNode claims = JsonNodeFactory.instance.objectNode();
         TokenView token = keys.token().view();
         ObjectNode ofToken = claims.putObject("token")

@@ -7,7 +7,6 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChangeResult;
-import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -145,8 +144,7 @@ public record KeyCertificates(KeyService keys) {
         // One at a time, because there can be a thousand large ones.
         return keys.token().find(wanted).stream()
                 .filter(handle -> {
-                    Key.Version stored =
-                            keys.find(new KeySelector.WithHandle(handle)).selectedVersion();
+                    Key.Version stored = keys.find(handle).selectedVersion();
                     return stored.isOfOperator() || owners(key).contains(stored.creator());
                 })
                 .flatMap(handle -> ParsedCertificate.of(keys.object(handle)).stream());

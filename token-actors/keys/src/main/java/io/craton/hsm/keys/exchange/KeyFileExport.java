@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 public final class KeyFileExport {
     /** The password of a stolen file can be guessed without a limit. */
-    public static final int MIN_PASSWORD_CHARS = 12;
+    private static final int MIN_PASSWORD_CHARS = 12;
 
     private final KeyService keys;
     private final TokenObject main;

@@ -45,7 +45,7 @@ record TokenNames(KeyService keys) {
     }
 
     Key.Version versionOf(ObjectHandle part) {
-        return keys.find(new KeySelector.WithHandle(part)).selectedVersion();
+        return keys.find(part).selectedVersion();
     }
 
     /** The version with a private key, or else a public key. Of a key and its copies, the one with the label. */

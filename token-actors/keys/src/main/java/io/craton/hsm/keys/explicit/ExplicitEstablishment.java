@@ -15,7 +15,6 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -111,12 +110,13 @@ public record ExplicitEstablishment(KeyService keys, ManagedObject object) {
         KeyOperations.checkLength("wrapped key", wrapped, ObjectLimits.MAX_OBJECT_BYTES);
         boolean mayLeave = target.properties().exposure() != KeyProperties.Exposure.NONE;
         Attributes wanted = attributes(target, mayLeave ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.NONE);
-        return keys.find(new KeySelector.WithHandle(inUse(Operation.UNWRAP, cipher.mechanism())
+        ObjectHandle created = inUse(Operation.UNWRAP, cipher.mechanism())
                 .create(
                         target.name(),
                         target.properties().creation(),
                         cipher.parameters(),
-                        (session, use) -> new HsmRequest.UnwrapKey(session, use, wrapped, Template.of(wanted)))));
+                        (session, use) -> new HsmRequest.UnwrapKey(session, use, wrapped, Template.of(wanted)));
+        return keys.find(created);
     }
 
     /** Derives a secret key that never leaves the token. */
@@ -138,12 +138,13 @@ public record ExplicitEstablishment(KeyService keys, ManagedObject object) {
             throw Refusal.of(
                     Fault.MECHANISM_INVALID, "This derivation needs another type of key, or one that you can read.");
         }
-        return keys.find(new KeySelector.WithHandle(inUse(Operation.DERIVE, how.choice())
+        ObjectHandle created = inUse(Operation.DERIVE, how.choice())
                 .create(
                         target.name(),
                         target.properties().creation(),
                         how.parameters(),
-                        (session, use) -> new HsmRequest.DeriveKey(session, use, Template.of(wanted)))));
+                        (session, use) -> new HsmRequest.DeriveKey(session, use, Template.of(wanted)));
+        return keys.find(created);
     }
 
     public byte[] deriveValue(Kdf how, int bytes) {

@@ -13,7 +13,8 @@ import java.util.Arrays;
 
 /**
  * Signs and encrypts with one object of a key, and with the mode and parameters that the caller gives, as in KMIP. The
- * limits and refusals are those of {@link KeyOperations}. Each method is one use of the key. Arrays are neither kept nor wiped.
+ * limits and refusals are those of {@link KeyOperations}. Each method is one use of the key. Arrays are neither kept
+ * nor wiped.
  */
 public record ExplicitOperations(KeyService keys, Key key) {
     /** A block of padding, or a tag. */

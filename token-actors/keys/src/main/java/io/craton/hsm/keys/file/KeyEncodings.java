@@ -16,9 +16,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Converts RSA and EC keys between their older forms and the standard one, here called <em>info</em>: PKCS#8 for a private key, and a
- * SubjectPublicKeyInfo for a public key. It checks only the encoding; the token validates the keys. The caller wipes the
- * arrays of private keys.
+ * Converts RSA and EC keys between their older forms and the standard one, here called <em>info</em>: PKCS#8 for a
+ * private key, and a SubjectPublicKeyInfo for a public key. It checks only the encoding; the token validates the keys.
+ * The caller wipes the arrays of private keys.
  */
 public final class KeyEncodings {
     private static final String RSA = "1.2.840.113549.1.1.1";

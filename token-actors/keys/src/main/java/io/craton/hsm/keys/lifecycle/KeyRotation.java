@@ -38,7 +38,8 @@ public final class KeyRotation {
     }
 
     /**
-     * Generates the next version for a protocol that cannot show a staged one, so it is refused if it would have to wait.
+     * Generates the next version for a protocol that cannot show a staged one, so it is refused if it would have to
+     * wait.
      *
      * @param defaultOverlap applies unless the key's schedule has one
      */
@@ -59,8 +60,8 @@ public final class KeyRotation {
     }
 
     /**
-     * Decides for every new version of a key whether it is staged. If an application would lose the key, the version is staged or
-     * refused, unless an operator insists. The token decides the same for certificates, trust and limits.
+     * Decides for every new version of a key whether it is staged. If an application would lose the key, the version is
+     * staged or refused, unless an operator insists. The token decides the same for certificates, trust and limits.
      */
     VersionTerms nextVersion(Key key, Duration overlap, Staging asked) {
         Key.Version seen = key.selectedVersion();
@@ -124,8 +125,8 @@ public final class KeyRotation {
     }
 
     /**
-     * Makes the {@linkplain #predecessor predecessor} current again. The present version is kept, and decrypts and verifies
-     * like any previous one. Only for operators.
+     * Makes the {@linkplain #predecessor predecessor} current again. The present version is kept, and decrypts and
+     * verifies like any previous one. Only for operators.
      */
     public Key undo(Key key, Duration overlap) {
         return access.change(

@@ -226,9 +226,9 @@ public record ManagedObjects(KeyService keys) {
                 .orElseGet(() -> properties.ofPart(part));
         Template whole =
                 Template.of(value.attributes().toBuilder().putAll(chosen).build(), value.keyMaterial());
-        return keys.find(new KeySelector.WithHandle(new ObjectCreator(token())
+        return keys.find(new ObjectCreator(token())
                 .createKey(label, properties.creation(), List.of(whole))
-                .getFirst()));
+                .getFirst());
     }
 
     /**

@@ -25,8 +25,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A pool of logged-in sessions with unattended tokens, for applications that send no PIN. Opening a session and logging
- * in are replicated writes, so a node keeps one session for each application and token, from the first request until it is idle. Applications do not
- * share one, because crypto permits are queued by its owner. Thread-safe.
+ * in are replicated writes, so a node keeps one session for each application and token, from the first request until it
+ * is idle. Applications do not share one, because crypto permits are queued by its owner. Thread-safe.
  */
 public final class ResidentSessions {
     /** For the cached keys of all applications and tokens: several thousand keys with a few versions each. */
@@ -77,12 +77,12 @@ public final class ResidentSessions {
         this.cacheRoom = new Semaphore(maxCachedBytes);
     }
 
-    public int count() {
+    int count() {
         return sessions.size();
     }
 
     /** The estimated heap of the cached keys. */
-    public int cachedBytes() {
+    int cachedBytes() {
         return maxCachedBytes - cacheRoom.availablePermits();
     }
 

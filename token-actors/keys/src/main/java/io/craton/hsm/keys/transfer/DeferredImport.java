@@ -31,9 +31,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A two-step import, as in AWS KMS: the key is declared first, and its value arrives later. Until then, a {@link Placeholder} named
- * {@code NAME.import} holds its identity, type and tags. The key hides the placeholder, so that a single change completes the
- * import. Methods block, throw a {@link Refusal}, and can be repeated after an unknown outcome.
+ * A two-step import, as in AWS KMS: the key is declared first, and its value arrives later. Until then, a
+ * {@link Placeholder} named {@code NAME.import} holds its identity, type and tags. The key hides the placeholder, so
+ * that a single change completes the import. Methods block, throw a {@link Refusal}, and can be repeated after an
+ * unknown outcome.
  */
 public record DeferredImport(KeyService keys, String name) {
     /** Leaves room for the suffixes of the placeholder and the wrapping keys. */
@@ -96,7 +97,7 @@ public record DeferredImport(KeyService keys, String name) {
     public Key wrappingKey(Mechanism mechanism, int bits) {
         TokenObject key =
                 new TransportKeys(keys).prepare(wrappingLabel(mechanism, bits), bits, restrictions(mechanism));
-        return keys.scheduleDeletion(keys.find(new KeySelector.WithHandle(key.handle())), WRAPPING_KEY_LIFETIME);
+        return keys.scheduleDeletion(keys.find(key.handle()), WRAPPING_KEY_LIFETIME);
     }
 
     /** Empty if there was no such {@link #wrappingKey}, or if it has been destroyed. */

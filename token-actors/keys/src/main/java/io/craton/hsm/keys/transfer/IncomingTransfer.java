@@ -16,7 +16,6 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyCreation;
-import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -109,7 +108,7 @@ public final class IncomingTransfer {
         // An unwrapped key would belong to the mode of the transport key.
         known.ifPresent(it -> new ObjectCreator(keys.token())
                 .requireUsable(
-                        keys.find(new KeySelector.WithHandle(it)).selectedVersion(),
+                        keys.find(it).selectedVersion(),
                         keys.object(transportKey).attributes()));
         ObjectHandle key = known.orElseGet(() -> unwrap(keys.token(), transportKey, template));
         List<Attributes> related = manifest.related().stream()
@@ -123,9 +122,7 @@ public final class IncomingTransfer {
                         it -> keys.token().inSession(session -> new HsmRequest.CreateObject(session, Template.of(it))));
         if (known.isEmpty() && !missing.isEmpty()) {
             // The public key was created on its own, and so without constraints.
-            keys.edit(
-                    keys.find(new KeySelector.WithHandle(key)),
-                    manifest.constraints().edits());
+            keys.edit(keys.find(key), manifest.constraints().edits());
         }
         if (missing.stream().anyMatch(IncomingTransfer::isCertificate)) {
             // They may have been renewed since an earlier transfer.

@@ -17,7 +17,10 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** The attributes that a key transfer includes. The target applies the same lists, because anyone can write a transfer file. */
+/**
+ * The attributes that a key transfer includes. The target applies the same lists, because anyone can write a transfer
+ * file.
+ */
 public final class TransferredObjects {
     private static final Set<AttributeType> OF_OBJECTS = EnumSet.of(
             AttributeType.CLASS,

@@ -21,11 +21,11 @@ public record MechanismChoice(
     /** The salt is as long as the hash. */
     public static final int SALT_OF_HASH = -1;
 
-    /** The longest salt that the key allows. For a key of approved mode, that is the length of the hash. */
-    public static final int SALT_LONGEST = -2;
-
-    /** Signs like {@link #SALT_LONGEST}, and verifies a signature with a salt of any length. */
-    public static final int SALT_ANY = -3;
+    /**
+     * Verifies a signature with a salt of any length, and signs with the longest salt that the key allows. In approved
+     * mode, that is the length of the hash.
+     */
+    public static final int SALT_ANY = -2;
 
     /** Everything follows from the key. */
     public static final MechanismChoice DEFAULT = new MechanismChoice(null, null);
