@@ -251,11 +251,13 @@ class KmipPortTest {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("full")
     void closesClientsThatStallOrDoNotReadButKeepsIdleOnes() throws IOException {
-        try (SSLSocket idle = connect();
-                SSLSocket stalled = connect();
-                SSLSocket deaf = connect()) {
+        KmsListener own = fixture.listenImpatiently(new ListenerSettings("127.0.0.1", 0, tls), MEMORY);
+        int number = own.listenForKmip(at(0, tls, true));
+        try (own;
+                SSLSocket idle = connect(tls.context(), number, "TLSv1.3");
+                SSLSocket stalled = connect(tls.context(), number, "TLSv1.3");
+                SSLSocket deaf = connect(tls.context(), number, "TLSv1.3")) {
             ping(idle);
             stalled.getOutputStream().write(ping(1 << 20), 0, 100);
             byte[] echoed = TtlvCodec.encode(KmipClient.of(fixture)
@@ -273,7 +275,6 @@ class KmipPortTest {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("full")
     void presentsARenewedCertificate() throws IOException {
         try (KmsListener own = listen()) {
             int number = own.listenForKmip(at(0, TestAuthority.foreign(authority.issue("n1")), true));

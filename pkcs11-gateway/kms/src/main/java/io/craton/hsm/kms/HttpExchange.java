@@ -2,7 +2,6 @@ package io.craton.hsm.kms;
 
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.memory.MemoryBudget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,8 +40,8 @@ final class HttpExchange extends KmsExchange {
     /** Null once it has run. */
     private @Nullable Runnable identification;
 
-    HttpExchange(Request request, Response response, MemoryBudget memory) {
-        super(KmsConnection.of(request.getConnectionMetaData()), memory);
+    HttpExchange(Request request, Response response, Limits limits) {
+        super(KmsConnection.of(request.getConnectionMetaData()), limits);
         this.request = request;
         this.response = response;
     }

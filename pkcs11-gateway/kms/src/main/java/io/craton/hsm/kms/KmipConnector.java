@@ -1,6 +1,5 @@
 package io.craton.hsm.kms;
 
-import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.listener.TlsConnector;
 import java.io.IOException;
@@ -24,13 +23,17 @@ final class KmipConnector extends TlsConnector {
     private static final Duration IDLE = Duration.ofHours(25);
 
     private final KmsHandler handler;
-    private final MemoryBudget memory;
+    private final KmsExchange.Limits limits;
 
     KmipConnector(
-            Server server, KmsListener.KmipPort port, OpenConnections open, KmsHandler handler, MemoryBudget memory) {
+            Server server,
+            KmsListener.KmipPort port,
+            OpenConnections open,
+            KmsHandler handler,
+            KmsExchange.Limits limits) {
         super(server, port.settings(), open, IDLE, mutualTls(port.settings(), port.allowsTls12(), PROTOCOL));
         this.handler = handler;
-        this.memory = memory;
+        this.limits = limits;
         addConnectionFactory(new AbstractConnectionFactory(PROTOCOL) {
             @Override
             public Connection newConnection(Connector connector, EndPoint endPoint) {
@@ -87,7 +90,7 @@ final class KmipConnector extends TlsConnector {
             if (client == null) {
                 client = new KmsConnection(this);
             }
-            try (KmipExchange exchange = new KmipExchange(getEndPoint(), header, client, memory)) {
+            try (KmipExchange exchange = new KmipExchange(getEndPoint(), header, client, limits)) {
                 return exchange.answerWith(handler);
             }
         }

@@ -1,6 +1,5 @@
 package io.craton.hsm.kms;
 
-import io.craton.hsm.core.memory.MemoryBudget;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -27,8 +26,8 @@ final class KmipExchange extends KmsExchange {
     private int receivedBytes;
 
     /** @param header as much of it as has arrived */
-    KmipExchange(EndPoint endPoint, ByteBuffer header, KmsConnection connection, MemoryBudget memory) {
-        super(connection, memory);
+    KmipExchange(EndPoint endPoint, ByteBuffer header, KmsConnection connection, Limits limits) {
+        super(connection, limits);
         this.endPoint = endPoint;
         this.receivedBytes = header.remaining();
         this.message = new byte[receivedBytes];

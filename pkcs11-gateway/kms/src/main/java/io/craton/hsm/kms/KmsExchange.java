@@ -30,8 +30,12 @@ abstract class KmsExchange implements AutoCloseable {
     /** The request that this thread answers. */
     static final ScopedValue<KmsExchange> CURRENT = ScopedValue.newInstance();
 
-    /** For the arrival of the body, and again for the departure of the response. */
-    private static final Duration TRANSFER = Duration.ofSeconds(10);
+    /**
+     * What the exchanges of one listener may use.
+     *
+     * @param transfer the time for the arrival of a body, and again for the departure of its response
+     */
+    record Limits(MemoryBudget memory, Duration transfer) {}
 
     /** Long enough for an election, or for an RSA key of 4096 bits. */
     private static final Duration ANSWER = Duration.ofSeconds(30);
@@ -49,7 +53,7 @@ abstract class KmsExchange implements AutoCloseable {
     private static final int SHORT_RESPONSE_BYTES = 64 << 10;
 
     private final KmsConnection connection;
-    private final MemoryBudget memory;
+    private final Limits limits;
     private final int unchargedBytes;
     private final long startNanos = System.nanoTime();
     private int reportedStatus;
@@ -67,10 +71,10 @@ abstract class KmsExchange implements AutoCloseable {
 
     private record Refused(Proof proof, Refusal refusal) {}
 
-    KmsExchange(KmsConnection connection, MemoryBudget memory) {
+    KmsExchange(KmsConnection connection, Limits limits) {
 
         this.connection = connection;
-        this.memory = memory;
+        this.limits = limits;
         this.unchargedBytes = connection.began() ? UNCHARGED_BYTES : 0;
     }
 
@@ -115,11 +119,11 @@ abstract class KmsExchange implements AutoCloseable {
     }
 
     boolean hasTimeToRead() {
-        return System.nanoTime() - startNanos < TRANSFER.toNanos();
+        return System.nanoTime() - startNanos < limits.transfer().toNanos();
     }
 
     void awaitInput(CompletableFuture<?> available) throws IOException {
-        await(available, startNanos + TRANSFER.toNanos());
+        await(available, startNanos + limits.transfer().toNanos());
     }
 
     /** Returns the worst HTTP status so far. */
@@ -174,7 +178,7 @@ abstract class KmsExchange implements AutoCloseable {
             return true;
         }
         if (charge == null) {
-            charge = memory.open(connection.account(), null);
+            charge = limits.memory().open(connection.account(), null);
         }
         return charged <= charge.bytes() || charge.tryResize(charged, share);
     }
@@ -202,7 +206,8 @@ abstract class KmsExchange implements AutoCloseable {
             throw new IOException("there is no memory for the response");
         }
         if (writeDeadlineNanos.isEmpty()) {
-            writeDeadlineNanos = OptionalLong.of(System.nanoTime() + TRANSFER.toNanos());
+            writeDeadlineNanos =
+                    OptionalLong.of(System.nanoTime() + limits.transfer().toNanos());
         }
         Callback.Completable written = new Callback.Completable();
         output.accept(written, ByteBuffer.wrap(bytes));

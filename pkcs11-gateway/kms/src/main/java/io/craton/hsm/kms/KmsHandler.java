@@ -3,7 +3,6 @@ package io.craton.hsm.kms;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.IndicatorMark;
-import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.kms.KmsAdapter.Conversation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -37,9 +36,9 @@ final class KmsHandler extends Handler.Abstract {
     private final KmsNode node;
     private final KmsAccess access;
     private final List<Protocol> protocols;
-    private final MemoryBudget memory;
+    private final KmsExchange.Limits limits;
 
-    KmsHandler(KmsNode node, KmsAccess access, List<KmsAdapter> adapters, MemoryBudget memory) {
+    KmsHandler(KmsNode node, KmsAccess access, List<KmsAdapter> adapters, KmsExchange.Limits limits) {
         this.node = node;
         this.access = access;
         this.protocols = adapters.stream()
@@ -47,13 +46,13 @@ final class KmsHandler extends Handler.Abstract {
                         adapter,
                         Stream.generate(LongAdder::new).limit(OUTCOMES.size()).toList()))
                 .toList();
-        this.memory = memory;
+        this.limits = limits;
     }
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
 
-        try (HttpExchange exchange = new HttpExchange(request, response, memory)) {
+        try (HttpExchange exchange = new HttpExchange(request, response, limits)) {
             KmsRequest head = exchange.head();
             KmsResponse answer = answer(exchange, head, adapter -> {
                 exchange.identifyWith(() -> access.authenticate(adapter.served(), head, adapter.token(head)));

@@ -36,6 +36,7 @@ public final class KmsListener implements AutoCloseable {
     /** These accept connections and wait for bytes. */
     private static final int MAX_PLATFORM_THREADS = 10;
 
+    private static final Duration TRANSFER = Duration.ofSeconds(10);
     private static final Duration IDLE_SESSION = Duration.ofMinutes(1);
     private static final Duration STOP = Duration.ofSeconds(2);
 
@@ -53,13 +54,13 @@ public final class KmsListener implements AutoCloseable {
     public record KmipPort(ListenerSettings settings, boolean allowsTls12) {}
 
     private final Server server;
-    private final MemoryBudget memory;
+    private final KmsExchange.Limits limits;
     private final HttpsConnector connector;
     private final KmsHandler handler;
     private final ScheduledExecutorService sweeper = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("kms-sessions").factory());
 
-    private KmsListener(ListenerSettings settings, KmsHandler handler, MemoryBudget memory) {
+    private KmsListener(ListenerSettings settings, KmsHandler handler, KmsExchange.Limits limits) {
         QueuedThreadPool threads = new QueuedThreadPool(MAX_PLATFORM_THREADS, 2);
         threads.setName("kms");
         threads.setDaemon(true);
@@ -75,7 +76,7 @@ public final class KmsListener implements AutoCloseable {
         this.connector = new HttpsConnector(
                 server, http, settings, OpenConnections.of(MAX_ANONYMOUS_CONNECTIONS, MAX_IDENTIFIED_CONNECTIONS));
         this.handler = handler;
-        this.memory = memory;
+        this.limits = limits;
         server.addConnector(connector);
         server.setHandler(new AnonymousRequestHandler(handler));
         server.setErrorHandler(KmsHandler::malformed);
@@ -92,7 +93,18 @@ public final class KmsListener implements AutoCloseable {
     public static KmsListener start(
             ListenerSettings settings, KmsNode node, KmsAccess access, List<KmsAdapter> adapters, MemoryBudget memory)
             throws IOException {
-        KmsListener listener = new KmsListener(settings, new KmsHandler(node, access, adapters, memory), memory);
+        return start(settings, node, access, adapters, new KmsExchange.Limits(memory, TRANSFER));
+    }
+
+    /** For tests, which shorten the time limit. */
+    static KmsListener start(
+            ListenerSettings settings,
+            KmsNode node,
+            KmsAccess access,
+            List<KmsAdapter> adapters,
+            KmsExchange.Limits limits)
+            throws IOException {
+        KmsListener listener = new KmsListener(settings, new KmsHandler(node, access, adapters, limits), limits);
         try {
             listener.server.start();
         } catch (Exception e) { // Jetty declares nothing narrower.
@@ -111,7 +123,7 @@ public final class KmsListener implements AutoCloseable {
      */
     public int listenForKmip(KmipPort port) throws IOException {
         KmipConnector kmip = new KmipConnector(
-                server, port, OpenConnections.of(OpenConnections.MAX, MAX_IDENTIFIED_CONNECTIONS), handler, memory);
+                server, port, OpenConnections.of(OpenConnections.MAX, MAX_IDENTIFIED_CONNECTIONS), handler, limits);
         try {
             server.addConnector(kmip);
             kmip.start();

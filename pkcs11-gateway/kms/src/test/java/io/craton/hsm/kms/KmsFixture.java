@@ -37,12 +37,15 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.lifecycle.KeyGrants;
 import io.craton.hsm.keys.token.KeyCaller;
 import io.craton.hsm.kms.protocols.Protocols;
+import io.craton.hsm.listener.ListenerSettings;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -220,6 +223,12 @@ public final class KmsFixture {
 
     public List<KmsAdapter> adapters() {
         return adapters;
+    }
+
+    /** A listener that waits only two seconds for a slow client. */
+    public KmsListener listenImpatiently(ListenerSettings settings, MemoryBudget memory) throws IOException {
+        return KmsListener.start(
+                settings, NODE, access, adapters, new KmsExchange.Limits(memory, Duration.ofSeconds(2)));
     }
 
     /** The owner's view of {@link #TOKEN}. */

@@ -40,7 +40,6 @@ import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,7 +123,7 @@ class KmsListenerTest {
     @AfterEach
     void allMemoryIsGivenBack() {
         MEMORY_BYTES.set(PLENTY);
-        await().until(() -> MEMORY.use().usedBytes() == 0);
+        await().pollDelay(Duration.ZERO).until(() -> MEMORY.use().usedBytes() == 0);
     }
 
     @AfterAll
@@ -302,21 +301,22 @@ class KmsListenerTest {
     }
 
     @Test
-    @Tag("full")
-    void aListOfThousandsOfNamesIsChargedByItsLength() throws Exception {
+    void aLongListOfNamesIsChargedByItsLength() throws Exception {
+        int names = Boolean.getBoolean("craton.long") ? 2_000 : 500;
         VaultClient vault = VaultClient.of(fixture);
         String padding = "x".repeat(200);
-        for (int i = 0; i < 2_000; i++) {
+        for (int i = 0; i < names; i++) {
             vault.post("transit/keys/key" + i + padding, "{}").data();
             vault.post("secret/data/all/" + i + padding, "{'data':{}}").data();
         }
         List<String> whole = List.of("/v1/transit/keys?list=true", "/v1/secret/metadata/all?list=true");
         for (String target : whole) {
             assertThat(VaultClient.parse(asOwner(target).body()).at("/data/keys"))
-                    .hasSize(2_000);
+                    .hasSize(names);
         }
 
-        MEMORY_BYTES.set(2_500 << 10);
+        // Enough for one page of keys, and for about three quarters of the names.
+        MEMORY_BYTES.set((1_100 << 10) + names * 700);
         for (String target : whole) {
             assertThat(asOwner(target).statusCode()).isEqualTo(429);
         }
@@ -328,7 +328,7 @@ class KmsListenerTest {
     }
 
     private static HttpResponse<String> asOwner(String target) throws Exception {
-        await().until(() -> MEMORY.use().usedBytes() == 0);
+        await().pollDelay(Duration.ZERO).until(() -> MEMORY.use().usedBytes() == 0);
         return send(to(target).header("authorization", "Bearer " + KmsFixture.OWNER));
     }
 
@@ -386,11 +386,13 @@ class KmsListenerTest {
     }
 
     @Test
-    @Tag("full")
     void aBodyThatNeverEndsLosesItsConnection() throws Exception {
-        try (Socket slow = connect(tls.context())) {
-            write(slow, "POST /echo HTTP/1.1\r\nhost: x\r\ncontent-length: 90000\r\n\r\n" + "a".repeat(50_000));
-            await().until(() -> MEMORY.use().usedBytes() > 0);
+        try (KmsListener own = fixture.listenImpatiently(new ListenerSettings("127.0.0.1", 0, tls), MEMORY);
+                Socket slow = connect(tls.context(), own)) {
+            write(
+                    slow,
+                    "POST /v1/transit/hash HTTP/1.1\r\nhost: x\r\ncontent-length: 90000\r\n\r\n" + "a".repeat(50_000));
+            await().pollDelay(Duration.ZERO).until(() -> MEMORY.use().usedBytes() > 0);
 
             assertThat(slow.getInputStream().read()).isEqualTo(-1);
         }
@@ -416,9 +418,13 @@ class KmsListenerTest {
         return BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(body));
     }
 
-    /** Reads wait for less than the listener's idle timeout. */
     private static Socket connect(SSLContext context) throws IOException {
-        Socket socket = context.getSocketFactory().createSocket("127.0.0.1", listener.port());
+        return connect(context, listener);
+    }
+
+    /** Reads wait for less than the listener's idle timeout. */
+    private static Socket connect(SSLContext context, KmsListener to) throws IOException {
+        Socket socket = context.getSocketFactory().createSocket("127.0.0.1", to.port());
         socket.setSoTimeout(25_000);
         return socket;
     }

@@ -41,7 +41,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,7 +110,6 @@ abstract class TokenSignerCases {
     }
 
     @Test
-    @Tag("full")
     void worksInApprovedModeAsDoesThePlugin(@TempDir Path other) throws Exception {
         try (ListeningToken approved = new ListeningToken(other, new KmsFixture(InMemoryNode.inApprovedMode()))) {
             for (String type : List.of("ec-p-256", "rsa-2048")) {

@@ -34,14 +34,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The answer to "can this key work now?" agrees with what the token does. */
 @ExtendWith(FakeCluster.Shared.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class AvailabilityTest {
     private static final byte[] DATA = utf8("a message");
 
@@ -79,7 +81,7 @@ final class AvailabilityTest {
         token = new UnattendedToken(cluster);
     }
 
-    @AfterEach
+    @AfterAll
     void close() {
         token.close();
     }

@@ -43,12 +43,10 @@ import javax.crypto.Mac;
 import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The JDK is the other party of every exchange. The key policy is strict. */
-@Tag("full")
 @ExtendWith(FakeCluster.Shared.class)
 class KeyEstablishmentTest {
     private static final byte[] VALUE = utf8("0123456789abcdef0123456789abcdef");

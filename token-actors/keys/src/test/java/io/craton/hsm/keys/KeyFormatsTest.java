@@ -30,12 +30,10 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The JDK reads the signatures and public keys of the service. */
-@Tag("full")
 @ExtendWith(FakeCluster.Shared.class)
 class KeyFormatsTest {
     private static final byte[] DATA = utf8("a message");

@@ -66,11 +66,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.OAEPParameterSpec;
 import javax.crypto.spec.PSource;
 import javax.crypto.spec.SecretKeySpec;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Applications use the keys of an unattended token by name, and the JDK checks the results. */
-@Tag("full")
 class KeyOperationsTest {
     private static final SlotId SLOT = new SlotId(0);
     private static final String ALL = "slot=0 keys=all allow=use,create,destroy,lifecycle";

@@ -57,11 +57,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Subkeys obey the rules of their key, and no other request reaches them. */
-@Tag("full")
 class SubkeyUseTest {
     private static final SlotId SLOT = new SlotId(0);
     private static final byte[] NONE = {};

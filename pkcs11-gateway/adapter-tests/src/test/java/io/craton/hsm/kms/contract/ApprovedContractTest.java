@@ -13,13 +13,11 @@ import io.craton.hsm.kms.contract.ProtocolClient.Protocol;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The contract of all adapters in approved mode, and their service indicator. Key Vault signs only digests. */
-@Tag("full")
 class ApprovedContractTest extends AdapterContractTest {
     private static final byte[] DATA = {1, 2, 3};
 

@@ -19,7 +19,6 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** The contract of KMIP in approved mode, and its service indicator. */
-@org.junit.jupiter.api.Tag("full")
 class ApprovedKmipContractTest extends KmipContractTest {
     private static final KmsFixture APPROVED = new KmsFixture(InMemoryNode.inApprovedModeWithPrehashed());
 

@@ -288,10 +288,12 @@ class CredentialMatrixTest {
                     client -> failures.add(client.reason()),
                     failures::add,
                     time);
-            adapters = Protocols.of(
-                    configured,
-                    new KmsAccess(authenticator, FIXTURE.node().service(), time, new KeyGrants(Map::of), _ -> true),
-                    KmsFixture.NODE);
+            var access =
+                    new KmsAccess(authenticator, FIXTURE.node().service(), time, new KeyGrants(Map::of), _ -> true);
+            adapters = new ArrayList<>(Protocols.of(configured, access, KmsFixture.NODE));
+            if (configured.contains(KMIP)) {
+                adapters.addFirst(new KmipAdapter(access, KmsFixture.NODE));
+            }
         }
 
         /** Whether a request that needs the token succeeds. */

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The contract of KMIP for a token in a device. */
-@org.junit.jupiter.api.Tag("full")
 class DeviceKmipContractTest extends KmipContractTest {
 
     @RegisterExtension

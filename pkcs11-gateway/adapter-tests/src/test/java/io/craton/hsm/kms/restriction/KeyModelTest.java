@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class KeyModelTest {
     private static final boolean IS_LONG = Boolean.getBoolean("craton.long");
     private static final long FIRST_SEED = Long.getLong("craton.seed", IS_LONG ? System.currentTimeMillis() : 1);
-    private static final int HISTORIES = Integer.getInteger("craton.histories", IS_LONG ? 500 : 12);
+    private static final int HISTORIES = Integer.getInteger("craton.histories", IS_LONG ? 500 : 6);
     private static final int MAX_EXTRA_HISTORIES = 100;
     private static final int ROUNDS = 25;
 

@@ -194,7 +194,6 @@ class KmipKeyMaterialTest {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("full")
     void approvedModeUnwrapsAnEncodedValueWithOaep() throws Exception {
         CryptoClient approved =
                 new CryptoClient(KmipClient.of(new KmsFixture(InMemoryNode.inApprovedModeWithPrehashed())));
@@ -247,7 +246,6 @@ class KmipKeyMaterialTest {
         }
     }
 
-    @org.junit.jupiter.api.Tag("full")
     @ParameterizedTest
     @EnumSource
     void wrapsTheOwnKeysOfAnApplicationInApprovedMode(EncodingOption encoding) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -26,6 +27,8 @@ import org.xml.sax.SAXException;
  * @param meaning the tag, or for the AttributeValue of a standard attribute the tag of that attribute
  */
 record XmlItem(Tag tag, Tag meaning, String type, String value, List<XmlItem> items) {
+    private static final Pattern WHITE_SPACE = Pattern.compile("\\s+");
+    private static final Pattern NUMBER = Pattern.compile("-?[0-9]+|0x\\p{XDigit}+");
     private static final Map<String, String> OTHER_SPELLINGS = Map.of("OPAQUEOBJECT", "OPAQUEDATA", "3DES", "DES3");
 
     /** The messages of a file. */
@@ -49,7 +52,9 @@ record XmlItem(Tag tag, Tag meaning, String type, String value, List<XmlItem> it
                         : tag;
                 String type = element.hasAttribute("type") ? element.getAttribute("type") : "Structure";
                 // Some files were copied from documents, with their line breaks.
-                String value = element.getAttribute("value").strip().replaceAll("\\s+", " ");
+                String value = WHITE_SPACE
+                        .matcher(element.getAttribute("value").strip())
+                        .replaceAll(" ");
                 items.add(new XmlItem(tag, meaning, type, value, children(element)));
             }
         }
@@ -91,7 +96,8 @@ record XmlItem(Tag tag, Tag meaning, String type, String value, List<XmlItem> it
 
     /** Whether an item at any depth has this meaning and a value that matches. */
     boolean mentions(Tag wanted, String pattern) {
-        return tree().anyMatch(it -> it.meaning == wanted && it.value.matches(pattern));
+        return (meaning == wanted && value.matches(pattern))
+                || items.stream().anyMatch(it -> it.mentions(wanted, pattern));
     }
 
     /** The value of an item that is neither a structure nor a variable. */
@@ -123,7 +129,7 @@ record XmlItem(Tag tag, Tag meaning, String type, String value, List<XmlItem> it
     }
 
     private int number(String word) {
-        if (word.matches("-?[0-9]+|0x\\p{XDigit}+") || word.isEmpty()) {
+        if (NUMBER.matcher(word).matches() || word.isEmpty()) {
             return word.isEmpty() ? 0 : Long.decode(word).intValue();
         }
         String name = OTHER_SPELLINGS.getOrDefault(TagRegistry.folded(word), TagRegistry.folded(word));

@@ -31,7 +31,6 @@ import javax.crypto.Cipher;
 import javax.crypto.KeyAgreement;
 import javax.crypto.spec.OAEPParameterSpec;
 import javax.crypto.spec.PSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -245,7 +244,6 @@ class AwsCryptographyTest {
     }
 
     @Test
-    @Tag("full")
     void importsKeysButSignsNoDigestInApprovedMode() throws GeneralSecurityException {
         AwsClient approved = new AwsClient(new KmsFixture(InMemoryNode.inApprovedMode()), "owner");
         String aes = approved.create();

@@ -32,14 +32,12 @@ import javax.crypto.spec.OAEPParameterSpec;
 import javax.crypto.spec.PSource;
 import javax.crypto.spec.SecretKeySpec;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The operations of Key Vault and EKM, compared with the JDK. */
-@Tag("full")
 class AzureOperationsTest {
     private static final byte[] DATA = "a data key of thirty-two bytes..".getBytes(StandardCharsets.UTF_8);
     private static final String CONTEXT = "'request_context':{'correlation_id':'1','pool_name':'p','request_id':'2'}";

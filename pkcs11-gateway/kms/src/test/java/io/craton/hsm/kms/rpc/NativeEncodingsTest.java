@@ -36,13 +36,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How gRPC and REST read requests, and how they describe the API. */
-@Tag("full")
 class NativeEncodingsTest {
     private static final Path REFERENCE = Repository.resolve("docs/reference/kms-api.md");
     private static final String DEMO = "/kms/v1/tokens/demo/";

@@ -35,7 +35,6 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,7 +42,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The methods beyond the contract of all adapters, in both encodings. The JDK checks the cryptography. */
 @ParameterizedClass
 @EnumSource(Encoding.class)
-@Tag("full")
 class NativeMethodsTest {
     private static final byte[] MESSAGE = "attack at dawn".getBytes(UTF_8);
     private static final byte[] AES_KEY = "0123456789abcdef0123456789abcdef".getBytes(UTF_8);

@@ -8,10 +8,8 @@ import io.craton.hsm.crypto.memory.SecretMemory;
 import java.security.KeyPairGenerator;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("full")
 class ApprovedKeyFileTest {
     private static final char[] PASSWORD = "fourteen chars".toCharArray();
 

@@ -30,14 +30,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.crypto.spec.PBEParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads what the real OpenSSL and ssh-keygen write, intact and damaged, and lets the module check the keys. */
-@Tag("full")
 class CommonKeyFilesTest {
     private static final String PASSWORD = "secret";
     private static final String OPENSSH = "OPENSSH PRIVATE KEY";

@@ -50,12 +50,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Applications on n2 and n3 use cached names, while n1 changes the keys and the token. */
-@Tag("full")
 @ExtendWith(FakeCluster.Shared.class)
 class ResidentSessionsTest {
     private static final byte[] DATA = utf8("a message");

@@ -24,7 +24,6 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class KvTest {
@@ -216,13 +215,21 @@ class KvTest {
     }
 
     @Test
-    @Tag("full")
     void destroysTheOldestVersionOnlyAtTheLimitOfTheToken() {
-        IntStream.range(0, KeyEdit.KeptVersions.MAX).forEach(_ -> put("s", "{}"));
-        assertThat(storedVersions("s")).hasSize(KeyEdit.KeptVersions.MAX).startsWith(1);
+        // A write costs as much as the secret has versions, so only the long tier keeps those in the middle.
+        int stored = Boolean.getBoolean("craton.long") ? KeyEdit.KeptVersions.MAX : 5;
+        put("s", "{}");
+        Key secret = stored("s");
+        for (int previous = 1; previous < KeyEdit.KeptVersions.MAX; previous++) {
+            secret = fixture.keys().secrets().addVersion(secret, Octets.ofHex("7b7d"));
+            if (previous >= stored) {
+                fixture.keys().destroy(secret.selecting(secret.versions().get(stored - 1)), false);
+            }
+        }
+        assertThat(storedVersions("s")).hasSize(stored).startsWith(1).endsWith(KeyEdit.KeptVersions.MAX);
         put("s", "{}");
         put("s", "{}");
-        assertThat(storedVersions("s")).hasSize(KeyEdit.KeptVersions.MAX).startsWith(3);
+        assertThat(storedVersions("s")).hasSize(stored).startsWith(3);
     }
 
     @Test

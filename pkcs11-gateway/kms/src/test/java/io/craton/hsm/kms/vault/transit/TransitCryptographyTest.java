@@ -25,11 +25,9 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The options, batches and errors of Transit's cryptographic endpoints. */
-@Tag("full")
 class TransitCryptographyTest {
     private static final String HELLO = "aGVsbG8=";
     private static final String HELLO_SHA_256 = "LPJNul+wow4m6DsqxbninhsWHlwfp0JecwQzYpOLmCQ=";

@@ -30,7 +30,6 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.OAEPParameterSpec;
 import javax.crypto.spec.PSource;
 import javax.crypto.spec.SecretKeySpec;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Imports, restores and exports through Transit. VaultMigrationIT does so with a real Vault. */
@@ -182,7 +181,6 @@ class TransitExchangeTest {
 
     /** One test, because the wrapping key takes seconds to generate. */
     @Test
-    @Tag("full")
     void importsWrappedKeysAndVersions() throws GeneralSecurityException {
         assertRefused(vault.post("transit/keys/k/import", "{'ciphertext':'AAAA'}"), "wrapping key");
         assertRefused(imported("k/import", new byte[16], ""), "AES 256");

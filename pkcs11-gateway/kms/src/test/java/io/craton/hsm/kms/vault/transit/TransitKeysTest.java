@@ -22,7 +22,6 @@ import io.craton.hsm.kms.vault.VaultClient;
 import io.craton.hsm.kms.vault.VaultClient.Answer;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The life of a key through Transit. */
@@ -33,7 +32,6 @@ class TransitKeysTest {
     private final VaultClient vault = VaultClient.of(fixture);
 
     @Test
-    @Tag("full")
     void createsRotatesAndUsesEveryType() {
         for (String type : List.of(
                 "aes128-gcm96",
@@ -50,7 +48,10 @@ class TransitKeysTest {
                 "aes256-cmac",
                 "ml-dsa",
                 "slh-dsa")) {
-            assertThat(vault.post("transit/keys/" + type, "{'type':'%s'}", type).text("type"))
+            // One signature with the default parameter set of SLH-DSA takes seconds.
+            boolean isFast = type.equals("slh-dsa") && !Boolean.getBoolean("craton.long");
+            String body = isFast ? "{'type':'%s','parameter_set':'sha2-128f'}" : "{'type':'%s'}";
+            assertThat(vault.post("transit/keys/" + type, body, type).text("type"))
                     .isEqualTo(type);
             JsonNode key = vault.post("transit/keys/" + type + "/rotate", "{}").data();
 
