@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** A KMIP client for tests. It throws the failure of an operation as a {@link KmipError}. */
+/** A KMIP client for tests. It throws the failure of an operation as a {@code KmipError}. */
 public record KmipClient(UnaryOperator<byte[]> transport, ProtocolVersion version) {
     /** The owner, in KMIP 2.1. */
     public static KmipClient of(KmsFixture fixture) {

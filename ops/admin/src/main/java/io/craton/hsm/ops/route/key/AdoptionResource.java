@@ -41,8 +41,6 @@ final class AdoptionResource {
 
     private static DeviceBinding device(KeyCall<?> call) {
         return call.keys()
-                .token()
-                .view()
                 .device()
                 .orElseThrow(() ->
                         Refusal.conflict("Token " + Wording.quote(call.keys().tokenLabel())
