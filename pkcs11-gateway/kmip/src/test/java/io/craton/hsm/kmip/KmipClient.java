@@ -2,11 +2,11 @@ package io.craton.hsm.kmip;
 
 import io.craton.hsm.kmip.server.KmipAdapter;
 import io.craton.hsm.kmip.ttlv.MaskBit;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.TtlvCodec;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.CryptographicUsageMask;
 import io.craton.hsm.kmip.ttlv.value.NameType;
@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** A KMIP client for tests. It throws the failure of an operation as a {@link KmipError}. */
-public record KmipClient(UnaryOperator<byte[]> transport, Version version) {
+/** A KMIP client for tests. It throws the failure of an operation as a {@code KmipError}. */
+public record KmipClient(UnaryOperator<byte[]> transport, ProtocolVersion version) {
     /** The owner, in KMIP 2.1. */
     public static KmipClient of(KmsFixture fixture) {
         return of(fixture, KmsFixture.OWNER);
@@ -43,7 +43,7 @@ public record KmipClient(UnaryOperator<byte[]> transport, Version version) {
         return new KmipClient(
                 message -> withKmip.send(KmsFixture.request("POST", path, headers, message))
                         .body(),
-                Version.V2_1);
+                ProtocolVersion.V2_1);
     }
 
     /** A client of the KMIP port. */
@@ -57,7 +57,7 @@ public record KmipClient(UnaryOperator<byte[]> transport, Version version) {
                         throw new UncheckedIOException(e);
                     }
                 },
-                Version.V2_1);
+                ProtocolVersion.V2_1);
     }
 
     /** Reads one message. */
@@ -70,7 +70,7 @@ public record KmipClient(UnaryOperator<byte[]> transport, Version version) {
         return ByteBuffer.allocate(8 + rest.length).put(head).put(rest).array();
     }
 
-    public KmipClient in(Version other) {
+    public KmipClient in(ProtocolVersion other) {
         return new KmipClient(transport, other);
     }
 
@@ -112,7 +112,7 @@ public record KmipClient(UnaryOperator<byte[]> transport, Version version) {
 
     /** Attributes, or a TemplateAttribute. */
     public Ttlv attributes(Ttlv... attributes) {
-        return KmipAttributes.writeGroup(version, Tag.ATTRIBUTES, List.of(attributes));
+        return group(Tag.ATTRIBUTES, attributes);
     }
 
     public static Ttlv name(String name) {
@@ -140,5 +140,11 @@ public record KmipClient(UnaryOperator<byte[]> transport, Version version) {
     /** All attributes of an object, as the Attributes of 2.x. */
     public Ttlv attributesOf(Ttlv identifier) {
         return Tag.ATTRIBUTES.of(KmipAttributes.read(call(Operation.GET_ATTRIBUTES, identifier)));
+    }
+
+    /** A group such as COMMON_ATTRIBUTES, which is a template attribute in 1.x. */
+    public Ttlv group(Tag group, Ttlv... attributes) {
+        Tag template = Tag.valueOf(group.name().replace("ATTRIBUTES", "TEMPLATE_ATTRIBUTE"));
+        return version.is2() ? group.of(attributes) : template.of(KmipAttributes.write(version, List.of(attributes)));
     }
 }

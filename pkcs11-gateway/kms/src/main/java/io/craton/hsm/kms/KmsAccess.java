@@ -12,10 +12,10 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.time.ClusterTime;
-import io.craton.hsm.keys.KeyCaller;
-import io.craton.hsm.keys.KeyGrants;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.ResidentSessions;
+import io.craton.hsm.keys.lifecycle.KeyGrants;
+import io.craton.hsm.keys.session.ResidentSessions;
+import io.craton.hsm.keys.token.KeyCaller;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpStatus;
 
 /**
- * The only way from an adapter to the keys: a request's credential gives an application, and the application gets a
- * {@link KeyService} for a token. Thread-safe.
+ * Authenticates and audits the requests of adapters, and gives each application a {@link KeyService} for a token.
+ * Adapters have no other way to the keys. Thread-safe.
  */
 public final class KmsAccess {
     /** For all applications and tokens of a node together. */

@@ -14,10 +14,10 @@ import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.SuppliedKey;
-import io.craton.hsm.keys.VersionedSecrets;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kubernetes.wire.ProviderMessages.FileVersion;
 import io.craton.hsm.kubernetes.wire.ProviderMessages.MountRequest;
@@ -85,9 +85,8 @@ abstract class CsiProviderCases {
         TlsFiles www = token.authority.issue("www");
         List<ParsedCertificate> chain = List.of(parsed(www.certificate()), parsed(www.authorities()));
         KeyService keys = token.keys();
-        try (SuppliedKey material = SuppliedKey.ofPkcs8(
-                PemFiles.privateKey(www.privateKey(), "EC").getEncoded(),
-                keys.token().secrets())) {
+        try (SuppliedKey material =
+                SuppliedKey.ofPkcs8(PemFiles.privateKey(www.privateKey(), "EC").getEncoded(), keys.secretMemory())) {
             new KeyCertificates(keys).replaceChain(keys.importKey("www", material, KeyProperties.DEFAULT), chain);
         }
 

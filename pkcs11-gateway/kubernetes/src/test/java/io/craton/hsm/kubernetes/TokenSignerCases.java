@@ -41,7 +41,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,11 +72,11 @@ abstract class TokenSignerCases {
         TokenSigner signer = signer("issuer");
         String first = verified(signer).getKeyID();
 
-        key = token.keys().rotate(key, Duration.ZERO, Staging.ALWAYS);
+        key = token.keys().rotation().rotate(key, Duration.ZERO, Staging.ALWAYS);
         Set<String> announced = published(signer).keySet();
         assertThat(verified(signer).getKeyID()).isEqualTo(first);
 
-        key = token.keys().completeRotation(key, Duration.ZERO, false);
+        key = token.keys().rotation().complete(key, Duration.ZERO, false);
         String second = verified(signer).getKeyID();
         assertThat(published(signer).keySet()).isEqualTo(announced).containsExactlyInAnyOrder(first, second);
 
@@ -111,7 +110,6 @@ abstract class TokenSignerCases {
     }
 
     @Test
-    @Tag("full")
     void worksInApprovedModeAsDoesThePlugin(@TempDir Path other) throws Exception {
         try (ListeningToken approved = new ListeningToken(other, new KmsFixture(InMemoryNode.inApprovedMode()))) {
             for (String type : List.of("ec-p-256", "rsa-2048")) {

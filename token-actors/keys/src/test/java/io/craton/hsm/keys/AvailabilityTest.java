@@ -26,6 +26,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.keys.use.KeyOperations;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -33,14 +34,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The answer to "can this key work now?" agrees with what the token does. */
 @ExtendWith(FakeCluster.Shared.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class AvailabilityTest {
     private static final byte[] DATA = utf8("a message");
 
@@ -78,7 +81,7 @@ final class AvailabilityTest {
         token = new UnattendedToken(cluster);
     }
 
-    @AfterEach
+    @AfterAll
     void close() {
         token.close();
     }
@@ -119,7 +122,7 @@ final class AvailabilityTest {
             Key key = keys().find(first);
             switch (restriction) {
                 case ROTATED -> {
-                    keys().rotate(key, Duration.ofMillis(1), Staging.IF_NEEDED);
+                    keys().rotation().rotate(key, Duration.ofMillis(1), Staging.IF_NEEDED);
                     await().pollInterval(Duration.ofMillis(5))
                             .until(() -> keys().find(first).selectedVersion().state() == KeyState.DEACTIVATED);
                 }
@@ -144,7 +147,7 @@ final class AvailabilityTest {
         }
 
         private Key rotated(Key key) {
-            return keys().rotate(key, Duration.ofDays(1), Staging.IF_NEEDED);
+            return keys().rotation().rotate(key, Duration.ofDays(1), Staging.IF_NEEDED);
         }
 
         private void limit(Key.Part part, LimitedOperation operation, long total, long used) {
@@ -236,7 +239,7 @@ final class AvailabilityTest {
 
     @Test
     void callsAKeyDecryptOnlyIfOnlyAnEarlierVersionWorks() {
-        Key rotated = keys().rotate(token.generate("data", "aes"), Duration.ofDays(1), Staging.IF_NEEDED);
+        Key rotated = keys().rotation().rotate(token.generate("data", "aes"), Duration.ofDays(1), Staging.IF_NEEDED);
 
         Key key = keys().setVersionEnabled(rotated.selecting(rotated.current()), false);
 

@@ -24,6 +24,9 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.keys.secret.VersionedSecrets;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.use.KeyOperations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +53,7 @@ class DisabledKeysTest {
         use = token.at("n2").operations();
         Key first = token.generate("k", "aes-256", KeyPurpose.ENCRYPT);
         ofFirstVersion = bytes(use.encrypt("k", DATA, DATA));
-        keys.rotate(first, Duration.ZERO, Staging.NEVER);
+        keys.rotation().rotate(first, Duration.ZERO, Staging.NEVER);
         key = use.key("k");
         assertThat(decrypt()).isEqualTo(DATA);
     }
@@ -65,7 +68,7 @@ class DisabledKeysTest {
     }
 
     private Key rotate() {
-        return keys.rotate(key, WEEK, Staging.NEVER);
+        return keys.rotation().rotate(key, WEEK, Staging.NEVER);
     }
 
     @Test
@@ -150,7 +153,7 @@ class DisabledKeysTest {
     void keepsApplicationsFromRenamingWhatAnOperatorHasDisabled() {
         change(OPERATOR, new KeyChange.SetHold(KeyHold.OPERATOR, true));
         Attributes label = Attributes.builder()
-                .put(AttributeType.LABEL, KeyWords.utf8("other"))
+                .put(AttributeType.LABEL, KeyWording.utf8("other"))
                 .build();
 
         assertRefused(

@@ -21,10 +21,12 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.keys.KeyEstablishment.Derivation;
-import io.craton.hsm.keys.KeyEstablishment.NewKey;
-import io.craton.hsm.keys.KeyEstablishment.SharedSecret;
-import io.craton.hsm.keys.KeyOperations.DataKey;
+import io.craton.hsm.keys.use.KeyEstablishment;
+import io.craton.hsm.keys.use.KeyEstablishment.Derivation;
+import io.craton.hsm.keys.use.KeyEstablishment.NewKey;
+import io.craton.hsm.keys.use.KeyEstablishment.SharedSecret;
+import io.craton.hsm.keys.use.KeyOperations;
+import io.craton.hsm.keys.use.KeyOperations.DataKey;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -41,12 +43,10 @@ import javax.crypto.Mac;
 import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The JDK is the other party of every exchange. The key policy is strict. */
-@Tag("full")
 @ExtendWith(FakeCluster.Shared.class)
 class KeyEstablishmentTest {
     private static final byte[] VALUE = utf8("0123456789abcdef0123456789abcdef");
@@ -186,7 +186,7 @@ class KeyEstablishmentTest {
                 .isEqualTo(jdk.key().getEncoded());
 
         SharedSecret own = exchange.encapsulate("kem");
-        token.at("n1").rotate(key, Duration.ZERO, Staging.NEVER);
+        token.at("n1").rotation().rotate(key, Duration.ZERO, Staging.NEVER);
         assertThat(exchange.decapsulate("kem", own.version(), own.ciphertext().toByteArray())
                         .secret())
                 .isEqualTo(own.secret());

@@ -12,8 +12,11 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.keys.KeyOperations.DataKey;
-import io.craton.hsm.keys.KeyOperations.Result;
+import io.craton.hsm.keys.use.KeyOperations;
+import io.craton.hsm.keys.use.KeyOperations.DataKey;
+import io.craton.hsm.keys.use.KeyOperations.Result;
+import io.craton.hsm.keys.use.MechanismChoice;
+import io.craton.hsm.keys.use.PublicKeyVersion;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
@@ -27,12 +30,10 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The JDK reads the signatures and public keys of the service. */
-@Tag("full")
 @ExtendWith(FakeCluster.Shared.class)
 class KeyFormatsTest {
     private static final byte[] DATA = utf8("a message");
@@ -54,7 +55,7 @@ class KeyFormatsTest {
     @Test
     void signsInDerWithAChosenVersion() throws GeneralSecurityException {
         Key first = token.generate("web", "ec-p-521");
-        Key rotated = keys.rotate(first, Duration.ofHours(1), Staging.NEVER);
+        Key rotated = keys.rotation().rotate(first, Duration.ofHours(1), Staging.NEVER);
         KeyOperations use = keys.operations().using(DER);
 
         Result old = use.withVersion(1).sign("web", DATA);
@@ -69,7 +70,7 @@ class KeyFormatsTest {
         assertRefused(() -> use.withVersion(3).sign("web", DATA), ProblemKind.NOT_FOUND, "no version 3");
         assertRefused(() -> keys.operations().using(DER.withSalt(8)).sign("web", DATA), ProblemKind.REFUSED, "salt");
         assertThat(keys.publicKeys(rotated))
-                .extracting(PublishedKey::info)
+                .extracting(PublicKeyVersion::info)
                 .hasSize(2)
                 .doesNotHaveDuplicates()
                 .startsWith(keys.publicKey(first, 1).info());
@@ -127,7 +128,7 @@ class KeyFormatsTest {
         Octets info = Octets.ofHex(
                 "302a300506032b6570032100d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a");
 
-        assertThat(new PublishedKey(1, KeyState.ACTIVE, info).jwk())
+        assertThat(new PublicKeyVersion(1, KeyState.ACTIVE, info).jwk())
                 .contains(Map.of(
                         "kty",
                         "OKP",

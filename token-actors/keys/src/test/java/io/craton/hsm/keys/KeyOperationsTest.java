@@ -32,7 +32,13 @@ import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.secret.Secret;
-import io.craton.hsm.keys.KeyOperations.Result;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.session.ResidentSessions;
+import io.craton.hsm.keys.token.KeyCaller;
+import io.craton.hsm.keys.token.TokenObject;
+import io.craton.hsm.keys.use.KeyOperations;
+import io.craton.hsm.keys.use.KeyOperations.Result;
+import io.craton.hsm.keys.use.MechanismChoice;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -60,11 +66,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.OAEPParameterSpec;
 import javax.crypto.spec.PSource;
 import javax.crypto.spec.SecretKeySpec;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Applications use the keys of an unattended token by name, and the JDK checks the results. */
-@Tag("full")
 class KeyOperationsTest {
     private static final SlotId SLOT = new SlotId(0);
     private static final String ALL = "slot=0 keys=all allow=use,create,destroy,lifecycle";
@@ -152,7 +156,7 @@ class KeyOperationsTest {
         assertThat(jdk.doFinal(old, 12, old.length - 12)).isEqualTo(MESSAGE);
         assertThat(bytes(use.encrypt("data", MESSAGE, CONTEXT))).isNotEqualTo(old);
 
-        keys.rotate(key, Duration.ZERO, Staging.NEVER);
+        keys.rotation().rotate(key, Duration.ZERO, Staging.NEVER);
 
         byte[] longest = new byte[KeyOperations.MAX_DATA_BYTES];
         byte[] context = new byte[KeyOperations.MAX_ASSOCIATED_BYTES];
@@ -197,7 +201,7 @@ class KeyOperationsTest {
             @Override
             public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
                 if (request instanceof HsmRequest.Sign it && it.use().key().equals(first.selected())) {
-                    keys.rotate(first, Duration.ZERO, Staging.NEVER);
+                    keys.rotation().rotate(first, Duration.ZERO, Staging.NEVER);
                 }
                 return next.ask(call, request);
             }

@@ -35,6 +35,11 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.secret.VersionedSecrets;
+import io.craton.hsm.keys.token.KeyCaller;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenAccess;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -72,19 +77,20 @@ class KeyServiceTest {
 
         assertThat(refusal.kind()).isEqualTo(ProblemKind.AMBIGUOUS_NAME);
         assertThat(refusal.getMessage())
-                .contains(KeyWords.handle(first.selected()) + " for", KeyWords.handle(second) + " for");
+                .contains(KeyWording.handle(first.selected()) + " for", KeyWording.handle(second) + " for");
         assertThat(keys.find(new KeySelector.WithHandle(second)).name()).isEqualTo("data");
     }
 
     @Test
     void createsAKeyAndRotatesAVersionOnlyOnceWhenARequestIsRepeated() {
         Key key = keys.generate("data", KeySpec.named("aes"), KeyProperties.DEFAULT);
-        keys.rotate(key, Duration.ZERO, Staging.NEVER);
+        keys.rotation().rotate(key, Duration.ZERO, Staging.NEVER);
 
         assertThat(refusal(() -> keys.generate("data", KeySpec.named("aes"), KeyProperties.DEFAULT))
                         .kind())
                 .isEqualTo(ProblemKind.NAME_TAKEN);
-        assertThat(refusal(() -> keys.rotate(key, Duration.ZERO, Staging.NEVER)).kind())
+        assertThat(refusal(() -> keys.rotation().rotate(key, Duration.ZERO, Staging.NEVER))
+                        .kind())
                 .isEqualTo(ProblemKind.CONFLICT);
         assertThat(keys.find(KeySelector.name("data")).versions()).hasSize(2);
     }
@@ -95,7 +101,7 @@ class KeyServiceTest {
         KeyProperties derives = KeyProperties.DEFAULT.withPurposes(Set.of(KeyPurpose.DERIVE));
         try (SuppliedKey first = pkcs8(KeyPairGenerator.getInstance("EC").generateKeyPair());
                 SuppliedKey second = pkcs8(next)) {
-            keys.addVersion(keys.importKey("ecdh", first, derives), second, Duration.ZERO, Staging.NEVER);
+            keys.rotation().addVersion(keys.importKey("ecdh", first, derives), second, Duration.ZERO, Staging.NEVER);
         }
 
         Key.Version current = keys.find(KeySelector.name("ecdh")).current();
@@ -114,9 +120,11 @@ class KeyServiceTest {
                         SuppliedKey.ofSecretKey(KeyType.AES, hsm.secrets().take(new byte[32]));
                 SuppliedKey other =
                         SuppliedKey.ofSecretKey(KeyType.HKDF, hsm.secrets().take(new byte[32]))) {
-            refusal(() -> keys.addVersion(key, other, Duration.ZERO, Staging.NEVER));
+            refusal(() -> keys.rotation().addVersion(key, other, Duration.ZERO, Staging.NEVER));
 
-            assertThat(keys.addVersion(key, aes, Duration.ZERO, Staging.NEVER).versions())
+            assertThat(keys.rotation()
+                            .addVersion(key, aes, Duration.ZERO, Staging.NEVER)
+                            .versions())
                     .hasSize(2);
         }
     }
@@ -124,13 +132,13 @@ class KeyServiceTest {
     @Test
     void keepsTheVersionsOfASecret() {
         VersionedSecrets secrets = keys.secrets();
-        Key first = secrets.create("db/password", KeyWords.utf8("one"));
+        Key first = secrets.create("db/password", KeyWording.utf8("one"));
 
-        Key second = secrets.addVersion(first, KeyWords.utf8("two"));
+        Key second = secrets.addVersion(first, KeyWording.utf8("two"));
 
         assertThat(second.versions().stream().map(secrets::read))
-                .containsExactly(KeyWords.utf8("one"), KeyWords.utf8("two"));
-        assertThat(refusal(() -> secrets.addVersion(first, KeyWords.utf8("lost update")))
+                .containsExactly(KeyWording.utf8("one"), KeyWording.utf8("two"));
+        assertThat(refusal(() -> secrets.addVersion(first, KeyWording.utf8("lost update")))
                         .kind())
                 .isEqualTo(ProblemKind.CONFLICT);
         assertThat(keys.list("db/").keys()).extracting(Key::name).containsExactly("db/password");
@@ -142,13 +150,13 @@ class KeyServiceTest {
     void appliesTheGrantsOfItsPrincipal() {
         keys.generate("hidden", KeySpec.named("aes"), KeyProperties.DEFAULT);
         keys.generate("shop-data", KeySpec.named("aes"), KeyProperties.DEFAULT);
-        keys.secrets().create("shop-password", KeyWords.utf8("one"));
+        keys.secrets().create("shop-password", KeyWording.utf8("one"));
         KeyService shop = as("shop", "slot=0 label=shop-* allow=use");
         Key key = shop.find(KeySelector.name("shop-data"));
 
         assertThat(shop.lookUp(KeySelector.name("hidden"))).isEmpty();
         assertThat(shop.list("").keys()).extracting(Key::name).doesNotContain("hidden");
-        refusal(() -> shop.rotate(key, Duration.ZERO, Staging.NEVER));
+        refusal(() -> shop.rotation().rotate(key, Duration.ZERO, Staging.NEVER));
         refusal(() -> shop.states().set(key, KeyState.SUSPENDED, "test"));
         refusal(() -> shop.scheduleDeletion(key, Duration.ofDays(7)));
         refusal(() -> shop.destroy(key, true));

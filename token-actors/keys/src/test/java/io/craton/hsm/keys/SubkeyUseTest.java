@@ -40,6 +40,11 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.session.ResidentSessions;
+import io.craton.hsm.keys.token.TokenObject;
+import io.craton.hsm.keys.use.KeyOperations;
+import io.craton.hsm.keys.use.MechanismChoice;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -52,11 +57,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Subkeys obey the rules of their key, and no other request reaches them. */
-@Tag("full")
 class SubkeyUseTest {
     private static final SlotId SLOT = new SlotId(0);
     private static final byte[] NONE = {};
@@ -220,7 +223,7 @@ class SubkeyUseTest {
     void keepsAnImportedHmacKeyForItsVersionOnly() {
         byte[] supplied = utf8("0123456789abcdef0123456789abcdef");
         Key key = importWith(supplied);
-        Key rotated = keys.rotate(key, Duration.ZERO, Staging.NEVER);
+        Key rotated = keys.rotation().rotate(key, Duration.ZERO, Staging.NEVER);
 
         assertThat(hmacKey(key)).isEqualTo(supplied);
         assertThat(hmacKey(rotated)).isNotEqualTo(supplied);

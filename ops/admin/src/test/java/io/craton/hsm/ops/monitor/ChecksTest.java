@@ -24,7 +24,7 @@ import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.limit.KeyName;
 import io.craton.hsm.core.limit.LimitWarnings;
 import io.craton.hsm.core.object.rules.TokenPolicy;
-import io.craton.hsm.keys.RotationScheduler;
+import io.craton.hsm.keys.lifecycle.RotationScheduler;
 import io.craton.hsm.ops.alerts.Alert;
 import io.craton.hsm.ops.alerts.AlertBoard.DiskSpace;
 import io.craton.hsm.ops.alerts.AlertEvent;

@@ -46,11 +46,11 @@ import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.formats.certificate.ApplicationCertificate;
-import io.craton.hsm.keys.KeyGrants;
+import io.craton.hsm.keys.lifecycle.KeyGrants;
 import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.server.KmipAdapter;
 import io.craton.hsm.kmip.ttlv.KmipError;
-import io.craton.hsm.kmip.ttlv.Version;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.value.Operation;
 import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.KmsAdapter;
@@ -289,10 +289,12 @@ class CredentialMatrixTest {
                     trust,
                     failures::add,
                     time);
-            adapters = Protocols.of(
-                    configured,
-                    new KmsAccess(authenticator, FIXTURE.node().service(), time, new KeyGrants(Map::of), _ -> true),
-                    KmsFixture.NODE);
+            var access =
+                    new KmsAccess(authenticator, FIXTURE.node().service(), time, new KeyGrants(Map::of), _ -> true);
+            adapters = new ArrayList<>(Protocols.of(configured, access, KmsFixture.NODE));
+            if (configured.contains(KMIP)) {
+                adapters.addFirst(new KmipAdapter(access, KmsFixture.NODE));
+            }
         }
 
         /** Whether a request that needs the token succeeds. */
@@ -341,7 +343,7 @@ class CredentialMatrixTest {
                 new KmipClient(
                                 message -> send(client, "POST", "/kmip", headers, message)
                                         .body(),
-                                Version.V2_1)
+                                ProtocolVersion.V2_1)
                         .call(Operation.LOCATE);
                 return true;
             } catch (KmipError _) {

@@ -23,16 +23,16 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.MaskBit;
+import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Version;
 import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.CryptographicUsageMask;
 import io.craton.hsm.kmip.ttlv.value.DerivationMethod;
@@ -181,7 +181,7 @@ class KmipRestrictionsTest {
                         owner.refused(
                                 Operation.DELETE_ATTRIBUTE,
                                 id,
-                                AttributeName.of(looser).write(Version.V2_1)),
+                                AttributeName.of(looser).write(ProtocolVersion.V2_1)),
                         owner.refused(Operation.REKEY, id, owner.attributes(looser))))
                 .containsOnly(ResultReason.ATTRIBUTE_READ_ONLY);
         owner.call(Operation.SET_ATTRIBUTE, id, Tag.NEW_ATTRIBUTE.of(limit(3, UsageLimitsUnit.OBJECT)));
@@ -386,8 +386,8 @@ class KmipRestrictionsTest {
         Ttlv id = located();
         ObjectHandle handle = object().handle();
         Template guess = Template.of(Attributes.builder()
-                .put(AttributeType.LABEL, KeyWords.utf8(label))
-                .put(AttributeType.VALUE, KeyWords.utf8("password"))
+                .put(AttributeType.LABEL, KeyWording.utf8(label))
+                .put(AttributeType.VALUE, KeyWording.utf8("password"))
                 .build());
         Supplier<List<ObjectHandle>> found = () -> keys.token()
                 .inSession(session -> new HsmRequest.FindObjects(session, guess, FoundObjects.START, 9))

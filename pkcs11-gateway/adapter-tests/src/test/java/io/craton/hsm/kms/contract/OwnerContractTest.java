@@ -23,13 +23,13 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.NewObjects;
-import io.craton.hsm.keys.SuppliedKey;
 import io.craton.hsm.keys.certificate.CertificateSigner;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.exchange.ReadableKey;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.token.ObjectCreator;
+import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
@@ -141,9 +141,9 @@ class OwnerContractTest {
                     () -> operator.generate(name, KeySpec.named("aes"), KeyProperties.DEFAULT),
                     () -> operator.importKey(name, value, KeyProperties.DEFAULT),
                     () -> operator.rename(other, name),
-                    () -> operator.rotate(planted(), DAY, Staging.NEVER),
-                    () -> operator.addVersion(planted(), value, DAY, Staging.NEVER),
-                    () -> operator.scheduleRotation(planted(), DAY, DAY, DAY, false));
+                    () -> operator.rotation().rotate(planted(), DAY, Staging.NEVER),
+                    () -> operator.rotation().addVersion(planted(), value, DAY, Staging.NEVER),
+                    () -> operator.rotation().schedule(planted(), DAY, DAY, DAY, false));
         }
 
         try (ReadableKey exported =
@@ -172,7 +172,7 @@ class OwnerContractTest {
     @Test
     void makesNoPlantedPublicKeyAPartOfASharedKey() {
         Key shared = operator.generate(name, KeySpec.named("ec"), KeyProperties.DEFAULT);
-        Attributes copy = NewObjects.publicKey(
+        Attributes copy = ObjectCreator.publicKey(
                         operator.publicKey(shared, KeyOperations.CURRENT).info())
                 .toBuilder()
                 .putAll(ofStorage())
@@ -180,7 +180,7 @@ class OwnerContractTest {
                 .putText(AttributeType.LABEL, name)
                 .build();
 
-        new NewObjects(fixture.keys().token()).create(List.of(Template.of(copy)));
+        new ObjectCreator(fixture.keys().token()).create(List.of(Template.of(copy)));
 
         assertThat(operator.find(KeySelector.name(name)).handles()).isEqualTo(shared.handles());
     }
@@ -259,11 +259,13 @@ class OwnerContractTest {
         }
         Key generated = operator.generate(name + "3", KeySpec.named("aes"), KeyProperties.DEFAULT);
 
-        assertThat(new NewObjects(operator.token()).unusable(planted().current(), Attributes.NONE))
+        assertThat(new ObjectCreator(operator.token()).unusable(planted().current(), Attributes.NONE))
                 .hasValueSatisfying(it -> assertThat(it).contains("the application \"shop\" has created"));
-        assertThat(operator.rotate(planted(), DAY, Staging.NEVER).origin()).isEqualTo("application shop");
+        assertThat(operator.rotation().rotate(planted(), DAY, Staging.NEVER).origin())
+                .isEqualTo("application shop");
         assertThat(operator.find(KeySelector.name(name + "2")).origin()).isEqualTo("imported");
-        assertThat(shop.rotate(generated, DAY, Staging.NEVER).origin()).isEqualTo(Key.GENERATED);
+        assertThat(shop.rotation().rotate(generated, DAY, Staging.NEVER).origin())
+                .isEqualTo(Key.GENERATED);
     }
 
     /** Gives the {@link #name} to a new AES key. */
@@ -330,7 +332,7 @@ class OwnerContractTest {
     }
 
     private static SuppliedKey aesValue(KeyService by) {
-        return SuppliedKey.ofSecretKey(KeyType.AES, by.token().secrets().take(new byte[32]));
+        return SuppliedKey.ofSecretKey(KeyType.AES, by.secretMemory().take(new byte[32]));
     }
 
     private List<String> grantsWithoutOwner() {

@@ -13,7 +13,7 @@ import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.material.KeyAlgorithms;
-import io.craton.hsm.kmip.material.Material;
+import io.craton.hsm.kmip.material.ObjectValue;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A managed object as it was when one operation found it. Methods throw a KmipError or a Refusal. Not thread-safe. */
+/** A snapshot of a managed object for one KMIP operation. Methods throw a KmipError or a Refusal. Not thread-safe. */
 public final class KmipObject {
     private static final Logger LOG = LoggerFactory.getLogger(KmipObject.class);
 
@@ -230,9 +230,9 @@ public final class KmipObject {
     }
 
     /** Reads the value, which the audit log records. The caller closes it. */
-    public Material material() {
+    public ObjectValue material() {
         requireOnline();
-        return Material.of(stored.objectClass(), spec().orElse(null), objects.read(stored), form());
+        return ObjectValue.of(stored.objectClass(), spec().orElse(null), objects.read(stored), form());
     }
 
     /** Tells a client whether the uses that it plans are allowed. It may ask before it activates the object. */
@@ -298,7 +298,7 @@ public final class KmipObject {
         RecordedAttributes trial = new RecordedAttributes(stored.objectClass(), stored.limits(), recorded);
         attributes.forEach(this::checkProtection);
         attributes.forEach(trial::put);
-        var _ = trial.settings(1, true);
+        trial.requireStorable();
     }
 
     private void checkProtection(Ttlv attribute) {

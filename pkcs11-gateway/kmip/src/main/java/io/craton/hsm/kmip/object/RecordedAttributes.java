@@ -5,16 +5,16 @@ import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
-import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ObjectSettings;
-import io.craton.hsm.kmip.material.Material;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.kmip.material.ObjectValue;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.TagRegistry;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.TtlvCodec;
-import io.craton.hsm.kmip.ttlv.Vocabulary;
 import io.craton.hsm.kmip.ttlv.value.NameType;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +22,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The attributes of a new or changed object on their way to the token. Those that the token enforces become its own
- * attributes, and the others go into the object's metadata as TTLV. Items whose tags are no attributes are notes of the
- * server, which clients can neither send nor see. Not thread-safe.
+ * Collects the KMIP attributes to store for a new or changed object. Those that the token enforces become its own
+ * attributes, and the others go into the object's metadata as TTLV. Items whose tags are no attributes are internal
+ * notes of the server, which clients can neither send nor see. Not thread-safe.
  */
 public final class RecordedAttributes {
     /** The note with the identifier that Import has chosen. */
@@ -70,19 +70,20 @@ public final class RecordedAttributes {
     }
 
     private static void check(Ttlv item) {
-        Vocabulary.attributeType(item.tag()).ifPresent(item::checkType);
+        TagRegistry.attributeType(item.tag()).ifPresent(item::checkType);
         if (AttributeTable.isOfClients(item.tag())) {
             AttributeTable.check(item);
         }
+        // Each of these readers throws if the item is malformed.
         var _ = switch (item.tag()) {
             case LAST_CHANGE_DATE, ARCHIVE_DATE, COMPROMISE_OCCURRENCE_DATE -> item.time();
 
-            default -> isNote(item) && !item.is(IMPORTED_ID) ? Material.formOf(item) : AttributeTable.term(item);
+            default -> isNote(item) && !item.is(IMPORTED_ID) ? ObjectValue.formOf(item) : AttributeTable.term(item);
         };
     }
 
     static boolean isNote(Ttlv item) {
-        return Vocabulary.attributeType(item.tag()).isEmpty();
+        return TagRegistry.attributeType(item.tag()).isEmpty();
     }
 
     /** Adds an instance, or replaces the only one. */
@@ -140,6 +141,11 @@ public final class RecordedAttributes {
         return true;
     }
 
+    /** Throws unless the attributes are valid and fit into the object's metadata. */
+    void requireStorable() {
+        settings(1, true);
+    }
+
     /** @param isCurrent whether the object's names pass to the next version */
     ObjectSettings settings(long revision, boolean isCurrent) {
         // What is written must pass the check of every later read.
@@ -149,7 +155,7 @@ public final class RecordedAttributes {
         List<Long> terms = items.stream()
                 .flatMap(it -> AttributeTable.term(it).stream())
                 .distinct()
-                .map(it -> ObjectMetadata.term(KeyWords.utf8(it)))
+                .map(it -> ObjectMetadata.term(KeyWording.utf8(it)))
                 .toList();
         settings.metadata(new ObjectMetadata(revision, terms, encoded(isInherited), encoded(isInherited.negate())));
         return settings;

@@ -2,8 +2,8 @@ package io.craton.hsm.kmip.oasis;
 
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.TagRegistry;
 import io.craton.hsm.kmip.ttlv.Ttlv;
-import io.craton.hsm.kmip.ttlv.Vocabulary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -26,6 +27,8 @@ import org.xml.sax.SAXException;
  * @param meaning the tag, or for the AttributeValue of a standard attribute the tag of that attribute
  */
 record XmlItem(Tag tag, Tag meaning, String type, String value, List<XmlItem> items) {
+    private static final Pattern WHITE_SPACE = Pattern.compile("\\s+");
+    private static final Pattern NUMBER = Pattern.compile("-?[0-9]+|0x\\p{XDigit}+");
     private static final Map<String, String> OTHER_SPELLINGS = Map.of("OPAQUEOBJECT", "OPAQUEDATA", "3DES", "DES3");
 
     /** The messages of a file. */
@@ -45,11 +48,13 @@ record XmlItem(Tag tag, Tag meaning, String type, String value, List<XmlItem> it
             if (node instanceof Element element) {
                 Tag tag = tagNamed(element.hasAttribute("tag") ? element.getAttribute("tag") : element.getTagName());
                 Tag meaning = tag == Tag.ATTRIBUTE_VALUE && items.getFirst().tag == Tag.ATTRIBUTE_NAME
-                        ? Vocabulary.tag(items.getFirst().value).orElse(tag)
+                        ? TagRegistry.tag(items.getFirst().value).orElse(tag)
                         : tag;
                 String type = element.hasAttribute("type") ? element.getAttribute("type") : "Structure";
                 // Some files were copied from documents, with their line breaks.
-                String value = element.getAttribute("value").strip().replaceAll("\\s+", " ");
+                String value = WHITE_SPACE
+                        .matcher(element.getAttribute("value").strip())
+                        .replaceAll(" ");
                 items.add(new XmlItem(tag, meaning, type, value, children(element)));
             }
         }
@@ -58,8 +63,8 @@ record XmlItem(Tag tag, Tag meaning, String type, String value, List<XmlItem> it
 
     private static Tag tagNamed(String name) {
         return name.startsWith("0x")
-                ? Vocabulary.tag(Integer.decode(name))
-                : Vocabulary.tag(name).orElseThrow(() -> new IllegalArgumentException("unknown tag " + name));
+                ? TagRegistry.tag(Integer.decode(name))
+                : TagRegistry.tag(name).orElseThrow(() -> new IllegalArgumentException("unknown tag " + name));
     }
 
     boolean isStructure() {
@@ -91,7 +96,8 @@ record XmlItem(Tag tag, Tag meaning, String type, String value, List<XmlItem> it
 
     /** Whether an item at any depth has this meaning and a value that matches. */
     boolean mentions(Tag wanted, String pattern) {
-        return tree().anyMatch(it -> it.meaning == wanted && it.value.matches(pattern));
+        return (meaning == wanted && value.matches(pattern))
+                || items.stream().anyMatch(it -> it.mentions(wanted, pattern));
     }
 
     /** The value of an item that is neither a structure nor a variable. */
@@ -123,12 +129,12 @@ record XmlItem(Tag tag, Tag meaning, String type, String value, List<XmlItem> it
     }
 
     private int number(String word) {
-        if (word.matches("-?[0-9]+|0x\\p{XDigit}+") || word.isEmpty()) {
+        if (NUMBER.matcher(word).matches() || word.isEmpty()) {
             return word.isEmpty() ? 0 : Long.decode(word).intValue();
         }
-        String name = OTHER_SPELLINGS.getOrDefault(Vocabulary.folded(word), Vocabulary.folded(word));
-        return Vocabulary.values(meaning).stream()
-                .filter(it -> Vocabulary.folded(it.name()).equals(name))
+        String name = OTHER_SPELLINGS.getOrDefault(TagRegistry.folded(word), TagRegistry.folded(word));
+        return TagRegistry.values(meaning).stream()
+                .filter(it -> TagRegistry.folded(it.name()).equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("unknown " + meaning + " " + word))
                 .code();

@@ -8,9 +8,9 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.VersionLabels;
-import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.transfer.DeferredImport;
+import io.craton.hsm.keys.use.KeyOperations;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -98,7 +98,7 @@ final class AwsCall implements AutoCloseable {
     }
 
     AwsKey refreshed(AwsKey cached) {
-        AwsKey now = described(keys.find(new KeySelector.WithHandle(cached.key().selected())), cached.id());
+        AwsKey now = described(keys.find(cached.key().selected()), cached.id());
         return cached.version() == KeyOperations.CURRENT
                 ? now
                 : now.inVersion(cached.version()).orElseThrow(() -> missing(cached.id()));
@@ -142,7 +142,7 @@ final class AwsCall implements AutoCloseable {
                 .lookUp(new KeySelector.WithPermanentName(name))
                 .filter(key -> key.permanentName().equals(Optional.of(name))
                         || (key.name().equals(name)
-                                && DeferredImport.Announced.of(key).isEmpty()));
+                                && DeferredImport.PendingKey.of(key).isEmpty()));
     }
 
     /** The key that an alias or a ciphertext refers to. */

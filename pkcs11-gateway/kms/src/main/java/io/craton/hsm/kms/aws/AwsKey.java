@@ -8,9 +8,9 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.usage.UserAndTime;
-import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.transfer.DeferredImport;
+import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +46,7 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages, int versi
                                 key,
                                 spec,
                                 purpose -> purpose.isAllowedBy(main)))
-                : DeferredImport.Announced.of(key)
+                : DeferredImport.PendingKey.of(key)
                         .flatMap(it -> AwsKeySpec.of(it.spec())
                                 .flatMap(spec -> of(it.name(), key, spec, it.purposes()::contains)));
     }

@@ -6,8 +6,8 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.crypto.random.ModuleRandom;
-import io.craton.hsm.keys.KeyEstablishment;
 import io.craton.hsm.keys.exchange.SessionKeys;
+import io.craton.hsm.keys.use.KeyEstablishment;
 import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
 import java.util.List;
 import java.util.Map;
@@ -88,11 +88,9 @@ final class DataKeys {
             throw Refusal.malformed("KeyPairSpec must be a type of RSA or ECC.");
         }
         Ciphers.Cipher cipher = Ciphers.Cipher.of(call, call.key(request.keyId()), null, request.encryptionContext());
-        if (!call.keys()
-                .token()
-                .permits(Right.ENCRYPT, cipher.key().key().main().attributes())) {
+        if (!call.keys().permits(Right.ENCRYPT, cipher.key().key())) {
             // The token refuses and records this before a pair has cost seconds.
-            var _ = cipher.encrypt(new byte[1]);
+            cipher.encrypt(new byte[1]);
         }
         SessionKeys.DataKeyPair pair = new SessionKeys(call.keys()).dataKeyPair(spec);
         byte[] key = call.secret(pair.privateKey());

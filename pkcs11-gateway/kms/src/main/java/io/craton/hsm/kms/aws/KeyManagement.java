@@ -142,7 +142,7 @@ final class KeyManagement {
 
     private static String name(AwsCall call, @Nullable String chosen) {
         if (chosen == null) {
-            return call.keys().configuration().randomName();
+            return call.keys().namedKeys().randomName();
         }
         if (!Aliases.isName(chosen) || chosen.startsWith(AwsCall.ALIAS)) {
             throw AwsError.TAG.because("The tag " + NAME_TAG + " must not begin with alias/. " + Aliases.NAME_RULE);
@@ -215,9 +215,11 @@ final class KeyManagement {
         if (!key.key().isSoftDeleted()) {
             throw AwsError.INVALID_STATE.because("The key is not pending deletion.");
         }
-        var _ = key.isPendingImport()
-                ? call.keys().cancelDeletion(key.key())
-                : call.keys().cancelDeletionAndDisable(key.key());
+        if (key.isPendingImport()) {
+            call.keys().cancelDeletion(key.key());
+        } else {
+            call.keys().cancelDeletionAndDisable(key.key());
+        }
         return new AwsMessage.OfKey(call.arn(key));
     }
 }

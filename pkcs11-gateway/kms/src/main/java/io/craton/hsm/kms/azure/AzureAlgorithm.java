@@ -7,9 +7,9 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Hash;
-import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.MechanismChoice;
+import io.craton.hsm.keys.use.KeyOperations;
+import io.craton.hsm.keys.use.MechanismChoice;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -58,7 +58,7 @@ enum AzureAlgorithm {
 
     /** The key service refuses an algorithm that does not fit the operation. */
     static AzureAlgorithm named(@Nullable String name) {
-        String given = AzureCall.required("alg", name);
+        String given = AzureCall.require("alg", name);
         AzureAlgorithm found = BY_NAME.get(given);
         if (found == null) {
             throw Refusal.of(

@@ -1,16 +1,15 @@
 package io.craton.hsm.kms.azure;
 
+import io.craton.hsm.core.PercentEncoding;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.SecretVersion;
-import io.craton.hsm.keys.VersionDetails;
+import io.craton.hsm.keys.secret.SecretVersion;
+import io.craton.hsm.keys.use.VersionDetails;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsRequest;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -31,7 +30,7 @@ record AzureCall(
         return Json.read(request.body(), type);
     }
 
-    static <T> T required(String field, @Nullable T value) {
+    static <T> T require(String field, @Nullable T value) {
         if (value == null) {
             throw Refusal.malformed("The field " + field + " is required.");
         }
@@ -70,7 +69,7 @@ record AzureCall(
     }
 
     VersionDetails details(Key.Version version) {
-        return VersionDetails.of(keys, version);
+        return keys.details(version);
     }
 
     /** The version that the path names. */
@@ -110,7 +109,6 @@ record AzureCall(
     }
 
     private String pathOf(Key key) {
-        return kind.collection() + "/"
-                + URLEncoder.encode(key.name(), StandardCharsets.UTF_8).replace("+", "%20");
+        return kind.collection() + "/" + PercentEncoding.encode(key.name());
     }
 }

@@ -3,7 +3,7 @@ package io.craton.hsm.kms.azure;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.keys.VersionDetails;
+import io.craton.hsm.keys.use.VersionDetails;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +36,7 @@ final class SecretRoutes {
 
     static Item set(AzureCall call) {
         Write request = call.body(Write.class);
-        String value = AzureCall.required("value", request.value());
+        String value = AzureCall.require("value", request.value());
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(value)) {
             throw Refusal.malformed("The field value must be valid Unicode.");
         }

@@ -13,11 +13,11 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.secret.SecretStore;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.PublishedKey;
-import io.craton.hsm.keys.SuppliedKey;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.use.PublicKeyVersion;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.rpc.v1.Certificate;
 import io.craton.hsm.kms.rpc.v1.CreateKeyRequest;
@@ -79,7 +79,7 @@ final class KeyMethods {
 
     private static SuppliedKey material(RpcCall call, ImportKeyRequest request) {
         Fields.require("secret_key or private_key", request.hasSecretKey() || request.hasPrivateKey());
-        SecretStore store = call.keys().token().secrets();
+        SecretStore store = call.keys().secretMemory();
         if (request.hasPrivateKey()) {
             if (!request.getType().isEmpty()) {
                 throw Refusal.malformed("Leave out the field type, which follows from a private key.");
@@ -106,7 +106,7 @@ final class KeyMethods {
         int size = request.getPageSize() == 0 ? DEFAULT_PAGE : Math.min(request.getPageSize(), MAX_PAGE);
         KeyPage page = call.keys().page(request.getSearch(), after(request.getPageToken()), size);
         ListKeysResponse.Builder response =
-                ListKeysResponse.newBuilder().setNextPageToken(page.isLast() ? "" : KeyWords.handle(page.reached()));
+                ListKeysResponse.newBuilder().setNextPageToken(page.isLast() ? "" : KeyWording.handle(page.reached()));
         page.keys().stream()
                 .filter(key -> !Placeholder.standsForKey(key.main().attributes()))
                 .forEach(key -> response.addKeys(KeyMessages.summary(call.keys(), key)));
@@ -130,14 +130,14 @@ final class KeyMethods {
         }
         Duration overlap =
                 request.hasOverlapSeconds() ? Duration.ofSeconds(request.getOverlapSeconds()) : key.defaultOverlap();
-        return KeyMessages.of(call.keys(), call.keys().rotate(key, overlap, Staging.IF_NEEDED));
+        return KeyMessages.of(call.keys(), call.keys().rotation().rotate(key, overlap, Staging.IF_NEEDED));
     }
 
     private static Message destroy(RpcCall call, DestroyKeyRequest request) {
         Fields.require("uid", !request.getUid().isEmpty());
         Key key = call.find(request.getName());
         if (!key.uid().equals(request.getUid())) {
-            throw Refusal.conflict(KeyWords.capitalized(call.keys().inWords(key))
+            throw Refusal.conflict(KeyWording.capitalized(call.keys().inWords(key))
                     + " has another uid, so it is not the one that you have seen. Nothing was destroyed.");
         }
         Key selected = request.hasVersion() ? key.selecting(call.version(key, request.getVersion())) : key;
@@ -151,7 +151,7 @@ final class KeyMethods {
     }
 
     private static Message publicKey(RpcCall call, GetPublicKeyRequest request) {
-        PublishedKey key = call.keys().publicKey(call.find(request.getName()), request.getVersion());
+        PublicKeyVersion key = call.keys().publicKey(call.find(request.getName()), request.getVersion());
         PublicKey.Builder response =
                 PublicKey.newBuilder().setVersion(key.version()).setPem(key.pem());
         key.jwk().map(KeyMethods::jwk).ifPresent(response::setJwk);

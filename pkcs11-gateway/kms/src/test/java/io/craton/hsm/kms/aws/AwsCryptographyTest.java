@@ -13,7 +13,7 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.aws.AwsClient.Reply;
 import java.security.GeneralSecurityException;
@@ -31,7 +31,6 @@ import javax.crypto.Cipher;
 import javax.crypto.KeyAgreement;
 import javax.crypto.spec.OAEPParameterSpec;
 import javax.crypto.spec.PSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,7 +91,7 @@ class AwsCryptographyTest {
     void reEncryptsWhatThePublicKeyOfAnEarlierVersionHasEncrypted() throws GeneralSecurityException {
         String rsa = client.create("RSA_2048", "ENCRYPT_DECRYPT");
         byte[] blob = oaep(client.on(rsa, "GetPublicKey"), DATA);
-        fixture.loggedInOperator().rotate(client.stored(rsa), Duration.ZERO, Staging.NEVER);
+        fixture.loggedInOperator().rotation().rotate(client.stored(rsa), Duration.ZERO, Staging.NEVER);
         String encrypt = "'KeyId':'%s','Plaintext':'%s','EncryptionAlgorithm':'RSAES_OAEP_SHA_1'";
 
         Reply moved = client.call(
@@ -148,7 +147,7 @@ class AwsCryptographyTest {
                             key,
                             Sha256.newDigest().digest(DATA))
                     .bytes("Signature"));
-            fixture.loggedInOperator().rotate(client.stored(key), Duration.ZERO, Staging.NEVER);
+            fixture.loggedInOperator().rotation().rotate(client.stored(key), Duration.ZERO, Staging.NEVER);
         }
 
         client.verify(key, "ECDSA_SHA_256", signatures.get(0)).fails("KMSInvalidSignature");
@@ -163,7 +162,7 @@ class AwsCryptographyTest {
         Reply first = client.on("web", "GetPublicKey");
         String arn = first.text("KeyId");
 
-        fixture.keys().rotate(key, Duration.ofDays(1));
+        fixture.keys().rotation().rotate(key, Duration.ofDays(1));
         Reply second = client.on("alias/web", "GetPublicKey");
         Key other = fixture.keys().generate("other", AwsKeySpec.ECC_NIST_P256.spec, KeyProperties.DEFAULT);
         Template label = Template.of(
@@ -245,7 +244,6 @@ class AwsCryptographyTest {
     }
 
     @Test
-    @Tag("full")
     void importsKeysButSignsNoDigestInApprovedMode() throws GeneralSecurityException {
         AwsClient approved = new AwsClient(new KmsFixture(InMemoryNode.inApprovedMode()), "owner");
         String aes = approved.create();

@@ -8,7 +8,7 @@ import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.aws.AwsClient.Reply;
 import java.security.GeneralSecurityException;
@@ -38,7 +38,7 @@ class XksTest {
     @Test
     void encryptsAsTheSpecificationSays() throws GeneralSecurityException {
         try (SuppliedKey value = SuppliedKey.ofValue(
-                KeySpec.named("aes"), new byte[32], fixture.keys().token().secrets())) {
+                KeySpec.named("aes"), new byte[32], fixture.keys().secretMemory())) {
             fixture.keys().importKey("ebs", value, KeyProperties.DEFAULT);
         }
         Reply encrypted = call(

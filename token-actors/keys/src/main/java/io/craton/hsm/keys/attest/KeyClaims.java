@@ -11,7 +11,6 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyPurpose;
-import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyValidity;
@@ -25,8 +24,8 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.formats.statement.StatementFormat;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.keys.transfer.TransportKeys;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -36,7 +35,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a statement says about the value of a private or secret key, with all its copies. It reads no other object,
+ * The claims of an attestation statement about a private or secret key and all its copies. It reads no other object,
  * because applications can forge those.
  */
 public record KeyClaims(KeyService keys, TokenObject key, KeyStatements.GenerationRecords records) {
@@ -48,8 +47,7 @@ public record KeyClaims(KeyService keys, TokenObject key, KeyStatements.Generati
         Optional<LimitStatus> limits =
                 isCopy() ? Optional.empty() : Optional.of(keys.limits().status(key));
         // Copies are read last: one that was made since the attributes were read is then included.
-        Key.Version version =
-                keys.find(new KeySelector.WithHandle(key.handle())).selectedVersion();
+        Key.Version version = keys.find(key.handle()).selectedVersion();
         ObjectNode claims = JsonNodeFactory.instance.objectNode();
         TokenView token = keys.token().view();
         ObjectNode ofToken = claims.putObject("token")
@@ -73,10 +71,10 @@ public record KeyClaims(KeyService keys, TokenObject key, KeyStatements.Generati
 
     private void identity(ObjectNode about) {
         Attributes attributes = key.attributes();
-        about.put("handle", KeyWords.handle(key.handle()))
+        about.put("handle", KeyWording.handle(key.handle()))
                 .put("label", key.label())
                 .put("id", key.bytes(AttributeType.ID).toHex())
-                .put("class", KeyWords.word(attributes.objectClass().orElseThrow()))
+                .put("class", KeyWording.word(attributes.objectClass().orElseThrow()))
                 .put("algorithm", KeySpec.describe(attributes));
         attributes
                 .bytes(AttributeType.PUBLIC_KEY_INFO)
@@ -142,7 +140,7 @@ public record KeyClaims(KeyService keys, TokenObject key, KeyStatements.Generati
 
     private static void uses(ObjectNode about, Attributes attributes) {
         ArrayNode usages = about.putArray("usages");
-        USAGES.stream().filter(attributes::flag).map(KeyWords::word).forEach(usages::add);
+        USAGES.stream().filter(attributes::flag).map(KeyWording::word).forEach(usages::add);
         ArrayNode mechanisms = about.putArray("allowedMechanisms");
         attributes.mechanisms(AttributeType.ALLOWED_MECHANISMS).forEach(it -> mechanisms.add("CKM_" + it.name()));
     }

@@ -9,12 +9,12 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.formats.statement.StatementFormat;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.TokenObject;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Signs statements about the keys of a token. Methods block, and throw a {@link Refusal}. */
+/** Signs attestation statements about the keys of a token. Methods block, and throw a {@link Refusal}. */
 public record KeyStatements(KeyService keys, AttestationService signer, GenerationRecords records) {
     private static final String NONCE = "[!-~]{8,256}";
 

@@ -10,12 +10,12 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.crypto.seal.StorageCrypto;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.file.KeyFileException;
 import io.craton.hsm.keys.file.KeyFileFormat;
 import io.craton.hsm.keys.file.KeyFileWriter;
+import io.craton.hsm.keys.token.TokenObject;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 public final class KeyFileExport {
     /** The password of a stolen file can be guessed without a limit. */
-    public static final int MIN_PASSWORD_CHARS = 12;
+    private static final int MIN_PASSWORD_CHARS = 12;
 
     private final KeyService keys;
     private final TokenObject main;

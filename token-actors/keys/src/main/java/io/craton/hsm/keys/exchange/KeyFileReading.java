@@ -12,15 +12,15 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.NewObjects;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.file.KeyFile;
 import io.craton.hsm.keys.file.KeyFileException;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.ObjectCreator;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Opens key files for an import, and puts their content into words. */
+/** Parses key files for an import, and describes their content for messages. */
 public final class KeyFileReading {
     /** Keeps a description within the size limit of an approval request. */
     private static final int MAX_NAMED = 6;
@@ -35,7 +35,7 @@ public final class KeyFileReading {
      */
     public static KeyFile read(KeyService keys, byte[] content, KeyFile.Access access, boolean hasPassword) {
         try {
-            return KeyFile.read(content, access, keys.token().secrets());
+            return KeyFile.read(content, access, keys.secretMemory());
         } catch (KeyFileException e) {
             throw e.isWrongPassword() && !hasPassword
                     ? new Refusal(ProblemKind.PASSWORD_NEEDED, "The file is protected by a password.")
@@ -46,9 +46,9 @@ public final class KeyFileReading {
     /** The attributes that an object of the file would have. Refuses one that the token does not accept. */
     static Attributes checked(KeyService keys, KeyFile.Entry source, Template template) {
         try {
-            return new NewObjects(keys.token()).check(template);
+            return new ObjectCreator(keys.token()).check(template);
         } catch (Refusal refusal) {
-            throw NewObjects.reason(refusal)
+            throw ObjectCreator.reason(refusal)
                     .map(reason -> new Refusal(
                             ProblemKind.REFUSED, "The token does not accept " + inWords(source) + ": " + reason + "."))
                     .orElse(refusal);
@@ -64,7 +64,7 @@ public final class KeyFileReading {
         if (file.entries().size() > MAX_NAMED) {
             parts.add(Wording.count(file.entries().size() - MAX_NAMED, "other object"));
         }
-        return KeyWords.list(parts);
+        return KeyWording.list(parts);
     }
 
     /** For example {@code a private key (RSA 3072)} or {@code the certificate "CN=web"}. */
@@ -81,7 +81,7 @@ public final class KeyFileReading {
             Octets info = object.bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow();
             return "a public key (SHA-256 " + Sha256.hex(info.toByteArray()) + ")";
         }
-        return "a " + KeyWords.word(entry.objectClass()).replace('-', ' ') + " (" + KeySpec.describe(object)
+        return "a " + KeyWording.word(entry.objectClass()).replace('-', ' ') + " (" + KeySpec.describe(object)
                 + (entry.alias().isEmpty() ? "" : ", alias " + Wording.quote(Printable.shortened(entry.alias())))
                 + ")";
     }

@@ -17,15 +17,15 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.TokenAccess;
-import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.file.Pkcs8;
+import io.craton.hsm.keys.token.TokenAccess;
+import io.craton.hsm.keys.token.TokenObject;
 import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Work with keys that exist only during one request, and therefore need no grant. If the token does not answer, they end
- * with the session. Methods block, and throw a {@link Refusal}.
+ * Operations with session keys, which exist only during one request and therefore need no grant. If the token does not
+ * answer, they end with the session. Methods block, and throw a {@link Refusal}.
  */
 public record SessionKeys(KeyService keys) {
     private static final KeySpec TEST_KEY = KeySpec.named("aes-256");
@@ -78,7 +78,7 @@ public record SessionKeys(KeyService keys) {
         Attributes wanted = TEST_KEY.template(
                 "health-check", KeyProperties.DEFAULT.withPurposes(Set.of(KeyPurpose.ENCRYPT)), ObjectClass.SECRET_KEY);
         TokenAccess token = keys.token();
-        var _ = withKey(
+        withKey(
                 token.inSession(
                         session -> new HsmRequest.GenerateKey(session, TEST_KEY.mechanism(), temporary(wanted))),
                 key -> {

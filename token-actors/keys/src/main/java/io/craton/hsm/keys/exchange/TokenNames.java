@@ -10,9 +10,9 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
+import io.craton.hsm.keys.token.TokenObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,7 +45,7 @@ record TokenNames(KeyService keys) {
     }
 
     Key.Version versionOf(ObjectHandle part) {
-        return keys.find(new KeySelector.WithHandle(part)).selectedVersion();
+        return keys.find(part).selectedVersion();
     }
 
     /** The version with a private key, or else a public key. Of a key and its copies, the one with the label. */

@@ -17,14 +17,14 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.object.VersionLabels;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.TokenObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** One part of one version of a key, or a version of a secret, as the token showed it. Immutable. */
+/** A managed object of KMIP: a snapshot of one part of a key version, or of a version of a secret. Immutable. */
 public record ManagedObject(SearchPage.Hit hit) {
     /** The key, with this object selected. */
     public Key key() {

@@ -33,14 +33,14 @@ import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.NewObjects;
-import io.craton.hsm.keys.SecretVersion;
-import io.craton.hsm.keys.SuppliedKey;
-import io.craton.hsm.keys.TokenAccess;
-import io.craton.hsm.keys.VersionedSecrets;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.exchange.ReadableKey;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.secret.SecretVersion;
+import io.craton.hsm.keys.secret.VersionedSecrets;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.ObjectCreator;
+import io.craton.hsm.keys.token.TokenAccess;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -74,7 +74,7 @@ public record ManagedObjects(KeyService keys) {
      */
     public <T> List<T> lookUp(String term, Function<ManagedObject, T> view, Predicate<T> isWanted) {
         SearchPage first =
-                token().found(term, () -> token().ask(new KeyRequest.LookUp(token().scope(), KeyWords.utf8(term))));
+                token().found(term, () -> token().ask(new KeyRequest.LookUp(token().scope(), KeyWording.utf8(term))));
         List<T> known = from(term, first)
                 .map(view)
                 .filter(isWanted)
@@ -103,7 +103,7 @@ public record ManagedObjects(KeyService keys) {
     }
 
     private SearchPage page(String term, ObjectHandle after) {
-        return token().ask(new KeyRequest.Search(token().scope(), KeyWords.utf8(term), after));
+        return token().ask(new KeyRequest.Search(token().scope(), KeyWording.utf8(term), after));
     }
 
     private Stream<ManagedObject> from(String term, SearchPage first) {
@@ -152,7 +152,7 @@ public record ManagedObjects(KeyService keys) {
             Attributes.Builder part = settings.attributes().toBuilder()
                     .put(settings.objectClass())
                     .put(AttributeType.TOKEN, true)
-                    .put(AttributeType.LABEL, KeyWords.utf8(label));
+                    .put(AttributeType.LABEL, KeyWording.utf8(label));
             token().policy().ownerOfNewObjects(keys.slot()).ifPresent(it -> part.put(AttributeType.VENDOR_OWNER, it));
             if (settings.objectClass().holdsKeyMaterial()) {
                 properties = properties.withExposure(exposure(part.build()));
@@ -193,15 +193,15 @@ public record ManagedObjects(KeyService keys) {
     public Key store(String label, KeyProperties properties, ObjectClass part, @Nullable KeySpec spec, byte[] value) {
         try (Template template = switch (part) {
             case SECRET_KEY ->
-                SuppliedKey.ofValue(Objects.requireNonNull(spec), value.clone(), token().secrets())
+                SuppliedKey.ofValue(Objects.requireNonNull(spec), value.clone(), keys.secretMemory())
                         .template();
-            case PRIVATE_KEY -> SuppliedKey.ofPkcs8(value, token().secrets()).template();
-            case PUBLIC_KEY -> Template.of(NewObjects.publicKey(Octets.copyOf(value)));
+            case PRIVATE_KEY -> SuppliedKey.ofPkcs8(value, keys.secretMemory()).template();
+            case PUBLIC_KEY -> Template.of(ObjectCreator.publicKey(Octets.copyOf(value)));
             // Without an ID, every application would see it as the certificate of an issuer.
             case CERTIFICATE ->
                 ParsedCertificate.parse(Octets.copyOf(value))
                         .orElseThrow(() -> Refusal.malformed("The certificate is not X.509 in DER."))
-                        .template(label, NewObjects.randomId());
+                        .template(label, ObjectCreator.randomId());
             default -> data(value);
         }) {
             return store(label, properties, template);
@@ -226,9 +226,9 @@ public record ManagedObjects(KeyService keys) {
                 .orElseGet(() -> properties.ofPart(part));
         Template whole =
                 Template.of(value.attributes().toBuilder().putAll(chosen).build(), value.keyMaterial());
-        return keys.find(new KeySelector.WithHandle(new NewObjects(token())
+        return keys.find(new ObjectCreator(token())
                 .createKey(label, properties.creation(), List.of(whole))
-                .getFirst()));
+                .getFirst());
     }
 
     /**
@@ -274,7 +274,7 @@ public record ManagedObjects(KeyService keys) {
                 .validity()
                 .checkOutsideUse(operation, keys.time().millis());
         if (rule.isPresent()) {
-            throw refusal(rule.get(), KeyWords.word(operation));
+            throw refusal(rule.get(), KeyWording.word(operation));
         }
     }
 
@@ -282,7 +282,7 @@ public record ManagedObjects(KeyService keys) {
     public void requireInput(ManagedObject object) {
         requireInPeriod(object, Operation.DERIVE);
         if (object.objectClass() == ObjectClass.DATA && !object.permits(Operation.DERIVE)) {
-            throw refusal(KeyRule.OPERATION_NOT_PERMITTED, KeyWords.word(Operation.DERIVE));
+            throw refusal(KeyRule.OPERATION_NOT_PERMITTED, KeyWording.word(Operation.DERIVE));
         }
     }
 
@@ -345,7 +345,7 @@ public record ManagedObjects(KeyService keys) {
     public boolean change(ManagedObject object, ObjectSettings settings) {
         boolean isChanged = changeAttributes(object, settings);
         if (isChanged) {
-            var _ = keys.edit(object.key(), settings.edits());
+            keys.edit(object.key(), settings.edits());
         }
         return isChanged;
     }
@@ -373,7 +373,7 @@ public record ManagedObjects(KeyService keys) {
     }
 
     public void setArchived(ManagedObject object, boolean isArchived) {
-        var _ = keys.states().setHold(object.key(), KeyHold.ARCHIVE, isArchived);
+        keys.states().setHold(object.key(), KeyHold.ARCHIVE, isArchived);
     }
 
     /** The token checks this again. This check only keeps a request with several changes from being done in part. */
@@ -387,7 +387,7 @@ public record ManagedObjects(KeyService keys) {
         if (!token().permits(Right.DESTROY, object.attributes())) {
             throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right destroy on the object.");
         }
-        var _ = keys.destroyable(List.of(object.handle()));
+        keys.requireDestroyable(List.of(object.handle()));
     }
 
     /** Destroys an object, and passes its label to another one if that frees it. */
@@ -396,7 +396,7 @@ public record ManagedObjects(KeyService keys) {
         String label = old.object().label();
         if (NameRules.isValid(label) && keys.lookUp(KeySelector.name(label)).isEmpty()) {
             Attributes named = Attributes.builder()
-                    .put(AttributeType.LABEL, KeyWords.utf8(label))
+                    .put(AttributeType.LABEL, KeyWording.utf8(label))
                     .build();
             token().inSession(session -> new HsmRequest.SetAttributes(session, next.handle(), Template.of(named)));
         }

@@ -19,21 +19,22 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.StableIdentity;
-import io.craton.hsm.keys.KeyEstablishment;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.NewObjects;
-import io.craton.hsm.keys.TokenObject;
-import io.craton.hsm.keys.WrappedImport;
 import io.craton.hsm.keys.exchange.SessionKeys;
+import io.craton.hsm.keys.lifecycle.WrappedImport;
+import io.craton.hsm.keys.token.ObjectCreator;
+import io.craton.hsm.keys.token.TokenObject;
+import io.craton.hsm.keys.use.KeyEstablishment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * The import of a key that is announced before its value arrives. Until then, a {@link Placeholder} named
- * {@code NAME.import} holds its identity, type and tags. The key hides the placeholder, so that a single change completes the
- * import. Methods block, throw a {@link Refusal}, and can be repeated after an unknown outcome.
+ * A two-step import, as in AWS KMS: the key is declared first, and its value arrives later. Until then, a
+ * {@link Placeholder} named {@code NAME.import} holds its identity, type and tags. The key hides the placeholder, so
+ * that a single change completes the import. Methods block, throw a {@link Refusal}, and can be repeated after an
+ * unknown outcome.
  */
 public record DeferredImport(KeyService keys, String name) {
     /** Leaves room for the suffixes of the placeholder and the wrapping keys. */
@@ -42,16 +43,16 @@ public record DeferredImport(KeyService keys, String name) {
     private static final String SUFFIX = Placeholder.IMPORT_SUFFIX;
     private static final Duration WRAPPING_KEY_LIFETIME = Duration.ofDays(1);
 
-    /** What a placeholder says about its key. */
-    public record Announced(String name, KeySpec spec, Set<KeyPurpose> purposes) {
+    /** The name, type and purposes of a key that waits for its value. */
+    public record PendingKey(String name, KeySpec spec, Set<KeyPurpose> purposes) {
         /** Empty for other objects, and if the placeholder was damaged through PKCS#11. */
-        public static Optional<Announced> of(Key object) {
+        public static Optional<PendingKey> of(Key object) {
             try {
                 return Placeholder.IMPORT
                         .subject(object.main().attributes())
                         .map(it -> it.split(" ", -1))
                         .filter(words -> words.length == 2 && object.name().endsWith(SUFFIX))
-                        .map(words -> new Announced(
+                        .map(words -> new PendingKey(
                                 object.name().substring(0, object.name().length() - SUFFIX.length()),
                                 KeySpec.named(words[0]),
                                 KeyPurpose.parse(words[1])));
@@ -81,12 +82,12 @@ public record DeferredImport(KeyService keys, String name) {
     /** It counts only while no key has the name. */
     public Optional<Key> placeholder() {
         return keys.lookUp(KeySelector.name(name + SUFFIX))
-                .filter(it -> Announced.of(it).isPresent());
+                .filter(it -> PendingKey.of(it).isPresent());
     }
 
     /** Whether this class has imported the key, or is waiting for it. */
     public static boolean manages(Key key) {
-        return Announced.of(key).isPresent()
+        return PendingKey.of(key).isPresent()
                 || (key.versions().getLast().number() == 1
                         && !key.main().isGenerated()
                         && key.main().attributes().has(AttributeType.VENDOR_IMPORT_CHECK));
@@ -96,7 +97,7 @@ public record DeferredImport(KeyService keys, String name) {
     public Key wrappingKey(Mechanism mechanism, int bits) {
         TokenObject key =
                 new TransportKeys(keys).prepare(wrappingLabel(mechanism, bits), bits, restrictions(mechanism));
-        return keys.scheduleDeletion(keys.find(new KeySelector.WithHandle(key.handle())), WRAPPING_KEY_LIFETIME);
+        return keys.scheduleDeletion(keys.find(key.handle()), WRAPPING_KEY_LIFETIME);
     }
 
     /** Empty if there was no such {@link #wrappingKey}, or if it has been destroyed. */
@@ -143,8 +144,8 @@ public record DeferredImport(KeyService keys, String name) {
                         .equals(check)) {
             return false;
         }
-        new NewObjects(keys.token()).requireUsable(present.current(), facts);
-        Announced.of(present).ifPresent(announced -> {
+        new ObjectCreator(keys.token()).requireUsable(present.current(), facts);
+        PendingKey.of(present).ifPresent(announced -> {
             Attributes own = KeyEdits.describedLike(
                     present.main().attributes(),
                     Attributes.builder()
@@ -157,7 +158,7 @@ public record DeferredImport(KeyService keys, String name) {
                             spec.type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY,
                             StableIdentity.inherited(own, present.main().attributes()))
                     .with(List.of(new KeyEdit.ImportOnly(true)));
-            new WrappedImport(keys, wrappingKey::handle)
+            new WrappedImport(keys.namedKeys(), wrappingKey::handle)
                     .importKey(new KeyEstablishment.NewKey(name, spec, properties), Duration.ZERO, wrapped);
         });
         placeholder().ifPresent(it -> keys.destroy(it, true));

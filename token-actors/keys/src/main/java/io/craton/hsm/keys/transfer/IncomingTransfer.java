@@ -16,7 +16,6 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyCreation;
-import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -28,10 +27,10 @@ import io.craton.hsm.formats.statement.StatementFormat;
 import io.craton.hsm.formats.statement.StatementVerifier;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.NewObjects;
-import io.craton.hsm.keys.TokenAccess;
-import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.certificate.CertificateText;
+import io.craton.hsm.keys.token.ObjectCreator;
+import io.craton.hsm.keys.token.TokenAccess;
+import io.craton.hsm.keys.token.TokenObject;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -107,9 +106,9 @@ public final class IncomingTransfer {
         Attributes template = TransferredObjects.key(manifest.key(), mayBeExtractable);
         Optional<ObjectHandle> known = find(keys.token(), template);
         // An unwrapped key would belong to the mode of the transport key.
-        known.ifPresent(it -> new NewObjects(keys.token())
+        known.ifPresent(it -> new ObjectCreator(keys.token())
                 .requireUsable(
-                        keys.find(new KeySelector.WithHandle(it)).selectedVersion(),
+                        keys.find(it).selectedVersion(),
                         keys.object(transportKey).attributes()));
         ObjectHandle key = known.orElseGet(() -> unwrap(keys.token(), transportKey, template));
         List<Attributes> related = manifest.related().stream()
@@ -123,9 +122,7 @@ public final class IncomingTransfer {
                         it -> keys.token().inSession(session -> new HsmRequest.CreateObject(session, Template.of(it))));
         if (known.isEmpty() && !missing.isEmpty()) {
             // The public key was created on its own, and so without constraints.
-            var _ = keys.edit(
-                    keys.find(new KeySelector.WithHandle(key)),
-                    manifest.constraints().edits());
+            keys.edit(keys.find(key), manifest.constraints().edits());
         }
         if (missing.stream().anyMatch(IncomingTransfer::isCertificate)) {
             // They may have been renewed since an earlier transfer.

@@ -6,9 +6,10 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.TokenObject;
-import io.craton.hsm.keys.WrappedImport;
+import io.craton.hsm.keys.lifecycle.WrappedImport;
+import io.craton.hsm.keys.token.TokenObject;
 
 /** The transport key for which applications wrap the keys that they import. Methods block, and throw a {@link Refusal}. */
 public record WrappingKey(KeyService keys) {
@@ -19,14 +20,14 @@ public record WrappingKey(KeyService keys) {
 
     /** Imports keys that are wrapped for this key. */
     public WrappedImport imports() {
-        return new WrappedImport(keys, () -> find().handle());
+        return new WrappedImport(keys.namedKeys(), () -> find().handle());
     }
 
     /** The wrapping key's SubjectPublicKeyInfo. The first call generates it, and needs the right to create it. */
     public Octets publicKey() {
         TransportKeys transport = new TransportKeys(keys);
         try {
-            return transport.prepare(LABEL, RSA_BITS).publicKey();
+            return transport.prepare(LABEL, RSA_BITS, Attributes.NONE).publicKey();
         } catch (Refusal refusal) {
             if (refusal.kind() == ProblemKind.NAME_TAKEN) {
                 return find().publicKey();

@@ -11,7 +11,7 @@ import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyScan;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.api.inventory.InventoryApi.KeyMatch;
 import io.craton.hsm.ops.api.inventory.InventoryApi.KeyMatches;
 import io.craton.hsm.ops.route.ApiCall;
@@ -89,7 +89,7 @@ record ClusterKeySearch(NodeAccess node, int maxPages) {
                     .map(Searched::token)
                     .toList();
             if (!names.isEmpty()) {
-                gaps.add(gap.sentence.formatted(KeyWords.list(names)));
+                gaps.add(gap.sentence.formatted(KeyWording.list(names)));
             }
         }
         if (all.size() > MAX_MATCHES) {
@@ -105,11 +105,10 @@ record ClusterKeySearch(NodeAccess node, int maxPages) {
                     .items();
             List<Key.Version> partial = new ArrayList<>();
             int[] pages = {0};
-            KeyPage last = keys.token()
-                    .scan(FoundObjects.START, after -> keys.page(text, after, MAX_MATCHES + 1), page -> {
-                        page.keys().stream().flatMap(ClusterKeySearch::listed).forEach(partial::add);
-                        return ++pages[0] < maxPages && partial.size() <= MAX_MATCHES;
-                    });
+            KeyPage last = keys.scan(text, MAX_MATCHES + 1, page -> {
+                page.keys().stream().flatMap(ClusterKeySearch::listed).forEach(partial::add);
+                return ++pages[0] < maxPages && partial.size() <= MAX_MATCHES;
+            });
             List<Gap> gaps = new ArrayList<>();
             if (last.isLocked() && last.tokenObjects() > 0) {
                 gaps.add(Gap.LOCKED);
@@ -122,7 +121,7 @@ record ClusterKeySearch(NodeAccess node, int maxPages) {
                     .map(it -> new KeyMatch(
                             slot,
                             last.token(),
-                            KeyWords.handle(it.handle()),
+                            KeyWording.handle(it.handle()),
                             it.label(),
                             new KeyDescription(it).algorithm()))
                     .toList();

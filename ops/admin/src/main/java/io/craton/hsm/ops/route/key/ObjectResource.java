@@ -7,8 +7,8 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.key.Deletion;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
@@ -65,7 +65,7 @@ final class ObjectResource {
                         .map(TokenObject::of)
                         .map(KeyRecords::brief)
                         .toList(),
-                page.isLast() ? null : Cursor.of(KeyWords.handle(page.reached())));
+                page.isLast() ? null : Cursor.of(KeyWording.handle(page.reached())));
     }
 
     /** Reads all objects first, so that a mistake in the request destroys none. A whole version goes in one change. */
@@ -80,7 +80,7 @@ final class ObjectResource {
         if (handles.size() > MAX_DESTROYED) {
             throw new Refusal(ProblemKind.TOO_LARGE, "A request can destroy at most " + MAX_DESTROYED + " objects.");
         }
-        List<TokenObject> objects = call.keys().destroyable(handles);
+        List<TokenObject> objects = call.keys().requireDestroyable(handles);
         String words = KeyRecords.partsInWords(objects);
         String label = Wording.quote(call.keys().tokenLabel());
         return new Plan<>(token -> "Destroy " + words + " in " + token, "", () -> {

@@ -9,8 +9,9 @@ import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.lifecycle.KeyRotation;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.ops.api.key.KeyApi;
@@ -67,10 +68,10 @@ final class RotationResource {
     private static VersionList.VersionEntry entry(KeyService keys, Key.Version version) {
         return new VersionList.VersionEntry(
                 version.number(),
-                KeyWords.handle(version.handle()),
+                KeyWording.handle(version.handle()),
                 version.label(),
                 version.id().toHex(),
-                KeyWords.word(version.stage()),
+                KeyWording.word(version.stage()),
                 version.state().word(),
                 KeyRecords.availability(keys, version),
                 !version.certificates().isEmpty(),
@@ -98,8 +99,8 @@ final class RotationResource {
                 : List.of();
         return applications.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Warning: applications use " + KeyWords.of(current) + " ("
-                        + KeyWords.list(applications)
+                : Optional.of("Warning: applications use " + KeyWording.of(current) + " ("
+                        + KeyWording.list(applications)
                         + "). After a rotation, a PKCS#11 program that finds the key by its"
                         + " label alone gets the new version, and cannot decrypt, unwrap or derive its existing data."
                         + " It must also give the ID of the old version, or use the label "
@@ -111,7 +112,10 @@ final class RotationResource {
     private static Plan<Rotations.Result> rotate(KeyCall<Rotations.Rotate> call) {
         Key key = call.key();
         return rotation(
-                call, key, call.request(), (overlap, staging) -> call.keys().rotate(key, overlap, staging));
+                call,
+                key,
+                call.request(),
+                (overlap, staging) -> call.keys().rotation().rotate(key, overlap, staging));
     }
 
     /** @param change adds the version, given the overlap */
@@ -131,7 +135,7 @@ final class RotationResource {
 
     private static Plan<Rotations.Result> complete(KeyCall<Rotations.Complete> call) {
         Key key = call.key();
-        Key.Version staged = KeyService.staged(key);
+        Key.Version staged = KeyRotation.staged(key);
         boolean force = KeyCall.isSet(call.request().force());
         List<String> losing = losing(call, key.current(), staged);
         if (!losing.isEmpty() && !force) {
@@ -142,13 +146,13 @@ final class RotationResource {
                 token -> (force ? "Force version " : "Promote version ") + staged.number() + " of " + name(key)
                         + withOverlap(overlap) + " in " + token,
                 staged.handle(),
-                () -> rotated(call, key, losing, () -> call.keys().completeRotation(key, overlap, force)));
+                () -> rotated(call, key, losing, () -> call.keys().rotation().complete(key, overlap, force)));
     }
 
     private static Plan<Rotations.Result> undo(KeyCall<Rotations.Undo> call) {
         Key key = call.key();
         Key.Version newer = key.current();
-        Key.Version previous = KeyService.predecessor(key);
+        Key.Version previous = KeyRotation.predecessor(key);
         List<String> losing = losing(call, newer, previous);
         String loss = TokenWords.clause("access ends for", losing);
         if (!losing.isEmpty() && !KeyCall.isSet(call.request().force())) {
@@ -162,11 +166,11 @@ final class RotationResource {
                         + token + loss,
                 List.of(previous.handle(), newer.handle()),
                 () -> {
-                    Key after = call.keys().undoRotation(key, overlap);
+                    Key after = call.keys().rotation().undo(key, overlap);
                     return result(
                             call,
                             after,
-                            KeyWords.capitalized(versions) + " is current again" + loss + "."
+                            KeyWording.capitalized(versions) + " is current again" + loss + "."
                                     + after.version(newer.number())
                                             .map(RotationResource::fate)
                                             .orElse("") + " It can still verify, decrypt and unwrap.");
@@ -191,7 +195,7 @@ final class RotationResource {
                 + withOverlap(overlap);
         return Plan.of(key, words, () -> {
             String done = "Schedule set for " + call.keys().inWords(key) + ".";
-            Key after = call.keys().scheduleRotation(key, every, first, overlap, isStaged);
+            Key after = call.keys().rotation().schedule(key, every, first, overlap, isStaged);
             return result(
                     call,
                     after,
@@ -204,11 +208,11 @@ final class RotationResource {
 
     private static Plan<Rotations.Result> unschedule(KeyCall<Nothing> call) {
         Key key = call.key();
-        String done = KeyWords.capitalized(call.keys().inWords(key)) + " has no rotation schedule now.";
+        String done = KeyWording.capitalized(call.keys().inWords(key)) + " has no rotation schedule now.";
         return Plan.of(
                 key,
                 "Remove the rotation schedule of " + name(key),
-                () -> result(call, call.keys().unscheduleRotation(key), done));
+                () -> result(call, call.keys().rotation().unschedule(key), done));
     }
 
     private static List<String> losingNextVersion(KeyCall<?> call, Key key) {
@@ -275,7 +279,7 @@ final class RotationResource {
                     .map(
                             it -> Refusal.of(
                                     KeyRefusal.WRONG_STATE.fault(),
-                                    KeyWords.capitalized(KeyWords.of(it)) + " is "
+                                    KeyWording.capitalized(KeyWording.of(it)) + " is "
                                             + it.state().word()
                                             + ", which prevents the rotation. To activate it, use 'craton-admin key activate'."))
                     .orElse(refusal);
@@ -300,9 +304,9 @@ final class RotationResource {
         Key.Version newest = after.versions().getLast();
         return new Rotations.Result(
                 call.keys().slot().value(),
-                KeyWords.handle(newest.handle()),
+                KeyWording.handle(newest.handle()),
                 newest.number(),
-                KeyWords.word(newest.stage()),
+                KeyWording.word(newest.stage()),
                 words);
     }
 }

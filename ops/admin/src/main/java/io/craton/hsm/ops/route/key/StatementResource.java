@@ -8,10 +8,10 @@ import io.craton.hsm.formats.log.Search;
 import io.craton.hsm.formats.query.LogQuestion;
 import io.craton.hsm.formats.record.AuditRecord;
 import io.craton.hsm.formats.statement.StatementFormat;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.keys.attest.KeyStatements;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Statements;
 import io.craton.hsm.ops.route.Route;
@@ -67,7 +67,7 @@ final class StatementResource {
                 key.is(ObjectClass.PRIVATE_KEY) ? "GenerateKeyPair" : "GenerateKey",
                 AuditEntry.SUCCESS,
                 slot.value(),
-                KeyWords.handle(key.handle()),
+                KeyWording.handle(key.handle()),
                 Search.Names.ANY);
         List<CompletableFuture<List<String>>> answers = logs.nodes().stream()
                 .map(node -> logs.ask(node, new LogQuestion.Records(search, Long.MAX_VALUE, 1))

@@ -3,11 +3,10 @@ package io.craton.hsm.ops.route.key;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.formats.statement.TransferFile;
-import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.certificate.CertificateText;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.keys.transfer.IncomingTransfer;
 import io.craton.hsm.keys.transfer.OutgoingTransfer;
 import io.craton.hsm.keys.transfer.TransportKeys;
@@ -40,7 +39,7 @@ final class TransferResource {
 
     private static Transfers.TransportKey entry(TokenObject key) {
         return new Transfers.TransportKey(
-                KeyWords.handle(key.handle()),
+                KeyWording.handle(key.handle()),
                 key.label(),
                 TransportKeys.fingerprint(key.publicKey()),
                 key.publicKeyPem().orElse(""));
@@ -55,17 +54,16 @@ final class TransferResource {
     }
 
     private static Plan<Transfers.TransportKey> prepare(KeyCall<Transfers.Prepare> call) {
-        String label = call.request().label();
-        NameRules.check(label);
+        TransportKeys.Label label = new TransportKeys.Label(call.request().label());
         return new Plan<>(
-                token -> "Generate the transport key " + Wording.quote(label) + " in " + token,
+                token -> "Generate the transport key " + Wording.quote(label.text()) + " in " + token,
                 "",
                 () -> entry(new TransportKeys(call.keys()).prepare(label)));
     }
 
     private static Plan<Transfers.TransportKey> trust(KeyCall<Transfers.Trust> call) {
         Transfers.Trust request = call.request();
-        NameRules.check(request.label());
+        TransportKeys.Label label = new TransportKeys.Label(request.label());
         Octets key = TransportKeys.confirmed(request.publicKey(), request.fingerprint());
         return new Plan<>(
                 token -> "Trust the transport key " + TransportKeys.fingerprint(key) + " as "
@@ -77,7 +75,7 @@ final class TransferResource {
                         call.api(),
                         call.keys().slot(),
                         request.soPin(),
-                        keys -> entry(new TransportKeys(keys).trust(request.label(), key))));
+                        keys -> entry(new TransportKeys(keys).trust(label, key))));
     }
 
     private static Plan<Transfers.Exported> export(KeyCall<Transfers.Export> call) {
@@ -113,7 +111,7 @@ final class TransferResource {
             IncomingTransfer.Stored stored =
                     transfer.store(call.keys(), Objects.requireNonNullElse(request.extractable(), true));
             return new Transfers.Imported(
-                    KeyWords.handle(stored.key()),
+                    KeyWording.handle(stored.key()),
                     stored.wasPresent()
                             ? "The token already has " + transfer.inWords() + ". Its attributes were not changed."
                             : "Imported " + transfer.inWords() + ".");

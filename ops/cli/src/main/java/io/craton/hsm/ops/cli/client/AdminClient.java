@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class AdminClient {
+    /** The limit of the API. */
+    private static final int MAX_BODY_BYTES = 64 * 1024;
+
     private static final int MAX_LIMITED_ATTEMPTS = 10;
     private static final Duration LIMITED_DELAY = Duration.ofSeconds(1);
 
@@ -127,12 +130,11 @@ public final class AdminClient {
                     exchange(method, path + (query.isEmpty() ? "" : "?" + query), null, headers, ApiReply::document),
                     endpoint.response());
         }
-        try (RequestBody body = operation == AdminOperation.TOKEN_BACKUP_UPLOAD
-                ? new RequestBody(TokenBackupApi.MAX_UPLOAD_BYTES)
-                : new RequestBody()) {
-            RequestFields.write(request, body);
-            return Response.read(exchange(method, path, body, headers, ApiReply::document), endpoint.response());
-        }
+        int maxBytes =
+                operation == AdminOperation.TOKEN_BACKUP_UPLOAD ? TokenBackupApi.MAX_UPLOAD_BYTES : MAX_BODY_BYTES;
+        return Response.read(
+                exchange(method, path, RequestFields.body(request, maxBytes), headers, ApiReply::document),
+                endpoint.response());
     }
 
     /** Calls a read operation that has no token in its path, with the PIN of {@code token}. */
@@ -171,10 +173,11 @@ public final class AdminClient {
         T read(ApiReply reply) throws CliException;
     }
 
+    /** Wipes {@code body}. */
     private <T> T exchange(
-            String method, String path, @Nullable RequestBody body, Map<String, String> headers, ReplyReader<T> reader)
+            String method, String path, byte @Nullable [] body, Map<String, String> headers, ReplyReader<T> reader)
             throws CliException {
-        Request request = new Request(method, path, headers, body == null ? new byte[0] : body.bytes(), readTimeout);
+        Request request = new Request(method, path, headers, body == null ? new byte[0] : body, readTimeout);
         try {
             return atAnyNode(request, reader);
         } finally {

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** A response of the administration API. */
-public final class ApiReply {
+final class ApiReply {
 
     private final String endpoint;
     private final int status;
@@ -31,7 +31,7 @@ public final class ApiReply {
     }
 
     /** The JSON document of a successful response. */
-    public JsonNode document() throws CliException {
+    JsonNode document() throws CliException {
         requireSuccess();
         return json();
     }
@@ -46,7 +46,7 @@ public final class ApiReply {
     }
 
     /** The text of a successful response. */
-    public String text() throws CliException {
+    String text() throws CliException {
         requireSuccess();
         return new String(body, StandardCharsets.UTF_8);
     }

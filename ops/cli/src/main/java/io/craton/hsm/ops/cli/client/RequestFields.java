@@ -1,10 +1,14 @@
 package io.craton.hsm.ops.cli.client;
 
+import io.craton.hsm.core.PercentEncoding;
+import io.craton.hsm.core.SecretJson;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.lang.reflect.RecordComponent;
-import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -36,39 +40,56 @@ public final class RequestFields {
         }
     }
 
-    static void write(Record request, RequestBody body) throws CliException {
-        try {
-            writeFields(request, body);
-        } catch (IllegalArgumentException e) {
-            throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()), "too-large");
+    /** The request as JSON in UTF-8. The caller must wipe it. */
+    static byte[] body(Record request, int maxBytes) throws CliException {
+        try (SecretJson json = new SecretJson()) {
+            write(request, json);
+            if (json.length() > maxBytes) {
+                throw new CliException(
+                        ExitCode.USAGE, "the request is longer than " + maxBytes + " bytes", "too-large");
+            }
+            return json.toBytes();
         }
     }
 
-    private static void writeFields(Record request, RequestBody body) {
-        fields(request).forEach((name, value) -> {
-            switch (value) {
-                case String text -> body.put(name, text);
-                case Number number -> body.put(name, number.longValue());
-                case Boolean flag -> body.put(name, flag.booleanValue());
-                case Pin secret -> body.take(name, secret.copy());
-                case Record nested -> body.object(name, () -> writeFields(nested, body));
-                case List<?> list
-                when list.stream().allMatch(Record.class::isInstance) ->
-                    body.objects(name, list, it -> writeFields((Record) it, body));
-                case List<?> list ->
-                    body.put(name, list.stream().map(String::valueOf).toList());
-                default -> throw new IllegalStateException("the field " + name + " has an unsupported type");
+    private static void write(Object value, SecretJson json) {
+        switch (value) {
+            case String text -> json.string(text.getBytes(StandardCharsets.UTF_8));
+            case Number _, Boolean _ -> json.literal(value.toString());
+            case Pin secret -> writeSecret(secret.copy(), json);
+            case Record nested -> {
+                json.begin('{');
+                fields(nested).forEach((name, field) -> write(field, json.name(name)));
+                json.end('}');
             }
-        });
+            case List<?> list -> {
+                json.begin('[');
+                list.forEach(element -> write(element, json));
+                json.end(']');
+            }
+            default -> throw new IllegalStateException("a request cannot contain a " + value.getClass());
+        }
+    }
+
+    /** Wipes {@code secret}. */
+    private static void writeSecret(char[] secret, SecretJson json) {
+        // With room for the worst case, the encoder leaves no outgrown buffer behind.
+        ByteBuffer encoded = ByteBuffer.allocate(3 * secret.length);
+        StandardCharsets.UTF_8
+                .newEncoder()
+                .onMalformedInput(CodingErrorAction.REPLACE)
+                .encode(CharBuffer.wrap(secret), encoded, true);
+        byte[] utf8 = Arrays.copyOf(encoded.array(), encoded.position());
+        json.string(utf8);
+        Arrays.fill(secret, '\0');
+        Arrays.fill(encoded.array(), (byte) 0);
+        Arrays.fill(utf8, (byte) 0);
     }
 
     /** Without the question mark. */
     public static String query(Record request) {
         StringJoiner query = new StringJoiner("&");
-        fields(request)
-                .forEach((name, value) -> query.add(name + "="
-                        + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8)
-                                .replace("+", "%20")));
+        fields(request).forEach((name, value) -> query.add(name + "=" + PercentEncoding.encode(value.toString())));
         return query.toString();
     }
 

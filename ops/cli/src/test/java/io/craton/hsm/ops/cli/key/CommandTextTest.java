@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.formats.query.KeyUsageDocument;
 import io.craton.hsm.ops.cli.AdminCli;
-import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.command.OutputFormat;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
@@ -20,21 +19,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests request bodies, PIN input and output formatting. */
+/** Tests PIN input and output formatting. */
 class CommandTextTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-
-    @Test
-    void requiresJsonBodyRegardlessOfPinContent() throws Exception {
-        String pin = "a\"b\\c\n\u0001é€😀";
-        try (RequestBody body = new RequestBody().put("n", 3).put("flag", true).secret("pin", pin.toCharArray())) {
-            JsonNode read = JSON.readTree(body.bytes());
-
-            assertThat(read.get("pin").asText()).isEqualTo(pin);
-            assertThat(read.get("n").asInt()).isEqualTo(3);
-            assertThat(read.get("flag").asBoolean()).isTrue();
-        }
-    }
 
     @Test
     void yamlKeepsStructureAndQuotesTexts() throws Exception {

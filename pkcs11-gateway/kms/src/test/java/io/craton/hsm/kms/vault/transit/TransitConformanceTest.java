@@ -9,7 +9,7 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.vault.VaultClient;
 import io.craton.hsm.kms.vault.VaultClient.Answer;
@@ -47,7 +47,7 @@ class TransitConformanceTest {
     }
 
     private void importKey(String name, JsonNode key) throws IOException {
-        SecretStore secrets = keys.token().secrets();
+        SecretStore secrets = keys.secretMemory();
         byte[] value = key.get("key").binaryValue();
         SuppliedKey supplied = switch (key.get("type").asText()) {
             case "aes128-gcm96", "aes256-gcm96" -> SuppliedKey.ofSecretKey(KeyType.AES, secrets.take(value));

@@ -14,7 +14,7 @@ import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.keys.lifecycle.SuppliedKey;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.VaultClient;
@@ -25,11 +25,9 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The options, batches and errors of Transit's cryptographic endpoints. */
-@Tag("full")
 class TransitCryptographyTest {
     private static final String HELLO = "aGVsbG8=";
     private static final String HELLO_SHA_256 = "LPJNul+wow4m6DsqxbninhsWHlwfp0JecwQzYpOLmCQ=";
@@ -77,7 +75,7 @@ class TransitCryptographyTest {
         Key key = generate("k", "aes");
         String first = post("encrypt/k", "{'plaintext':'%s','associated_data':'%s'}", HELLO, OTHER)
                 .text("ciphertext");
-        keys.rotate(key, Duration.ofDays(1), Staging.NEVER);
+        keys.rotation().rotate(key, Duration.ofDays(1), Staging.NEVER);
 
         String second = post("rewrap/k", "{'ciphertext':'%s','associated_data':'%s'}", first, OTHER)
                 .text("ciphertext");
@@ -190,7 +188,7 @@ class TransitCryptographyTest {
     void computesCmacs() {
         byte[] value = HexFormat.of().parseHex("2b7e151628aed2a6abf7158809cf4f3c");
         try (SuppliedKey key =
-                SuppliedKey.ofSecretKey(KeyType.AES, keys.token().secrets().take(value))) {
+                SuppliedKey.ofSecretKey(KeyType.AES, keys.secretMemory().take(value))) {
             keys.importKey("k", key, KeyProperties.DEFAULT.withPurposes(Set.of(KeyPurpose.SIGN)));
         }
         String expected = "vault:v1:ux1pKelZNyh/o30Sm3VnRg==";

@@ -1,0 +1,75 @@
+package io.craton.hsm.keys.explicit;
+
+import io.craton.hsm.core.Slice;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.use.KeyOperations;
+import io.craton.hsm.keys.use.MechanismChoice;
+import io.craton.hsm.keys.use.Scheme.Purpose;
+import io.craton.hsm.keys.use.VersionOperation;
+import java.util.Arrays;
+
+/**
+ * Signs and encrypts with one object of a key, and with the mode and parameters that the caller gives, as in KMIP. The
+ * limits and refusals are those of {@link KeyOperations}. Each method is one use of the key. Arrays are neither kept
+ * nor wiped.
+ */
+public record ExplicitOperations(KeyService keys, Key key) {
+    /** A block of padding, or a tag. */
+    private static final int MAX_EXPANSION_BYTES = 16;
+
+    /** What is signed, and how. */
+    public enum Signed {
+        MESSAGE(Purpose.SIGNATURE),
+        DIGEST(Purpose.DIGEST_SIGNATURE),
+        /** An HMAC is keyed with the value of the key itself, also if that is an AES key. */
+        MAC(Purpose.MAC_OF_VALUE);
+
+        private final Purpose purpose;
+
+        Signed(Purpose purpose) {
+            this.purpose = purpose;
+        }
+    }
+
+    public byte[] sign(Signed what, MechanismChoice choice, byte[] data) {
+        return VersionOperation.ofSelected(keys.token(), key, Operation.SIGN, what.purpose, choice)
+                .sign(data);
+    }
+
+    /** False if the signature or MAC is wrong or malformed. */
+    public boolean verify(Signed what, MechanismChoice choice, byte[] data, byte[] signature) {
+        return VersionOperation.ofSelected(keys.token(), key, Operation.VERIFY, what.purpose, choice)
+                .verify(data, signature);
+    }
+
+    /** Returns the ciphertext and its tag. */
+    public byte[] encrypt(CipherChoice cipher, byte[] plaintext) {
+        KeyOperations.checkLength("plaintext", plaintext, KeyOperations.MAX_DATA_BYTES);
+        VersionOperation use = inUse(Operation.ENCRYPT, cipher);
+        byte[] padded = cipher.padding().added(plaintext);
+        try {
+            return use.ask(
+                    cipher.parametersFor(padded.length),
+                    (session, spec) -> new HsmRequest.Encrypt(session, spec, Slice.of(padded)));
+        } finally {
+            Arrays.fill(padded, (byte) 0);
+        }
+    }
+
+    /** Returns the plaintext, which the caller wipes. */
+    public byte[] decrypt(CipherChoice cipher, byte[] ciphertext) {
+        KeyOperations.checkLength("ciphertext", ciphertext, KeyOperations.MAX_DATA_BYTES + MAX_EXPANSION_BYTES);
+        byte[] padded = inUse(Operation.DECRYPT, cipher)
+                .ask(
+                        cipher.parametersFor(ciphertext.length - cipher.tagBytes()),
+                        (session, spec) -> new HsmRequest.Decrypt(session, spec, Slice.of(ciphertext)));
+        return cipher.padding().removed(padded);
+    }
+
+    VersionOperation inUse(Operation operation, CipherChoice cipher) {
+        return VersionOperation.ofSelected(keys.token(), key, operation, Purpose.EXPLICIT, cipher.mechanism());
+    }
+}
