@@ -1,7 +1,7 @@
 package io.craton.hsm.audit;
 
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.health.Backlog;
@@ -127,7 +127,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
                 log.writeSoon(new AuditEntry(
                         clock.instant(),
                         Actor.Itself.NODE,
-                        Act.of("CutAuditLog", Act.detail("bytes", end.cutBytes())),
+                        AuditAction.of("CutAuditLog", AuditAction.detail("bytes", end.cutBytes())),
                         AuditEntry.SUCCESS,
                         ""));
             }

@@ -3,8 +3,8 @@ package io.craton.hsm.audit;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.journal.PersistedType;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTree.NodeLog;
@@ -195,7 +195,7 @@ public final class AuditTreeUpdater implements AutoCloseable {
                 pending = Optional.of(reader.from(mine.last() + 1, log.head()));
             } else if (Duration.between(mine.time(), clock.instant()).compareTo(HEARTBEAT_INTERVAL) >= 0) {
                 var _ = log.writeSoon(new AuditEntry(
-                        clock.instant(), Actor.Itself.NODE, Act.of("SignOfLife"), AuditEntry.SUCCESS, ""));
+                        clock.instant(), Actor.Itself.NODE, AuditAction.of("SignOfLife"), AuditEntry.SUCCESS, ""));
             }
         } else if (pending.isPresent() && pending.get().first() != Math.max(0, mine.last()) + 1) {
             pending = Optional.of(reader.from(mine.last() + 1, pending.get().head()));

@@ -1,9 +1,9 @@
 package io.craton.hsm.audit;
 
-import static io.craton.hsm.core.audit.Act.detail;
+import static io.craton.hsm.core.audit.AuditAction.detail;
 
 import io.craton.hsm.core.access.Denial;
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.NodeRefusal;
@@ -39,7 +39,7 @@ public final class AuditedHsm extends ForwardingHsm {
     @Override
     public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
         RequestDescription description = RequestDescription.of(request);
-        Supplier<Act> act = () -> RequestAuditDetails.of(request, description, recorder.names());
+        Supplier<AuditAction> act = () -> RequestAuditDetails.of(request, description, recorder.names());
         Supplier<Outcome<R>> work = () -> next.ask(call, request);
         return switch (description.recording()) {
             case USE -> recorder.use(call, act, work);
@@ -58,7 +58,7 @@ public final class AuditedHsm extends ForwardingHsm {
     }
 
     /** Key material and secrets are returned only after the record is written. */
-    private <R> Outcome<R> revealed(Call call, HsmRequest<R> request, Supplier<Act> act, R result) {
+    private <R> Outcome<R> revealed(Call call, HsmRequest<R> request, Supplier<AuditAction> act, R result) {
         if (!(request instanceof HsmRequest.GetAttributes asked && result instanceof List<?> answers)) {
             throw new IllegalStateException("only attributes can be read");
         }

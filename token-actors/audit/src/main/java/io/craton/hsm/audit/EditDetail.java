@@ -1,7 +1,7 @@
 package io.craton.hsm.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.mechanism.Operation;
 import java.util.List;
@@ -32,7 +32,7 @@ public enum EditDetail {
     CONTENT_TYPE_CHANGED;
 
     /** Free text is not recorded, because an application may have put anything into it. */
-    static Act.Detail of(KeyEdit edit) {
+    static AuditAction.Detail of(KeyEdit edit) {
         return switch (edit) {
             case KeyEdit.MinDecryptionVersion it -> MIN_DECRYPTION_VERSION.with(it.version());
             case KeyEdit.MinEncryptionVersion it -> MIN_ENCRYPTION_VERSION.with(it.version());
@@ -81,8 +81,8 @@ public enum EditDetail {
         return Stream.of(values()).filter(it -> it.word().equals(word)).findFirst();
     }
 
-    private Act.Detail with(Object value) {
-        return Act.detail(word(), value);
+    private AuditAction.Detail with(Object value) {
+        return AuditAction.detail(word(), value);
     }
 
     private String word() {

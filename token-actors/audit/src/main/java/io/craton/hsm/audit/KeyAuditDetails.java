@@ -1,9 +1,9 @@
 package io.craton.hsm.audit;
 
-import static io.craton.hsm.core.audit.Act.detail;
+import static io.craton.hsm.core.audit.AuditAction.detail;
 
-import io.craton.hsm.core.audit.Act;
-import io.craton.hsm.core.audit.Act.Detail;
+import io.craton.hsm.core.audit.AuditAction;
+import io.craton.hsm.core.audit.AuditAction.Detail;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
@@ -19,31 +19,32 @@ import java.util.List;
 final class KeyAuditDetails {
     private KeyAuditDetails() {}
 
-    static Act of(KeyRequest.Changing request, String action) {
-        Act act = switch (request) {
+    static AuditAction of(KeyRequest.Changing request, String action) {
+        AuditAction act = switch (request) {
             case KeyRequest.Change it -> of(it.change());
             case KeyRequest.Rotate it ->
-                Act.of(action, detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
+                AuditAction.of(action, detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
                         .with(details(it.edits()));
             case KeyRequest.AddVersion it ->
-                Act.of(action, detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
+                AuditAction.of(action, detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
                         .with(details(it.edits()));
-            case KeyRequest.RotateIfDue _, KeyRequest.ReplaceCertificates _ -> Act.of(action);
+            case KeyRequest.RotateIfDue _, KeyRequest.ReplaceCertificates _ -> AuditAction.of(action);
         };
         return act.with(List.of(detail("slot", request.scope().slot().value()), detail("key", request.key())));
     }
 
-    private static Act of(KeyChange change) {
+    private static AuditAction of(KeyChange change) {
         return switch (change) {
             case KeyChange.SetState it ->
-                Act.of("SetKeyState", detail("state", it.to().word()), detail("reason", it.reason()));
+                AuditAction.of("SetKeyState", detail("state", it.to().word()), detail("reason", it.reason()));
             case KeyChange.RepeatState it ->
-                Act.of("RepeatKeyState", detail("state", it.change().to().word()));
+                AuditAction.of(
+                        "RepeatKeyState", detail("state", it.change().to().word()));
             case KeyChange.SetLimits it -> limits(it.change());
             case KeyChange.AllocateUses it ->
-                Act.of("AllocateKeyUses", detail("use", it.operation().label()), detail("units", it.units()));
+                AuditAction.of("AllocateKeyUses", detail("use", it.operation().label()), detail("units", it.units()));
             case KeyChange.UseCopy it ->
-                Act.of(
+                AuditAction.of(
                         "UseKeyCopy",
                         detail(
                                 "use",
@@ -52,29 +53,32 @@ final class KeyAuditDetails {
                                         .orElse("")),
                         detail("mechanism", it.mechanism()));
             case KeyChange.CompleteRotation it ->
-                Act.of("CompleteRotation", detail("overlap_millis", it.overlapMillis()), detail("force", it.force()));
-            case KeyChange.UndoRotation it -> Act.of("UndoRotation", detail("overlap_millis", it.overlapMillis()));
-            case KeyChange.Rename it -> Act.of("RenameKey", detail("new_name", it.name()));
+                AuditAction.of(
+                        "CompleteRotation", detail("overlap_millis", it.overlapMillis()), detail("force", it.force()));
+            case KeyChange.UndoRotation it ->
+                AuditAction.of("UndoRotation", detail("overlap_millis", it.overlapMillis()));
+            case KeyChange.Rename it -> AuditAction.of("RenameKey", detail("new_name", it.name()));
             case KeyChange.SetSchedule it ->
-                Act.of(
+                AuditAction.of(
                         "SetRotationSchedule",
                         detail("every_millis", it.everyMillis()),
                         detail("overlap_millis", it.overlapMillis()));
-            case KeyChange.RemoveSchedule _ -> Act.of("RemoveRotationSchedule");
+            case KeyChange.RemoveSchedule _ -> AuditAction.of("RemoveRotationSchedule");
             case KeyChange.ScheduleDeletion it ->
-                Act.of(
+                AuditAction.of(
                         "ScheduleKeyDeletion",
                         detail("delay_millis", it.delayMillis()),
                         detail("disables", it.disables()));
             case KeyChange.SetHold it ->
-                Act.of(
+                AuditAction.of(
                         it.isPlaced() ? "DisableKey" : "EnableKey",
                         detail("hold", it.hold().word()));
-            case KeyChange.Edit it -> Act.of("EditKey").with(details(it.edits()));
-            case KeyChange.RepeatEdit it -> Act.of("RepeatKeyEdit", EditDetail.of(it.edit()));
-            case KeyChange.CancelDeletion it -> Act.of("CancelKeyDeletion", detail("disables", it.disables()));
-            case KeyChange.Destroy it -> Act.of("DestroyKey", detail("all_versions", it.allVersions()));
-            case KeyChange.DestroyIfDue _, KeyChange.Purge _ -> Act.of("DestroyKey", detail("all_versions", true));
+            case KeyChange.Edit it -> AuditAction.of("EditKey").with(details(it.edits()));
+            case KeyChange.RepeatEdit it -> AuditAction.of("RepeatKeyEdit", EditDetail.of(it.edit()));
+            case KeyChange.CancelDeletion it -> AuditAction.of("CancelKeyDeletion", detail("disables", it.disables()));
+            case KeyChange.Destroy it -> AuditAction.of("DestroyKey", detail("all_versions", it.allVersions()));
+            case KeyChange.DestroyIfDue _, KeyChange.Purge _ ->
+                AuditAction.of("DestroyKey", detail("all_versions", true));
         };
     }
 
@@ -82,21 +86,21 @@ final class KeyAuditDetails {
         return edits.stream().limit(KeyEdit.MAX_AT_ONCE).map(EditDetail::of).toList();
     }
 
-    private static Act limits(LimitChange change) {
+    private static AuditAction limits(LimitChange change) {
         Detail operation = detail("use", change.operation().label());
         return change instanceof LimitChange.SetLimits
-                ? Act.of(
+                ? AuditAction.of(
                         "SetKeyLimits",
                         operation,
                         detail("limits", change.applyTo(KeyLimits.NONE).text()))
-                : Act.of("RemoveKeyLimits", operation);
+                : AuditAction.of("RemoveKeyLimits", operation);
     }
 
     /** What the record of a successful change adds. */
     static List<Detail> result(KeyRequest.Changing request, KeyChangeResult changed) {
         List<Detail> details = new ArrayList<>();
         if (!changed.objects().isEmpty()) {
-            details.add(detail("objects", new Act.Handles(changed.objects())));
+            details.add(detail("objects", new AuditAction.Handles(changed.objects())));
         }
         if (!(request instanceof KeyRequest.Change || request instanceof KeyRequest.ReplaceCertificates)) {
             changed.key().map(key -> key.versions().getLast()).ifPresent(newest -> {

@@ -1,7 +1,7 @@
 package io.craton.hsm.audit;
 
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.formats.file.CheckedFile;
 import io.craton.hsm.formats.log.AuditLogException;
@@ -36,7 +36,7 @@ public final class LogReplacement {
                     directory.getFileName() + "-" + clock.millis() + CheckedFile.DAMAGED_SUFFIX);
             CheckedFile.setAside(directory, kept);
             AuditLog log = AuditLog.open(directory, node, clock);
-            Act act = Act.of("ReplaceAuditLog", Act.detail("kept", kept.getFileName()));
+            AuditAction act = AuditAction.of("ReplaceAuditLog", AuditAction.detail("kept", kept.getFileName()));
             var _ = log.writeSoon(new AuditEntry(clock.instant(), Actor.Itself.NODE, act, AuditEntry.SUCCESS, ""));
             return log;
         }

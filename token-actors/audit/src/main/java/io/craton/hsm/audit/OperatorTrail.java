@@ -2,8 +2,8 @@ package io.craton.hsm.audit;
 
 import io.craton.hsm.auth.application.RefusedClient;
 import io.craton.hsm.core.Printable;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.core.audit.RequestTrace;
@@ -45,9 +45,9 @@ public final class OperatorTrail {
     }
 
     /** Adds the label that the token has now, unless {@code act} names a token already. Blocks briefly. */
-    public Act onToken(Act act, SlotId slot) {
+    public AuditAction onToken(AuditAction act, SlotId slot) {
         String label = act.value("token").isPresent() ? "" : names.tokens().apply(slot);
-        return label.isEmpty() ? act : act.with(List.of(Act.detail("token", label)));
+        return label.isEmpty() ? act : act.with(List.of(AuditAction.detail("token", label)));
     }
 
     /** False while records cannot be written; audited operations must not start then. */
@@ -61,21 +61,21 @@ public final class OperatorTrail {
      * @param result {@link AuditEntry#SUCCESS}, or the reason for a refusal
      * @param request the request ID; empty if there is none
      */
-    public boolean write(Actor.Person person, Act act, String result, String request) {
+    public boolean write(Actor.Person person, AuditAction act, String result, String request) {
         return trail.write(new AuditEntry(clock.instant(), person, act, result, request));
     }
 
     /** The same for a request of the API, with what it has done on tokens as its steps. */
-    public boolean write(Actor.Person person, Act act, String result, String request, RequestTrace trace) {
+    public boolean write(Actor.Person person, AuditAction act, String result, String request, RequestTrace trace) {
         List<Step> steps = new RequestSummary(trace).steps();
         return RequestSummary.write(
                 trail, new AuditEntry(clock.instant(), person, completed(act, trace), result, request, steps), true);
     }
 
     /** Adds the token and the key that a request has worked on, as far as its parameters do not name them. */
-    public Act completed(Act act, RequestTrace trace) {
-        Optional<Act> main = new RequestSummary(trace).main().map(AuditEntry::act);
-        List<Act.Detail> token = main.stream()
+    public AuditAction completed(AuditAction act, RequestTrace trace) {
+        Optional<AuditAction> main = new RequestSummary(trace).main().map(AuditEntry::act);
+        List<AuditAction.Detail> token = main.stream()
                 .flatMap(it -> it.details().stream())
                 .filter(it -> it.name().equals("slot") || it.name().equals("token"))
                 .filter(it ->
@@ -89,17 +89,17 @@ public final class OperatorTrail {
     }
 
     /** Records, asynchronously, that the node itself did something, such as ending an approval. */
-    public void byItself(Act act) {
+    public void byItself(AuditAction act) {
         var _ = trail.writeSoon(new AuditEntry(clock.instant(), Actor.Itself.NODE, act, AuditEntry.SUCCESS, ""));
     }
 
     /** Like {@link #write}, for a change that the node has made on a schedule. */
-    public boolean writeAsNode(Act act, String result) {
+    public boolean writeAsNode(AuditAction act, String result) {
         return trail.write(new AuditEntry(clock.instant(), Actor.Itself.NODE, act, result, ""));
     }
 
     /** Records a refused request of a known operator asynchronously. */
-    public void refused(Actor.Person person, Act act, String reason, String request) {
+    public void refused(Actor.Person person, AuditAction act, String reason, String request) {
         var _ = trail.writeSoon(new AuditEntry(clock.instant(), person, act, reason, request));
     }
 
@@ -110,7 +110,7 @@ public final class OperatorTrail {
      * @param detail why the request was refused; it is shortened
      * @return whether it got a record; if not, it should not be logged either
      */
-    public boolean refusedAnonymous(String source, Act act, String reason, String detail, String request) {
+    public boolean refusedAnonymous(String source, AuditAction act, String reason, String detail, String request) {
         return limited(new Actor.Person("", source, currentInterface()), source, act, reason, detail, request);
     }
 
@@ -125,17 +125,17 @@ public final class OperatorTrail {
                         Caller.application(client.application().get(), source),
                         shown)
                 : new Actor.Person("", source, shown);
-        limited(actor, source, Act.of("AuthenticateApplication"), "INVALID_CREDENTIAL", client.reason(), "");
+        limited(actor, source, AuditAction.of("AuthenticateApplication"), "INVALID_CREDENTIAL", client.reason(), "");
     }
 
-    private boolean limited(Actor actor, String source, Act act, String reason, String detail, String request) {
+    private boolean limited(Actor actor, String source, AuditAction act, String reason, String detail, String request) {
         Instant now = clock.instant();
         if (ofAddress.admit(source, reason, now).isEmpty()
                 || ofAllAddresses.admit("", reason, now).isEmpty()) {
             suppressed.incrementAndGet();
             return false;
         }
-        Act explained = act.with(List.of(Act.detail("detail", Printable.shortened(detail))));
+        AuditAction explained = act.with(List.of(AuditAction.detail("detail", Printable.shortened(detail))));
         var _ = trail.writeSoon(new AuditEntry(now, actor, explained, reason, request));
         return true;
     }
@@ -150,7 +150,8 @@ public final class OperatorTrail {
     /** Records how many anonymous requests got no record, at most once a minute. Call this regularly. */
     public void recordSuppressed() {
         if (suppressed.get() > 0 && summaries.admit("", "", clock.instant()).isPresent()) {
-            byItself(Act.of("SuppressRecords", Act.detail("anonymous_refusals", suppressed.getAndSet(0))));
+            byItself(AuditAction.of(
+                    "SuppressRecords", AuditAction.detail("anonymous_refusals", suppressed.getAndSet(0))));
         }
     }
 }

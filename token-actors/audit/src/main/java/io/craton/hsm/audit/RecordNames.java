@@ -2,8 +2,8 @@ package io.craton.hsm.audit;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
-import io.craton.hsm.core.audit.Act;
-import io.craton.hsm.core.audit.Act.Detail;
+import io.craton.hsm.core.audit.AuditAction;
+import io.craton.hsm.core.audit.AuditAction.Detail;
 import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.hsm.Call;
@@ -25,13 +25,13 @@ import java.util.function.Function;
  * @param withKeyLabels whether the labels and IDs of objects may be written to the log
  */
 public record RecordNames(Function<SlotId, String> tokens, boolean withKeyLabels) {
-    Act add(Call call, Act act) {
+    AuditAction add(Call call, AuditAction act) {
         List<Detail> all = new ArrayList<>(act.details().size() + 3);
         for (Detail detail : act.details()) {
             all.add(detail);
             if (detail.value() instanceof ObjectHandle handle) {
                 add(all, call, detail.name(), handle);
-            } else if (detail.value() instanceof Act.Handles handles) {
+            } else if (detail.value() instanceof AuditAction.Handles handles) {
                 List<ObjectHandle> objects = handles.listed();
                 for (int i = 0; i < objects.size(); i++) {
                     add(all, call, AuditRecord.prefix(detail.name(), i), objects.get(i));
@@ -40,7 +40,7 @@ public record RecordNames(Function<SlotId, String> tokens, boolean withKeyLabels
                 add(all, "token", tokens.apply(new SlotId(slot)));
             }
         }
-        return new Act(act.name(), all, act.approved());
+        return new AuditAction(act.name(), all, act.approved());
     }
 
     /**
@@ -48,11 +48,11 @@ public record RecordNames(Function<SlotId, String> tokens, boolean withKeyLabels
      *
      * @param key empty if there is none
      */
-    Act completed(Act act, RequestTrace trace, String key) {
+    AuditAction completed(AuditAction act, RequestTrace trace, String key) {
         List<Detail> more = new ArrayList<>();
         trace.slot().ifPresent(slot -> {
             if (act.value("slot").isEmpty()) {
-                more.add(Act.detail("slot", slot.value()));
+                more.add(AuditAction.detail("slot", slot.value()));
             }
             if (act.value("token").isEmpty() && !namesOtherSlot(act, slot)) {
                 add(more, "token", tokens.apply(slot));
@@ -65,13 +65,13 @@ public record RecordNames(Function<SlotId, String> tokens, boolean withKeyLabels
     }
 
     /** An act may have its slot as a number or as text. */
-    private static boolean namesOtherSlot(Act act, SlotId slot) {
+    private static boolean namesOtherSlot(AuditAction act, SlotId slot) {
         Optional<String> named = act.value("slot").map(Object::toString);
         return named.isPresent() && !named.get().equals(Integer.toString(slot.value()));
     }
 
     /** The label of the first object that has one. */
-    static Optional<String> labelIn(Act act) {
+    static Optional<String> labelIn(AuditAction act) {
         return act.details().stream()
                 .filter(it -> it.name().endsWith(AuditRecord.LABEL))
                 .findFirst()
@@ -83,10 +83,10 @@ public record RecordNames(Function<SlotId, String> tokens, boolean withKeyLabels
         List<Detail> details = new ArrayList<>();
         ObjectName name = ObjectName.of(changes);
         if (withKeyLabels && changes.has(AttributeType.LABEL)) {
-            details.add(Act.detail(AuditRecord.NEW_LABEL, name.label()));
+            details.add(AuditAction.detail(AuditRecord.NEW_LABEL, name.label()));
         }
         if (withKeyLabels && changes.has(AttributeType.ID)) {
-            details.add(Act.detail("new_id", name.id()));
+            details.add(AuditAction.detail("new_id", name.id()));
         }
         return details;
     }
@@ -116,7 +116,7 @@ public record RecordNames(Function<SlotId, String> tokens, boolean withKeyLabels
 
     private static void add(List<Detail> all, String name, String value) {
         if (!value.isEmpty()) {
-            all.add(Act.detail(name, value));
+            all.add(AuditAction.detail(name, value));
         }
     }
 }

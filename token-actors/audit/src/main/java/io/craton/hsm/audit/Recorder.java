@@ -2,8 +2,8 @@ package io.craton.hsm.audit;
 
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.application.ApplicationInterface;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.core.audit.RequestTrace;
@@ -57,18 +57,19 @@ public final class Recorder implements RequestTrace.Log {
     }
 
     /** Runs and records a change. If the result came from an earlier attempt, the record is marked {@code retry}. */
-    <T> Outcome<T> change(Call call, HsmRequest<T> request, Recording recording, Act act, Supplier<Outcome<T>> work) {
+    <T> Outcome<T> change(
+            Call call, HsmRequest<T> request, Recording recording, AuditAction act, Supplier<Outcome<T>> work) {
         if (!trail.isWritable()) {
             request.close();
             return Outcome.refused(NodeRefusal.AUDIT_LOG_FAILED);
         }
         Outcome<T> outcome = attempt(call, act, Kind.CHANGE, work);
-        Act asked = outcome.isDone() ? act : act.with(names.changedBy(RequestAuditDetails.toCreate(request)));
+        AuditAction asked = outcome.isDone() ? act : act.with(names.changedBy(RequestAuditDetails.toCreate(request)));
         if (recordedAsDenied(call, () -> asked, outcome)
                 || (isPartOfRequest(call) && isHousekeeping(request, recording, outcome))) {
             return outcome;
         }
-        Act done = call.retry().isSet() ? asked.with(List.of(Act.detail("retry", true))) : asked;
+        AuditAction done = call.retry().isSet() ? asked.with(List.of(AuditAction.detail("retry", true))) : asked;
         boolean recorded = outcome instanceof Outcome.Done<T>(T value)
                 ? write(
                         call,
@@ -93,26 +94,26 @@ public final class Recorder implements RequestTrace.Log {
     }
 
     /** A change that the cluster did not answer may have been made. The client's retry records whether it was. */
-    private AuditEntry unsuccessful(Call call, Act act, Outcome<?> outcome) {
+    private AuditEntry unsuccessful(Call call, AuditAction act, Outcome<?> outcome) {
         return outcome instanceof Outcome.Refused<?>(Fault fault, var _)
                         && (fault == Fault.DEVICE_ERROR || fault == Fault.NO_MAJORITY)
-                ? entry(call, act.with(List.of(Act.detail("reason", fault.name()))), AuditEntry.UNKNOWN)
+                ? entry(call, act.with(List.of(AuditAction.detail("reason", fault.name()))), AuditEntry.UNKNOWN)
                 : entry(call, act, outcome);
     }
 
     /** Records that a secret is about to be returned. If this fails, the secret must be withheld. */
-    boolean reveal(Call call, Act act) {
+    boolean reveal(Call call, AuditAction act) {
         return trail.isWritable() && write(call, entry(call, act, AuditEntry.SUCCESS), Kind.READ, false);
     }
 
-    <T> Outcome<T> use(Call call, Supplier<Act> described, Supplier<Outcome<T>> work) {
+    <T> Outcome<T> use(Call call, Supplier<AuditAction> described, Supplier<Outcome<T>> work) {
         if (!keyUses.areRecorded()) {
             return query(call, described, work);
         }
         if (!trail.isWritable()) {
             return Outcome.refused(NodeRefusal.AUDIT_LOG_FAILED);
         }
-        Act act = described.get();
+        AuditAction act = described.get();
         Outcome<T> outcome = attempt(call, act, Kind.USE, work);
         return recordedAsDenied(call, described, outcome) || write(call, entry(call, act, outcome), Kind.USE, true)
                 ? outcome
@@ -120,14 +121,14 @@ public final class Recorder implements RequestTrace.Log {
     }
 
     /** Runs a request that is recorded only if it is denied. */
-    <T> Outcome<T> query(Call call, Supplier<Act> act, Supplier<Outcome<T>> work) {
+    <T> Outcome<T> query(Call call, Supplier<AuditAction> act, Supplier<Outcome<T>> work) {
         Outcome<T> outcome = work.get();
         var _ = recordedAsDenied(call, act, outcome);
         return outcome;
     }
 
     /** Returns false if the call was not denied. */
-    private boolean recordedAsDenied(Call call, Supplier<Act> act, Outcome<?> outcome) {
+    private boolean recordedAsDenied(Call call, Supplier<AuditAction> act, Outcome<?> outcome) {
         if (!(outcome instanceof Outcome.Refused<?> refused)) {
             return false;
         }
@@ -137,8 +138,9 @@ public final class Recorder implements RequestTrace.Log {
     }
 
     /** Records a call that the application's grants or rate limits refused. */
-    void denied(Call call, Act act, Denial denial, String result) {
-        Supplier<AuditEntry> entry = () -> entry(call, act.with(List.of(Act.detail(REASON, denial.label()))), result);
+    void denied(Call call, AuditAction act, Denial denial, String result) {
+        Supplier<AuditEntry> entry =
+                () -> entry(call, act.with(List.of(AuditAction.detail(REASON, denial.label()))), result);
         traceOf(call)
                 .ifPresentOrElse(
                         trace -> trace.add(new Event(entry.get(), Kind.DENIAL, false)),
@@ -149,7 +151,8 @@ public final class Recorder implements RequestTrace.Log {
     private void writeLimited(Caller caller, Object reason, Supplier<AuditEntry> refused) {
         denials.admit(caller.name(), reason, clock.instant()).ifPresent(suppressed -> {
             AuditEntry it = refused.get();
-            Act act = it.act().with(suppressed == 0 ? List.of() : List.of(Act.detail("suppressed", suppressed)));
+            AuditAction act =
+                    it.act().with(suppressed == 0 ? List.of() : List.of(AuditAction.detail("suppressed", suppressed)));
             var _ = RequestSummary.write(
                     trail, new AuditEntry(it.time(), it.actor(), act, it.result(), it.request(), it.steps()), false);
         });
@@ -171,7 +174,7 @@ public final class Recorder implements RequestTrace.Log {
     }
 
     /** Records unexpected exceptions too, because the operation may still have taken effect. */
-    private <T> Outcome<T> attempt(Call call, Act act, Kind kind, Supplier<Outcome<T>> work) {
+    private <T> Outcome<T> attempt(Call call, AuditAction act, Kind kind, Supplier<Outcome<T>> work) {
         try {
             return work.get();
         } catch (RuntimeException e) {
@@ -208,8 +211,8 @@ public final class Recorder implements RequestTrace.Log {
         boolean isOnlyStep = steps.size() == 1
                 && steps.getFirst().count() == 1
                 && steps.getFirst().result().equals(result);
-        Act act = main == null ? refused(trace) : main.act();
-        act = act.with(trace.call().isEmpty() ? List.of() : List.of(Act.detail("call", trace.call())));
+        AuditAction act = main == null ? refused(trace) : main.act();
+        act = act.with(trace.call().isEmpty() ? List.of() : List.of(AuditAction.detail("call", trace.call())));
         ApplicationId process =
                 main != null && main.actor() instanceof Actor.Application it ? it.id() : NameCachingHsm.NO_APPLICATION;
         return new AuditEntry(
@@ -224,12 +227,12 @@ public final class Recorder implements RequestTrace.Log {
     }
 
     /** The listener gets the same answer whether a token or a key is missing or hidden by the grants. */
-    private static Act refused(RequestTrace trace) {
-        Act.Detail hidden = Act.detail(REASON, "not-found-or-not-granted");
+    private static AuditAction refused(RequestTrace trace) {
+        AuditAction.Detail hidden = AuditAction.detail(REASON, "not-found-or-not-granted");
         if (trace.slot().isEmpty() && !trace.missingToken().isEmpty()) {
-            return Act.of(REQUEST, hidden, Act.detail("token", trace.missingToken()));
+            return AuditAction.of(REQUEST, hidden, AuditAction.detail("token", trace.missingToken()));
         }
-        return trace.lacksKey() ? Act.of(REQUEST, hidden) : Act.of(REQUEST);
+        return trace.lacksKey() ? AuditAction.of(REQUEST, hidden) : AuditAction.of(REQUEST);
     }
 
     /**
@@ -247,17 +250,18 @@ public final class Recorder implements RequestTrace.Log {
         });
     }
 
-    private static Optional<Act> initialize(Peer peer) {
+    private static Optional<AuditAction> initialize(Peer peer) {
         return switch (peer) {
             case Peer.Named(String name, String origin, long _) ->
-                Optional.of(Act.of("Initialize", Act.detail("name", name), Act.detail("from", origin)));
+                Optional.of(AuditAction.of(
+                        "Initialize", AuditAction.detail("name", name), AuditAction.detail("from", origin)));
             case Peer.Operator _ -> Optional.empty();
         };
     }
 
-    private AuditEntry entry(Call call, Act act, Outcome<?> outcome) {
-        Act explained = outcome.reason(ModeRefusal.class)
-                .map(it -> act.with(List.of(Act.detail("mode", it.wireName()))))
+    private AuditEntry entry(Call call, AuditAction act, Outcome<?> outcome) {
+        AuditAction explained = outcome.reason(ModeRefusal.class)
+                .map(it -> act.with(List.of(AuditAction.detail("mode", it.wireName()))))
                 .orElse(act);
         return entry(
                 call,
@@ -265,17 +269,17 @@ public final class Recorder implements RequestTrace.Log {
                 outcome instanceof Outcome.Refused<?> it ? it.fault().name() : AuditEntry.SUCCESS);
     }
 
-    private static Act withMarks(Call call, Act act) {
+    private static AuditAction withMarks(Call call, AuditAction act) {
         return call.names()
                 .keyState()
-                .map(it -> act.with(List.of(Act.detail("key_state", it.word()))))
+                .map(it -> act.with(List.of(AuditAction.detail("key_state", it.word()))))
                 .orElse(act)
                 .asApproved(call.indicator().isApproved());
     }
 
-    private AuditEntry entry(Call call, Act act, String result) {
+    private AuditEntry entry(Call call, AuditAction act, String result) {
         Instant now = clock.instant();
-        Act named = names.add(call, withMarks(call, act));
+        AuditAction named = names.add(call, withMarks(call, act));
         return switch (call.principal()) {
             case Principal.Application it ->
                 new AuditEntry(

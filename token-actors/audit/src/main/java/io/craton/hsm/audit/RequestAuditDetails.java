@@ -1,9 +1,9 @@
 package io.craton.hsm.audit;
 
-import static io.craton.hsm.core.audit.Act.detail;
+import static io.craton.hsm.core.audit.AuditAction.detail;
 
-import io.craton.hsm.core.audit.Act;
-import io.craton.hsm.core.audit.Act.Detail;
+import io.craton.hsm.core.audit.AuditAction;
+import io.craton.hsm.core.audit.AuditAction.Detail;
 import io.craton.hsm.core.hsm.EncapsulatedKey;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyPairHandles;
@@ -28,9 +28,9 @@ import java.util.stream.Stream;
 final class RequestAuditDetails {
     private RequestAuditDetails() {}
 
-    static Act of(HsmRequest<?> request, RequestDescription description, RecordNames names) {
+    static AuditAction of(HsmRequest<?> request, RequestDescription description, RecordNames names) {
         if (request instanceof HsmRequest.WithKey it) {
-            Act act = Act.of(
+            AuditAction act = AuditAction.of(
                     description.action(),
                     detail("mechanism", it.use().mechanism()),
                     detail("slot", it.session().slot().value()),
@@ -42,9 +42,9 @@ final class RequestAuditDetails {
         }
         SessionHandle session = description.session();
         SlotId slot = session == null ? description.slot() : session.slot();
-        Act act = slot == null
-                ? Act.of(description.action())
-                : Act.of(description.action(), detail("slot", slot.value()));
+        AuditAction act = slot == null
+                ? AuditAction.of(description.action())
+                : AuditAction.of(description.action(), detail("slot", slot.value()));
         return act.with(ofOther(request, names));
     }
 
@@ -61,7 +61,7 @@ final class RequestAuditDetails {
                 List<ObjectHandle> others = r.use().parameters().otherKeys();
                 yield others.isEmpty()
                         ? List.of(set(r.template()))
-                        : List.of(set(r.template()), detail("other_keys", new Act.Handles(others)));
+                        : List.of(set(r.template()), detail("other_keys", new AuditAction.Handles(others)));
             }
             case KeyRequest.Unwrap r ->
                 Stream.concat(
@@ -149,7 +149,7 @@ final class RequestAuditDetails {
     }
 
     private static List<Detail> objects(List<ObjectHandle> objects) {
-        return List.of(detail("objects", new Act.Handles(objects)));
+        return List.of(detail("objects", new AuditAction.Handles(objects)));
     }
 
     private static Detail object(ObjectHandle object) {

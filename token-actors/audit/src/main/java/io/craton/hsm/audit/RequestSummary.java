@@ -1,6 +1,6 @@
 package io.craton.hsm.audit;
 
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.audit.RequestTrace.Event;
@@ -111,10 +111,12 @@ final class RequestSummary {
     }
 
     private static AuditEntry moreSteps(AuditEntry entry, List<Step> steps) {
-        List<Act.Detail> token = entry.act().details().stream()
+        List<AuditAction.Detail> token = entry.act().details().stream()
                 .filter(it -> it.name().equals("slot") || it.name().equals("token"))
                 .toList();
-        Act act = Act.of(MORE_STEPS, Act.detail("of", entry.act().name())).with(token);
+        AuditAction act = AuditAction.of(
+                        MORE_STEPS, AuditAction.detail("of", entry.act().name()))
+                .with(token);
         return new AuditEntry(entry.time(), entry.actor(), act, entry.result(), entry.request(), steps);
     }
 
@@ -123,25 +125,25 @@ final class RequestSummary {
     }
 
     /** The session objects of such a request exist only while it runs. */
-    private static boolean isTemporary(Act act) {
+    private static boolean isTemporary(AuditAction act) {
         List<ObjectHandle> objects =
                 act.details().stream().flatMap(RequestSummary::objects).toList();
         return !objects.isEmpty() && objects.stream().allMatch(ObjectHandle::isSessionObject);
     }
 
-    private static Stream<ObjectHandle> objects(Act.Detail detail) {
+    private static Stream<ObjectHandle> objects(AuditAction.Detail detail) {
         return switch (detail.value()) {
             case ObjectHandle it -> Stream.of(it);
-            case Act.Handles it -> it.objects().stream();
+            case AuditAction.Handles it -> it.objects().stream();
             default -> Stream.empty();
         };
     }
 
     /** Their handles would make the equal steps of a batch differ. */
-    private static Act withoutTemporary(Act act) {
-        for (Act.Detail detail : act.details()) {
+    private static AuditAction withoutTemporary(AuditAction act) {
+        for (AuditAction.Detail detail : act.details()) {
             if (isTemporary(detail)) {
-                return new Act(
+                return new AuditAction(
                         act.name(),
                         act.details().stream().filter(it -> !isTemporary(it)).toList(),
                         act.approved());
@@ -150,7 +152,7 @@ final class RequestSummary {
         return act;
     }
 
-    private static boolean isTemporary(Act.Detail detail) {
+    private static boolean isTemporary(AuditAction.Detail detail) {
         return detail.value() instanceof ObjectHandle it && it.isSessionObject();
     }
 }

@@ -1,11 +1,11 @@
 package io.craton.hsm.audit;
 
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.audit.RetentionPolicy.WhenFull;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.formats.log.Lines;
 import io.craton.hsm.formats.log.SegmentFiles;
-import io.craton.hsm.audit.RetentionPolicy.WhenFull;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -206,10 +206,10 @@ public final class Retention {
         return trail.write(new AuditEntry(
                 clock.instant(),
                 Actor.Itself.NODE,
-                Act.of(
+                AuditAction.of(
                         file.isTree() ? "DeleteAuditAnchors" : "DeleteAuditRecords",
-                        Act.detail("first", first),
-                        Act.detail("last", file.last())),
+                        AuditAction.detail("first", first),
+                        AuditAction.detail("last", file.last())),
                 AuditEntry.SUCCESS,
                 ""));
     }

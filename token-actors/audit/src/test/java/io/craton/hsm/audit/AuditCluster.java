@@ -1,7 +1,7 @@
 package io.craton.hsm.audit;
 
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeCodec;
@@ -88,7 +88,9 @@ public final class AuditCluster implements AutoCloseable {
 
     /** Writes a record. */
     public void write(String node, String what) {
-        if (!node(node).log().write(new AuditEntry(now, Actor.Itself.NODE, Act.of(what), AuditEntry.SUCCESS, ""))) {
+        if (!node(node)
+                .log()
+                .write(new AuditEntry(now, Actor.Itself.NODE, AuditAction.of(what), AuditEntry.SUCCESS, ""))) {
             throw new IllegalStateException("not on record");
         }
     }

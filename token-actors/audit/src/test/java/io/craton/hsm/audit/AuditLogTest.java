@@ -3,8 +3,8 @@ package io.craton.hsm.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.formats.log.AuditLogException;
@@ -42,7 +42,7 @@ class AuditLogTest {
     private Path temporary;
 
     private static AuditEntry entry(String name) {
-        return new AuditEntry(Instant.EPOCH, Actor.Itself.NODE, Act.of(name), AuditEntry.SUCCESS, "");
+        return new AuditEntry(Instant.EPOCH, Actor.Itself.NODE, AuditAction.of(name), AuditEntry.SUCCESS, "");
     }
 
     private Path directory() {
@@ -318,8 +318,8 @@ class AuditLogTest {
     @Test
     void acceptsOnlyTheNodesOwnRecordsUntilAFullDiskHasSpaceAgain() throws Exception {
         AtomicLong free = new AtomicLong(DiskReserve.BYTES - 1);
-        AuditEntry ofOperator =
-                new AuditEntry(Instant.EPOCH, new Actor.Person("alice", ""), Act.of("Status"), AuditEntry.SUCCESS, "");
+        AuditEntry ofOperator = new AuditEntry(
+                Instant.EPOCH, new Actor.Person("alice", ""), AuditAction.of("Status"), AuditEntry.SUCCESS, "");
         SegmentFiles files = new SegmentFiles(directory());
         try (AuditLog log = AuditLog.start(
                 ChainHead.before(NODE), null, files::begin, new DiskReserve(free::get), AuditLog.DISK_TIMEOUT)) {

@@ -6,8 +6,8 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Denial;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.audit.Step;
@@ -300,8 +300,8 @@ class AuditedHsmTest {
         assertThat(trail.awaited).isEmpty();
         assertThat(trail.entries)
                 .hasSize(DenialLimiter.MAX_RECORDS)
-                .allSatisfy(
-                        entry -> assertThat(entry.act().details()).contains(Act.detail("reason", "slot-not-granted")));
+                .allSatisfy(entry ->
+                        assertThat(entry.act().details()).contains(AuditAction.detail("reason", "slot-not-granted")));
     }
 
     /** The changes that are answered before their record is on disk, if they concern only session objects. */
@@ -446,11 +446,11 @@ class AuditedHsmTest {
         assertThat(trail.entries)
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.act())
-                        .isEqualTo(Act.of(
+                        .isEqualTo(AuditAction.of(
                                 "GetAttributeValue",
-                                Act.detail("slot", 3),
-                                Act.detail("object", KEY),
-                                Act.detail("read", "VALUE"))));
+                                AuditAction.detail("slot", 3),
+                                AuditAction.detail("object", KEY),
+                                AuditAction.detail("read", "VALUE"))));
         assertThat(value.closed).isZero();
 
         trail.fails = true;
@@ -497,7 +497,9 @@ class AuditedHsmTest {
         audited().ask(CALL, new HsmRequest.Login(SESSION, Role.USER, new Pin()));
         assertThat(trail.entries).singleElement().satisfies(entry -> {
             assertThat(entry.result()).isEqualTo("PIN_INCORRECT");
-            assertThat(entry.act()).isEqualTo(Act.of("Login", Act.detail("slot", 3), Act.detail("role", Role.USER)));
+            assertThat(entry.act())
+                    .isEqualTo(AuditAction.of(
+                            "Login", AuditAction.detail("slot", 3), AuditAction.detail("role", Role.USER)));
             assertThat(entry.request()).isEqualTo("5");
         });
     }
@@ -510,11 +512,11 @@ class AuditedHsmTest {
         assertThat(trail.entries)
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.act())
-                        .isEqualTo(Act.of(
+                        .isEqualTo(AuditAction.of(
                                 "DestroyObject",
-                                Act.detail("slot", 3),
-                                Act.detail("object", KEY),
-                                Act.detail("retry", true))));
+                                AuditAction.detail("slot", 3),
+                                AuditAction.detail("object", KEY),
+                                AuditAction.detail("retry", true))));
     }
 
     @Test
@@ -528,7 +530,8 @@ class AuditedHsmTest {
         audited().ask(call, new HsmRequest.Sign(SESSION, signing, Slice.of(new byte[1])));
 
         assertThat(trail.entries).extracting(entry -> entry.act().approved()).containsExactly(true, false);
-        assertThat(trail.entries.getLast().act().details()).contains(Act.detail("mode", "key-not-of-approved-mode"));
+        assertThat(trail.entries.getLast().act().details())
+                .contains(AuditAction.detail("mode", "key-not-of-approved-mode"));
     }
 
     @Test
@@ -539,7 +542,7 @@ class AuditedHsmTest {
 
         audited().ask(call, new HsmRequest.BeginOperation(SESSION, 1, Operation.VERIFY, use));
 
-        assertThat(trail.entries.getFirst().act().details()).contains(Act.detail("key_state", "deactivated"));
+        assertThat(trail.entries.getFirst().act().details()).contains(AuditAction.detail("key_state", "deactivated"));
     }
 
     @Test
@@ -551,7 +554,7 @@ class AuditedHsmTest {
         audited().ask(call, new HsmRequest.GetAttributes(SESSION, KEY, List.of(AttributeType.VALUE)));
 
         assertThat(trail.awaited).singleElement().satisfies(entry -> {
-            assertThat(entry.act().details()).contains(Act.detail("read", "VALUE"));
+            assertThat(entry.act().details()).contains(AuditAction.detail("read", "VALUE"));
             assertThat(entry.toString()).doesNotContain("c0ffee");
         });
     }
@@ -572,11 +575,12 @@ class AuditedHsmTest {
                 audited().ask(callOfAnne(), new HsmRequest.Logout(SESSION))));
         assertThat(trail.entries).isEmpty();
 
-        assertThat(trail.operators().write(ANNE, Act.of("key.destroy"), AuditEntry.SUCCESS, "api-request", trace))
+        assertThat(trail.operators()
+                        .write(ANNE, AuditAction.of("key.destroy"), AuditEntry.SUCCESS, "api-request", trace))
                 .isTrue();
 
         assertThat(trail.awaited).singleElement().satisfies(entry -> {
-            assertThat(entry.act()).isEqualTo(Act.of("key.destroy", Act.detail("slot", 3)));
+            assertThat(entry.act()).isEqualTo(AuditAction.of("key.destroy", AuditAction.detail("slot", 3)));
             assertThat(entry.steps()).extracting(it -> it.act().name()).containsExactly("DestroyObject");
         });
     }
@@ -590,7 +594,7 @@ class AuditedHsmTest {
                         i -> audited.ask(callOfAnne(), new HsmRequest.DestroyObject(SESSION, ObjectHandle.ofToken(i))))
                 .toList());
 
-        trail.operators().write(ANNE, Act.of("key.destroy"), AuditEntry.SUCCESS, "api-request", trace);
+        trail.operators().write(ANNE, AuditAction.of("key.destroy"), AuditEntry.SUCCESS, "api-request", trace);
 
         assertThat(trail.entries).hasSizeGreaterThan(2).allSatisfy(entry -> {
             assertThat(entry.act().value("slot")).contains(3);

@@ -3,8 +3,8 @@ package io.craton.hsm.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -34,7 +34,8 @@ class ExportProgressTest {
     }
 
     private Octets write() {
-        assertThat(log.write(new AuditEntry(Instant.EPOCH, Actor.Itself.NODE, Act.of("Act"), AuditEntry.SUCCESS, "")))
+        assertThat(log.write(new AuditEntry(
+                        Instant.EPOCH, Actor.Itself.NODE, AuditAction.of("Act"), AuditEntry.SUCCESS, "")))
                 .isTrue();
         return log.head().hash();
     }

@@ -2,7 +2,7 @@ package io.craton.hsm.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.AuditAction;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -14,7 +14,7 @@ class OperatorTrailTest {
     private final OperatorTrail trail = new OperatorTrail(log, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
 
     private boolean refuse(String source, String reason) {
-        return trail.refusedAnonymous(source, Act.of("SignIn"), reason, "x".repeat(10_000), "");
+        return trail.refusedAnonymous(source, AuditAction.of("SignIn"), reason, "x".repeat(10_000), "");
     }
 
     @Test
@@ -44,6 +44,6 @@ class OperatorTrailTest {
 
         assertThat(log.entries).hasSize(DenialLimiter.MAX_RECORDS + 1);
         assertThat(log.entries.getLast().act())
-                .isEqualTo(Act.of("SuppressRecords", Act.detail("anonymous_refusals", 3L)));
+                .isEqualTo(AuditAction.of("SuppressRecords", AuditAction.detail("anonymous_refusals", 3L)));
     }
 }

@@ -2,11 +2,11 @@ package io.craton.hsm.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.audit.RetentionPolicy.WhenFull;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.formats.log.Segment;
 import io.craton.hsm.formats.log.SegmentFiles;
-import io.craton.hsm.audit.RetentionPolicy.WhenFull;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -94,8 +94,12 @@ class RetentionTest {
         assertThat(trail.entries)
                 .extracting(AuditEntry::act)
                 .containsExactly(
-                        Act.of("DeleteAuditRecords", Act.detail("first", 1L), Act.detail("last", 10L)),
-                        Act.of("DeleteAuditRecords", Act.detail("first", 11L), Act.detail("last", 20L)));
+                        AuditAction.of(
+                                "DeleteAuditRecords", AuditAction.detail("first", 1L), AuditAction.detail("last", 10L)),
+                        AuditAction.of(
+                                "DeleteAuditRecords",
+                                AuditAction.detail("first", 11L),
+                                AuditAction.detail("last", 20L)));
     }
 
     @Test
@@ -192,7 +196,8 @@ class RetentionTest {
         keep(1, 100);
         assertThat(tree.list()).extracting(SegmentFiles::first).containsExactly(20L);
         assertThat(trail.entries.getFirst().act())
-                .isEqualTo(Act.of("DeleteAuditAnchors", Act.detail("first", 0L), Act.detail("last", 9L)));
+                .isEqualTo(AuditAction.of(
+                        "DeleteAuditAnchors", AuditAction.detail("first", 0L), AuditAction.detail("last", 9L)));
     }
 
     @Test

@@ -2,8 +2,8 @@ package io.craton.hsm.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.audit.Checkpoint;
@@ -58,7 +58,7 @@ class SyslogCollectorTest {
     }
 
     private void write(String name) {
-        log.write(new AuditEntry(Instant.EPOCH, Actor.Itself.NODE, Act.of(name), AuditEntry.SUCCESS, ""));
+        log.write(new AuditEntry(Instant.EPOCH, Actor.Itself.NODE, AuditAction.of(name), AuditEntry.SUCCESS, ""));
     }
 
     private Forwarder send() throws IOException {

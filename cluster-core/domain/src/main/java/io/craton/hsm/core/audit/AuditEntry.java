@@ -12,7 +12,7 @@ import java.util.List;
  * @param request identifies the request and is equal in its retries; empty if no request caused the event
  * @param steps what the request has done on tokens; empty if {@code act} says it all
  */
-public record AuditEntry(Instant time, Actor actor, Act act, String result, String request, List<Step> steps) {
+public record AuditEntry(Instant time, Actor actor, AuditAction act, String result, String request, List<Step> steps) {
     public static final String SUCCESS = "Success";
 
     /** The result of a test that has run and failed, or of a request with items of which some have failed. */
@@ -26,7 +26,7 @@ public record AuditEntry(Instant time, Actor actor, Act act, String result, Stri
     }
 
     /** An event without steps. */
-    public AuditEntry(Instant time, Actor actor, Act act, String result, String request) {
+    public AuditEntry(Instant time, Actor actor, AuditAction act, String result, String request) {
         this(time, actor, act, result, request, List.of());
     }
 

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
  * @param result as in {@link AuditEntry}
  * @param count how often the request did the same with the same result, as in a batch
  */
-public record Step(Act act, String result, int count) {
+public record Step(AuditAction act, String result, int count) {
     /** The length in a record. */
     public int bytes() {
         StringBuilder text = new StringBuilder();

@@ -20,7 +20,7 @@ class AuditChainTest {
         return new AuditEntry(
                 TIME,
                 new Actor.Application(new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES])), Caller.NODE),
-                Act.of("Sign", Act.detail("mechanism", mechanism), Act.detail("slot", 3)),
+                AuditAction.of("Sign", AuditAction.detail("mechanism", mechanism), AuditAction.detail("slot", 3)),
                 AuditEntry.SUCCESS,
                 "7");
     }
@@ -40,7 +40,7 @@ class AuditChainTest {
 
     @Test
     void indicatesAnApprovedServiceOnlyAfterSuccess() {
-        Act approved = Act.of("Sign").asApproved(true).with(List.of(Act.detail("slot", 3)));
+        AuditAction approved = AuditAction.of("Sign").asApproved(true).with(List.of(AuditAction.detail("slot", 3)));
         AuditEntry done = new AuditEntry(TIME, Actor.Itself.NODE, approved, AuditEntry.SUCCESS, "");
         AuditEntry refused = new AuditEntry(TIME, Actor.Itself.NODE, approved, "KEY_HANDLE_INVALID", "");
         assertThat(text(ChainHead.before("n1").add(done).line())).contains("\"fips_approved\":true}");
@@ -50,7 +50,7 @@ class AuditChainTest {
     @Test
     void keepsTextOfOthersInsideItsQuotes() {
         AuditEntry entry = new AuditEntry(
-                TIME, new Actor.Person("a:\"}\\\n\ud800x\ud83d\ude00", "::1"), Act.of("Login"), "Refused", "");
+                TIME, new Actor.Person("a:\"}\\\n\ud800x\ud83d\ude00", "::1"), AuditAction.of("Login"), "Refused", "");
         assertThat(text(ChainHead.before("n1").add(entry).line()))
                 .contains("{\"operator\":\"a:\\\"}\\\\\\u000a\\ud800x\ud83d\ude00\",\"source\":\"::1\"}");
     }
@@ -59,7 +59,11 @@ class AuditChainTest {
     void cutsOffTextThatIsTooLong() {
         for (String each : new String[] {"a", "\n", "\udc00", "\ud83d\ude00"}) {
             AuditEntry entry = new AuditEntry(
-                    TIME, Actor.Itself.NODE, Act.of("Login", Act.detail("name", each.repeat(100_000))), "Refused", "");
+                    TIME,
+                    Actor.Itself.NODE,
+                    AuditAction.of("Login", AuditAction.detail("name", each.repeat(100_000))),
+                    "Refused",
+                    "");
             String line = text(ChainHead.before("n1").add(entry).line());
             assertThat(line)
                     .hasSizeLessThan(JsonText.MAX_VALUE_CHARS + 400)

@@ -21,8 +21,8 @@ class ChainCheckTest {
         List<byte[]> lines = new ArrayList<>();
         ChainHead head = ChainHead.before(node);
         for (int i = 0; i < 9; i++) {
-            ChainHead.Added added = head.add(
-                    new AuditEntry(Instant.EPOCH, Actor.Itself.NODE, Act.of("Act" + i), AuditEntry.SUCCESS, ""));
+            ChainHead.Added added = head.add(new AuditEntry(
+                    Instant.EPOCH, Actor.Itself.NODE, AuditAction.of("Act" + i), AuditEntry.SUCCESS, ""));
             lines.add(added.line());
             head = added.head();
         }
@@ -117,8 +117,8 @@ class ChainCheckTest {
         List<byte[]> forged = new ArrayList<>(log.subList(0, 4));
         ChainHead head = new ChainHead("n1", 4, MerkleHash.ofLeaf(log.get(3)));
         for (int i = 0; i < 5; i++) {
-            ChainHead.Added added =
-                    head.add(new AuditEntry(Instant.EPOCH, Actor.Itself.NODE, Act.of("Other"), AuditEntry.SUCCESS, ""));
+            ChainHead.Added added = head.add(
+                    new AuditEntry(Instant.EPOCH, Actor.Itself.NODE, AuditAction.of("Other"), AuditEntry.SUCCESS, ""));
             forged.add(added.line());
             head = added.head();
         }

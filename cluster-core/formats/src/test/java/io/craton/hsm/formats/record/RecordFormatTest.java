@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.id.ApplicationId;
@@ -22,7 +22,7 @@ class RecordFormatTest {
     private static final Instant TIME = Instant.parse("2026-12-18T19:20:11.123Z");
     private static final ApplicationId APPLICATION = new ApplicationId(Octets.wrap(new byte[16]));
 
-    private static AuditRecord record(Actor actor, Act act, String result, String request) {
+    private static AuditRecord record(Actor actor, AuditAction act, String result, String request) {
         byte[] line = ChainHead.before("n1")
                 .add(new AuditEntry(TIME, actor, act, result, request))
                 .line();
@@ -32,11 +32,11 @@ class RecordFormatTest {
     private static AuditRecord signature() {
         return record(
                 new Actor.Application(APPLICATION, Caller.NODE),
-                Act.of(
+                AuditAction.of(
                         "Sign",
-                        Act.detail("mechanism", "ECDSA"),
-                        Act.detail("slot", 3),
-                        Act.detail("key", new ObjectHandle(14))),
+                        AuditAction.detail("mechanism", "ECDSA"),
+                        AuditAction.detail("slot", 3),
+                        AuditAction.detail("key", new ObjectHandle(14))),
                 AuditEntry.SUCCESS,
                 "17");
     }
@@ -75,7 +75,8 @@ class RecordFormatTest {
     @Test
     void cefEscapesNames() {
         String name = "ldap:a|b=c\\d\ne|";
-        AuditRecord record = record(new Actor.Person(name, "2001:db8::1"), Act.of("a|b\\c"), "PIN_INCORRECT", "");
+        AuditRecord record =
+                record(new Actor.Person(name, "2001:db8::1"), AuditAction.of("a|b\\c"), "PIN_INCORRECT", "");
         assertThat(RecordFormat.cef.text(record))
                 .startsWith("CEF:0|Craton|Craton HSM|1|a\\|b\\\\c|a\\|b\\\\c|5|rt=")
                 .contains(" outcome=failure reason=PIN_INCORRECT suser=ldap:a|b\\=c\\\\d\\ne| c6a2=")
@@ -105,7 +106,7 @@ class RecordFormatTest {
     void ocsfHasLoginsAsAuthentication() throws Exception {
         JsonNode login = ocsf(record(
                 new Actor.Application(APPLICATION, Caller.NODE),
-                Act.of("Login", Act.detail("role", Role.SECURITY_OFFICER)),
+                AuditAction.of("Login", AuditAction.detail("role", Role.SECURITY_OFFICER)),
                 "PIN_INCORRECT",
                 "1"));
         assertThat(login.path("type_uid").asInt()).isEqualTo(300_201);
@@ -113,8 +114,8 @@ class RecordFormatTest {
         assertThat(login.path("status_code").asText()).isEqualTo("PIN_INCORRECT");
         assertThat(login.at("/user/name").asText()).isEqualTo("SECURITY_OFFICER");
 
-        JsonNode signIn =
-                ocsf(record(new Actor.Person("local:olga", "192.0.2.1"), Act.of("SignIn"), AuditEntry.SUCCESS, ""));
+        JsonNode signIn = ocsf(
+                record(new Actor.Person("local:olga", "192.0.2.1"), AuditAction.of("SignIn"), AuditEntry.SUCCESS, ""));
         assertThat(signIn.at("/user/name").asText()).isEqualTo("local:olga");
         assertThat(signIn.at("/src_endpoint/ip").asText()).isEqualTo("192.0.2.1");
     }
@@ -131,7 +132,7 @@ class RecordFormatTest {
     }
 
     private static int activity(String operation) throws Exception {
-        return ocsf(record(Actor.Itself.NODE, Act.of(operation), AuditEntry.SUCCESS, ""))
+        return ocsf(record(Actor.Itself.NODE, AuditAction.of(operation), AuditEntry.SUCCESS, ""))
                 .path("activity_id")
                 .asInt();
     }

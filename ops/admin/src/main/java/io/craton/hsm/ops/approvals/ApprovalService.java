@@ -13,7 +13,7 @@ import io.craton.hsm.auth.approval.ChangeRequests;
 import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.crypto.random.ModuleRandom;
@@ -290,12 +290,12 @@ public final class ApprovalService implements AutoCloseable {
         }
     }
 
-    private static Act expiry(String id, ChangeRequest request) {
-        return Act.of(
+    private static AuditAction expiry(String id, ChangeRequest request) {
+        return AuditAction.of(
                 "ExpireApproval",
-                Act.detail("approval", id),
-                Act.detail("operation", request.operation()),
-                Act.detail("operator", request.requester()));
+                AuditAction.detail("approval", id),
+                AuditAction.detail("operation", request.operation()),
+                AuditAction.detail("operator", request.requester()));
     }
 
     @Override

@@ -8,8 +8,8 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.IndicatorMark;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.random.RandomFailureException;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.NotCached;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Problem;
 import io.craton.hsm.ops.api.cluster.Health;
 import io.craton.hsm.ops.api.operator.PendingApproval;
@@ -152,14 +152,14 @@ final class Dispatcher {
     }
 
     /** What is known of a request without its query and its body. */
-    private static ApiCall<Nothing> unread(ApiRequest request, String id, Operator operator) {
+    private static ApiCall<Empty> unread(ApiRequest request, String id, Operator operator) {
         return new ApiCall<>(
                 id,
                 request.source(),
                 request.chain(),
                 Optional.of(operator),
                 request.pathParameters(),
-                new Nothing(),
+                new Empty(),
                 System.nanoTime());
     }
 

@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.jmx;
 
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.core.admin.Permission;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.Authentication;
-import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.OperatorInterface;
 import java.lang.reflect.InvocationHandler;
@@ -181,8 +181,9 @@ final class CallGuard implements InvocationHandler {
     }
 
     /** The audit event of a forbidden operation. */
-    private static Act act(@Nullable Object[] arguments) {
-        return Act.of("jmx", Act.detail("call", describe("", arguments).strip()));
+    private static AuditAction act(@Nullable Object[] arguments) {
+        return AuditAction.of(
+                "jmx", AuditAction.detail("call", describe("", arguments).strip()));
     }
 
     /** Whether the call only reads, and only from MBeans that are exposed. */

@@ -3,10 +3,10 @@ package io.craton.hsm.ops.jmx;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
-import io.craton.hsm.ops.api.Done;
-import io.craton.hsm.audit.OperatorTrail;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.OperatorInterface;
@@ -62,7 +62,7 @@ final class ClusterOperations {
         MBeanParameterInfo[] signature = parameters(route).stream()
                 .map(it -> new MBeanParameterInfo(it.name(), MetricBean.typeName(it.type()), it.name()))
                 .toArray(MBeanParameterInfo[]::new);
-        String result = route.response() == Done.class ? "void" : String.class.getName();
+        String result = route.response() == Empty.class ? "void" : String.class.getName();
         return new MBeanOperationInfo(name, route.operation().title(), signature, result, MBeanOperationInfo.ACTION);
     }
 

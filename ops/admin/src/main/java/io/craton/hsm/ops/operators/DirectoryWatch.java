@@ -1,13 +1,13 @@
 package io.craton.hsm.ops.operators;
 
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.UserDirectory;
 import io.craton.hsm.auth.signin.DirectorySessions;
 import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
-import io.craton.hsm.core.audit.Act;
-import io.craton.hsm.audit.OperatorTrail;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.ops.operators.OperatorSignInService.PasswordProvider;
 import java.time.Clock;
 import java.time.Duration;
@@ -40,7 +40,8 @@ record DirectoryWatch(OperatorState state, SignInProviders.Source inForce, Clock
     @Override
     public void ended(OperatorId operator, SignInRefusal why) {
         LOG.warn("ended the sessions of {}: {}, {}", operator, why.reason(), why.detail());
-        trail.byItself(Act.of("EndSessions", Act.detail("operator", operator), Act.detail("reason", why.reason())));
+        trail.byItself(AuditAction.of(
+                "EndSessions", AuditAction.detail("operator", operator), AuditAction.detail("reason", why.reason())));
     }
 
     @Override

@@ -1,15 +1,15 @@
 package io.craton.hsm.ops.operators;
 
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.auth.settings.AccessRules;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.OperatorSettingsCodec;
 import io.craton.hsm.auth.settings.ProviderDefinition;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.crypto.memory.SecretMemory;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.formats.file.CheckedFile;
-import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -162,11 +162,12 @@ public final class OperatorSettingsService {
                     "imported roles, sign-in settings and approval rules from {}; from now on, change them with"
                             + " craton-admin",
                     configurationFile);
-            trail.byItself(Act.of(
+            trail.byItself(AuditAction.of(
                     "ImportOperatorSettings",
-                    Act.detail("providers", settings.providers().size()),
-                    Act.detail("assignments", settings.roles().size()),
-                    Act.detail("approvalRules", settings.approvals().approvers().size())));
+                    AuditAction.detail("providers", settings.providers().size()),
+                    AuditAction.detail("assignments", settings.roles().size()),
+                    AuditAction.detail(
+                            "approvalRules", settings.approvals().approvers().size())));
         }
         return settings;
     }

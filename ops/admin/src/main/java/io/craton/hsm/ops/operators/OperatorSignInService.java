@@ -26,8 +26,8 @@ import io.craton.hsm.auth.state.SignInSession;
 import io.craton.hsm.auth.totp.TotpEnrolment;
 import io.craton.hsm.auth.totp.TotpSecrets;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.crypto.random.ModuleRandom;
@@ -311,12 +311,13 @@ public final class OperatorSignInService implements AutoCloseable {
                 }
                 Actor.Person person =
                         new Actor.Person(operator.id().toString(), source.text(), OperatorTrail.currentInterface());
-                Act act = Act.of(
+                AuditAction act = AuditAction.of(
                         SIGN_IN,
-                        Act.detail("roles", operator.roles().stream().sorted().toList()));
+                        AuditAction.detail(
+                                "roles", operator.roles().stream().sorted().toList()));
                 if (enrols) {
                     LOG.warn("{} enrolled a second factor from {}", operator.id(), source.text());
-                    act = act.with(List.of(Act.detail("second_factor", "enrolled")));
+                    act = act.with(List.of(AuditAction.detail("second_factor", "enrolled")));
                 }
                 if (trail.write(person, act, AuditEntry.SUCCESS, "")) {
                     yield new SignIn.Accepted(
@@ -331,7 +332,7 @@ public final class OperatorSignInService implements AutoCloseable {
             }
             case SignIn.Refused(var refusal) -> {
                 if (trail.refusedAnonymous(
-                        source.text(), Act.of(SIGN_IN), refusal.reason().name(), refusal.detail(), "")) {
+                        source.text(), AuditAction.of(SIGN_IN), refusal.reason().name(), refusal.detail(), "")) {
                     LOG.warn("refused a sign-in from {}: {}, {}", source.text(), refusal.reason(), refusal.detail());
                 }
                 yield result;

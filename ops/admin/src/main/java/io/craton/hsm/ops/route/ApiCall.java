@@ -30,7 +30,7 @@ public record ApiCall<Q>(
         Map<String, String> parameters,
         Q request,
         long deadlineNanos,
-        Clearance clearance,
+        GivenApprovals clearance,
         RequestLogin login) {
     /** A call without approvals, which cannot log in to a token. */
     public ApiCall(
@@ -49,7 +49,7 @@ public record ApiCall<Q>(
                 parameters,
                 request,
                 deadlineNanos,
-                Clearance.NONE,
+                GivenApprovals.NONE,
                 RequestLogin.ended());
     }
 
@@ -91,7 +91,7 @@ public record ApiCall<Q>(
                 parameters,
                 request,
                 deadlineNanos,
-                new Clearance(approvals, Optional.of(change)),
+                new GivenApprovals(approvals, Optional.of(change)),
                 login);
     }
 

@@ -11,9 +11,9 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.TokenSelector;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.ops.api.ApiJson;
-import io.craton.hsm.ops.api.Digested;
+import io.craton.hsm.ops.api.NotAudited;
 import io.craton.hsm.ops.api.Pin;
-import io.craton.hsm.ops.api.Unrecorded;
+import io.craton.hsm.ops.api.ShownAsDigest;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
@@ -121,10 +121,10 @@ public record RequestText(String shown, List<Pin> secrets) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (RecordComponent component : request.getClass().getRecordComponents()) {
             Object value = value(component, request);
-            if (value != null && !component.isAnnotationPresent(Unrecorded.class)) {
+            if (value != null && !component.isAnnotationPresent(NotAudited.class)) {
                 fields.put(
                         component.getName(),
-                        component.isAnnotationPresent(Digested.class) ? CHECKSUM + digest(value) : value);
+                        component.isAnnotationPresent(ShownAsDigest.class) ? CHECKSUM + digest(value) : value);
             }
         }
         return fields;

@@ -4,9 +4,9 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.HttpMethod;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.FormEncoded;
-import io.craton.hsm.ops.api.Nothing;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -50,11 +50,11 @@ public record Route<Q extends Record, R>(
     }
 
     /** A route whose response is not JSON, and so has no {@link Endpoint}. */
-    public static Route<Nothing, Text> ofText(AdminOperation operation, Access access, Supplier<Text> text) {
+    public static Route<Empty, Text> ofText(AdminOperation operation, Access access, Supplier<Text> text) {
         return new Route<>(
                 operation,
                 access,
-                Nothing.class,
+                Empty.class,
                 Text.class,
                 _ -> new RouteResult.Value<>(text.get()),
                 200,

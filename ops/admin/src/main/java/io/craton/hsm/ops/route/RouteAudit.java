@@ -2,16 +2,16 @@ package io.craton.hsm.ops.route;
 
 import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.core.admin.Permission;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.ProblemKind;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.AuditedResponse;
+import io.craton.hsm.ops.api.FailureReport;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.Problem;
-import io.craton.hsm.ops.api.ResultOnRecord;
-import io.craton.hsm.ops.api.Verdict;
 import io.craton.hsm.ops.api.operator.PendingApproval;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -86,7 +86,7 @@ public final class RouteAudit {
         if (!trail.isWritable()) {
             return notWritable("Use another node.");
         }
-        Act act = withToken(act(route, call), call);
+        AuditAction act = withToken(act(route, call), call);
         Optional<String> tooLong = tooLong(act);
         if (tooLong.isPresent()) {
             trail.refused(person, act, ProblemKind.MALFORMED_REQUEST.name(), call.requestId());
@@ -101,10 +101,10 @@ public final class RouteAudit {
             var _ = trail.write(person, act, ProblemKind.DEFECT.name(), call.requestId(), trace);
             throw e;
         }
-        Act done = withNew(act, outcome(answer)).with(approval(answer));
+        AuditAction done = withNew(act, outcome(answer)).with(approval(answer));
         boolean isRecorded = trail.write(person, done, result(answer), call.requestId(), trace);
         if (result(answer).equals(AuditEntry.UNKNOWN)) {
-            Act late = trail.completed(done, trace).with(List.of(Act.detail("late", true)));
+            AuditAction late = trail.completed(done, trace).with(List.of(AuditAction.detail("late", true)));
             unknown.check()
                     .ifPresent(check -> LATE_OUTCOMES.follow(
                             call.requestId(), check, result -> trail.write(person, late, result, call.requestId())));
@@ -117,7 +117,7 @@ public final class RouteAudit {
                 Problem.of(ProblemKind.UNAVAILABLE, "This node cannot write its audit log. " + advice));
     }
 
-    private static Optional<String> tooLong(Act act) {
+    private static Optional<String> tooLong(AuditAction act) {
         return act.details().stream()
                 .filter(detail -> NEVER_CUT.contains(detail.name()) && detail.isCut())
                 .findFirst()
@@ -137,12 +137,12 @@ public final class RouteAudit {
      */
     public boolean refusedAnonymous(Route<?, ?> route, String source, String reason, String detail, String id) {
         return new RequestTrace(through.text())
-                .during(() ->
-                        trail.refusedAnonymous(source, Act.of(route.operation().id()), reason, detail, id));
+                .during(() -> trail.refusedAnonymous(
+                        source, AuditAction.of(route.operation().id()), reason, detail, id));
     }
 
     /** Call before the change, which may rename or delete the token. */
-    private Act withToken(Act act, ApiCall<?> call) {
+    private AuditAction withToken(AuditAction act, ApiCall<?> call) {
         return Parameters.slot(call.parameters().getOrDefault("slot", ""))
                 .map(slot -> trail.onToken(act, slot))
                 .orElse(act);
@@ -158,9 +158,9 @@ public final class RouteAudit {
                 || route.access() instanceof Access.Needs(Permission permission) && AUDIT_READS.contains(permission);
     }
 
-    private static Act act(Route<?, ?> route, ApiCall<? extends Record> call) {
-        Act act = Act.of(route.operation().id()).with(details(call.parameters()));
-        return call.request() instanceof OnRecord ? act.with(details(withoutSecrets(call.request()))) : act;
+    private static AuditAction act(Route<?, ?> route, ApiCall<? extends Record> call) {
+        AuditAction act = AuditAction.of(route.operation().id()).with(details(call.parameters()));
+        return call.request() instanceof AuditedRequest ? act.with(details(withoutSecrets(call.request()))) : act;
     }
 
     private static Map<String, Object> withoutSecrets(Record request) {
@@ -169,16 +169,19 @@ public final class RouteAudit {
         return fields;
     }
 
-    private static List<Act.Detail> details(Map<String, ?> values) {
-        List<Act.Detail> details = new ArrayList<>();
+    private static List<AuditAction.Detail> details(Map<String, ?> values) {
+        List<AuditAction.Detail> details = new ArrayList<>();
         values.forEach((name, value) -> details.addAll(
-                value instanceof Record nested ? details(withoutSecrets(nested)) : List.of(Act.detail(name, value))));
+                value instanceof Record nested
+                        ? details(withoutSecrets(nested))
+                        : List.of(AuditAction.detail(name, value))));
         return details;
     }
 
     private static String result(RouteResult<?> answer) {
         return switch (answer) {
-            case RouteResult.Value<?>(Verdict verdict) when !verdict.failure().isEmpty() -> AuditEntry.FAILED;
+            case RouteResult.Value<?>(FailureReport verdict)
+            when !verdict.failure().isEmpty() -> AuditEntry.FAILED;
             case RouteResult.Value<?> _ -> AuditEntry.SUCCESS;
             case RouteResult.Refused<?>(Problem problem) -> reason(problem);
             case RouteResult.Pending<?> _ -> "APPROVAL_PENDING";
@@ -187,34 +190,38 @@ public final class RouteAudit {
     }
 
     /** A response may repeat fields of its request. */
-    private static Act withNew(Act act, List<Act.Detail> more) {
+    private static AuditAction withNew(AuditAction act, List<AuditAction.Detail> more) {
         return act.with(more.stream()
                 .filter(detail ->
                         act.details().stream().noneMatch(known -> known.name().equals(detail.name())))
                 .toList());
     }
 
-    private static List<Act.Detail> outcome(RouteResult<?> answer) {
+    private static List<AuditAction.Detail> outcome(RouteResult<?> answer) {
         if (answer instanceof RouteResult.Approved<?> approved) {
             return outcome(approved.answer());
         }
-        List<Act.Detail> details = new ArrayList<>();
-        if (answer instanceof RouteResult.Value<?>(Record value) && value instanceof ResultOnRecord) {
+        List<AuditAction.Detail> details = new ArrayList<>();
+        if (answer instanceof RouteResult.Value<?>(Record value) && value instanceof AuditedResponse) {
             details.addAll(details(RequestText.fields(value)));
         }
-        if (answer instanceof RouteResult.Value<?>(Verdict verdict)
+        if (answer instanceof RouteResult.Value<?>(FailureReport verdict)
                 && !verdict.failure().isEmpty()) {
-            details.add(Act.detail("failure", verdict.failure()));
+            details.add(AuditAction.detail("failure", verdict.failure()));
         }
         return details;
     }
 
-    private static List<Act.Detail> approval(RouteResult<?> answer) {
+    private static List<AuditAction.Detail> approval(RouteResult<?> answer) {
         return switch (answer) {
             case RouteResult.Pending<?>(PendingApproval pending) ->
-                List.of(Act.detail("approval", pending.approval()), Act.detail("change", pending.description()));
+                List.of(
+                        AuditAction.detail("approval", pending.approval()),
+                        AuditAction.detail("change", pending.description()));
             case RouteResult.Approved<?> approved ->
-                List.of(Act.detail("approval", approved.approval()), Act.detail("approvedBy", approved.by()));
+                List.of(
+                        AuditAction.detail("approval", approved.approval()),
+                        AuditAction.detail("approvedBy", approved.by()));
             case RouteResult.Value<?> _, RouteResult.Refused<?> _ -> List.of();
         };
     }

@@ -37,7 +37,7 @@ class DiagnosticsTest {
                 "-XX:OnError=curl https://example.com/token",
                 "-javaagent:agent.jar=key");
 
-        assertThat(ProcessFacts.options(options))
+        assertThat(ProcessInfo.options(options))
                 .isEqualTo("-Xmx512m\n-XX:+UseG1GC\n-XX:MaxGCPauseMillis=30\n(options omitted: 3)");
     }
 }

@@ -2,18 +2,18 @@ package io.craton.hsm.ops.approvals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.approval.ApprovalLimits;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
 import io.craton.hsm.auth.approval.InMemoryApprovalState;
 import io.craton.hsm.auth.signin.TestClock;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.ops.approvals.ApprovalService.ApprovalStatus;
 import io.craton.hsm.ops.approvals.ApprovalService.ProposedChange;
 import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
-import io.craton.hsm.audit.MemoryTrail;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -116,11 +116,11 @@ class ApprovalServiceTest {
         assertThat(trail.entries).singleElement().satisfies(entry -> {
             assertThat(entry.actor()).isEqualTo(Actor.Itself.NODE);
             assertThat(entry.act())
-                    .isEqualTo(Act.of(
+                    .isEqualTo(AuditAction.of(
                             "ExpireApproval",
-                            Act.detail("approval", stored.id()),
-                            Act.detail("operation", "token.init"),
-                            Act.detail("operator", ANNE)));
+                            AuditAction.detail("approval", stored.id()),
+                            AuditAction.detail("operation", "token.init"),
+                            AuditAction.detail("operator", ANNE)));
         });
         clock.advance(Duration.ofMillis(ApprovalLimits.KEPT_MILLIS));
         here.sweep();

@@ -15,18 +15,18 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.FailureReport;
 import io.craton.hsm.ops.api.FormEncoded;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.Problem;
-import io.craton.hsm.ops.api.Verdict;
 import io.craton.hsm.ops.api.operator.PendingApproval;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.route.Route;
@@ -111,13 +111,13 @@ class DispatcherTest {
                 .extracting(AuditEntry::result)
                 .containsExactly(AuditEntry.SUCCESS, "PIN_LOCKED", "DEFECT", "NOT_ALLOWED");
         assertThat(trail.entries).allSatisfy(entry -> {
-            assertThat(entry.act()).isEqualTo(Act.of("token.init", Act.detail("id", "7")));
+            assertThat(entry.act()).isEqualTo(AuditAction.of("token.init", AuditAction.detail("id", "7")));
             assertThat(entry.actor()).isInstanceOf(Actor.Person.class);
             assertThat(entry.request()).matches("[0-9a-f]{16}");
         });
     }
 
-    record Tested(String failure) implements Verdict {}
+    record Tested(String failure) implements FailureReport {}
 
     @Test
     void auditsAFailedTestAsAFailure() {
@@ -162,7 +162,8 @@ class DispatcherTest {
         post("{\"name\":\"4711-secret\"}");
 
         assertThat(trail.entries).extracting(AuditEntry::result).containsExactly("MALFORMED_REQUEST");
-        assertThat(trail.entries.getFirst().act()).isEqualTo(Act.of("token.init", Act.detail("id", "7")));
+        assertThat(trail.entries.getFirst().act())
+                .isEqualTo(AuditAction.of("token.init", AuditAction.detail("id", "7")));
     }
 
     @Test

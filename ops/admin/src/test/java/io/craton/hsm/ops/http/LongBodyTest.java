@@ -11,9 +11,8 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.listener.ListenerSettings;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.token.TokenBackupApi;
 import io.craton.hsm.ops.route.Route;
 import java.net.URI;
@@ -43,8 +42,8 @@ class LongBodyTest {
                                 : CallerGate.Decision.Anonymous.ANONYMOUS,
                         new MemoryTrail().operators(),
                         List.of(Route.of(
-                                new Endpoint<>(AdminOperation.TOKEN_BACKUP_UPLOAD, Nothing.class, Done.class),
-                                _ -> Done.DONE)));
+                                new Endpoint<>(AdminOperation.TOKEN_BACKUP_UPLOAD, Empty.class, Empty.class),
+                                _ -> new Empty())));
                 HttpClient client =
                         HttpClient.newBuilder().sslContext(tls.context()).build()) {
             HttpRequest.Builder request = HttpRequest.newBuilder(

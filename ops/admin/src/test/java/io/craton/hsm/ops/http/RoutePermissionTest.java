@@ -12,8 +12,8 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.FailureReport;
 import io.craton.hsm.ops.api.Pin;
-import io.craton.hsm.ops.api.Verdict;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.rest.Api;
@@ -95,7 +95,7 @@ class RoutePermissionTest {
                 .filteredOn(route -> Stream.of(route.response().getRecordComponents())
                         .anyMatch(it -> verdicts.contains(it.getName())))
                 .hasSizeGreaterThanOrEqualTo(5)
-                .allSatisfy(route -> assertThat(Verdict.class).isAssignableFrom(route.response()));
+                .allSatisfy(route -> assertThat(FailureReport.class).isAssignableFrom(route.response()));
     }
 
     @Test

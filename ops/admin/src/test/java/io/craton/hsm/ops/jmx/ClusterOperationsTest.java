@@ -11,8 +11,8 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.core.admin.Effect;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.ops.api.cluster.NodeApi;
@@ -109,7 +109,7 @@ class ClusterOperationsTest {
         bean.drain("n1", true);
         assertAudited("node.drain", AuditEntry.SUCCESS);
         assertThat(trail.entries.getLast().act().details())
-                .contains(Act.detail("node", "n1"), Act.detail("draining", true));
+                .contains(AuditAction.detail("node", "n1"), AuditAction.detail("draining", true));
         bean.transferLeadership("g1", "n1");
         assertThat(bean.addNode("n4", "host", 1, 2)).isEqualTo("n4 is being added.");
         assertThat(bean.removeNode("n2", true)).isEqualTo("n2 leaves.");

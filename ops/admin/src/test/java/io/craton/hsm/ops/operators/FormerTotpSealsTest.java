@@ -51,7 +51,7 @@ class FormerTotpSealsTest {
                             new SignInEvent.SecondFactorEnrolled(ENROLLED, secrets.seal(ENROLLED, SECRET), 17),
                             new SignInEvent.SignInStarted(PENDING, signIn),
                             new SignInEvent.EnrolmentPrepared(PENDING, secrets.seal(ENROLLING, SECRET))));
-            FormerTotpSeals seals = new FormerTotpSeals(key);
+            TotpResealer seals = new TotpResealer(key);
             assertThat(seals.again(before)).isEmpty();
 
             SealedKey next = key.seal(key(2));

@@ -18,7 +18,7 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.crypto.custody.SoftwareCustodian;
 import io.craton.hsm.crypto.seal.PinWrap;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.Problem;
 import io.craton.hsm.ops.api.operator.PendingApproval;
@@ -119,7 +119,7 @@ public final class Fixture extends FakeNode implements AutoCloseable {
     public RequestLogin logIn(String pin) {
         try (TokenCredential offered = userPin(pin)) {
             RequestLogin login = new RequestLogin(offered);
-            var _ = login.keys(this, call(Map.of(), new Nothing()), new SlotId(0));
+            var _ = login.keys(this, call(Map.of(), new Empty()), new SlotId(0));
             return login;
         }
     }

@@ -14,7 +14,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.token.TokenApi.PinPolicyRequest;
 import io.craton.hsm.ops.api.token.TokenApi.TokenChanged;
 import io.craton.hsm.ops.api.token.TokenHeaders;
@@ -128,7 +128,7 @@ class KeysByRoleTest {
     private RouteResult<?> withoutRequest(Route<?, ?> route) {
         try (RequestLogin login = new RequestLogin(TokenCredential.WithoutPin.ROLE)) {
             return ((Route<Record, ?>) route)
-                    .handle(call(Map.of("slot", "1"), (Record) new Nothing()).with(login));
+                    .handle(call(Map.of("slot", "1"), (Record) new Empty()).with(login));
         }
     }
 
@@ -161,7 +161,7 @@ class KeysByRoleTest {
     void refusesALabelThatAnApplicationHasGivenToASecondToken() {
         OperatorApplication process =
                 new OperatorApplication(fixture.hsm, anne.operator().id());
-        ApiCall<Nothing> any = call(Map.of(), new Nothing());
+        ApiCall<Empty> any = call(Map.of(), new Empty());
         Refusal.valueOf(fixture.hsm.ask(
                 process.next(any.principal(), any.deadlineNanos()),
                 new HsmRequest.InitToken(new SlotId(1), Fixture.pin(PIN).into(fixture.hsm.secrets()), "pay roll")));

@@ -3,9 +3,9 @@ package io.craton.hsm.ops.backup;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
-import io.craton.hsm.core.audit.Act;
-import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.audit.OperatorTrail;
+import io.craton.hsm.core.audit.AuditAction;
+import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.ops.backup.BackupRuns.Changed;
 import io.craton.hsm.ops.config.BackupSettings;
 import java.time.Duration;
@@ -207,8 +207,8 @@ public final class BackupScheduler implements AutoCloseable {
     private BackupRuns run(BackupRuns started) {
         try {
             Backups.Backup backup = backups.make(false);
-            trail.byItself(
-                    Act.of("WriteBackup", Act.detail("backup", backup.name().toString())));
+            trail.byItself(AuditAction.of(
+                    "WriteBackup", AuditAction.detail("backup", backup.name().toString())));
             LOG.info("scheduled backup written to {}", backup.location());
         } catch (BackupException | RuntimeException e) {
             LOG.warn("the scheduled backup failed: {}", e.getMessage());

@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.keyring;
 
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.audit.OperatorTrail;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.keyring.KeyProtection;
 import io.craton.hsm.core.keyring.ProtectionState.Report;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.crypto.seal.ProtectedKeyFile;
-import io.craton.hsm.audit.OperatorTrail;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,10 +60,10 @@ final class ProtectionFollower {
                 LOG.info(
                         "the protection of the cluster key file is now: {}",
                         wanted.method().word());
-                trail.byItself(Act.of(
+                trail.byItself(AuditAction.of(
                         "ProtectKeyFile",
-                        Act.detail("method", wanted.method().word()),
-                        Act.detail("generation", wanted.generation())));
+                        AuditAction.detail("method", wanted.method().word()),
+                        AuditAction.detail("generation", wanted.generation())));
             }
             problem = "";
         } catch (IOException | ClusterKeyException e) {

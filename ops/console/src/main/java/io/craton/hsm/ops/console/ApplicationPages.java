@@ -18,7 +18,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -81,7 +81,7 @@ final class ApplicationPages implements Area {
         routes.form(revocation.path(), (request, _) -> bulk.make(api, writer, request, Map.of()));
     }
 
-    Page list(SignedInRequest request, PageRequest parameters) {
+    Page list(SignedInRequest request, PageParameters parameters) {
         Map<String, String> filter = new HashMap<>();
         parameters.queryParam("key").ifPresent(label -> filter.put("keyLabel", label));
         String command = "craton-admin application list"
@@ -122,7 +122,7 @@ final class ApplicationPages implements Area {
                 });
     }
 
-    Page show(SignedInRequest request, PageRequest parameters) {
+    Page show(SignedInRequest request, PageParameters parameters) {
         String name = parameters.pathParam("name");
         Frame frame = writer.frame(
                 request, Section.APPLICATIONS, "Application " + name, ApplicationLinks.command("show", name));
@@ -163,7 +163,8 @@ final class ApplicationPages implements Area {
     }
 
     /** The secret is only in the response to the form, and never in the session or at an address. */
-    private FormResult createSecret(SecretKind kind, Change creation, SignedInRequest request, PageRequest parameters) {
+    private FormResult createSecret(
+            SecretKind kind, Change creation, SignedInRequest request, PageParameters parameters) {
         Reply reply = creation.ask(api, request, parameters.path());
         if (!(reply instanceof Reply.Answered(JsonNode created))) {
             return creation.result(reply, parameters.path());

@@ -11,7 +11,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -58,7 +58,7 @@ final class AuditPages implements Area {
         routes.page("/audit/export", this::export);
     }
 
-    Page audit(SignedInRequest request, PageRequest parameters) {
+    Page audit(SignedInRequest request, PageParameters parameters) {
         Map<String, String> query = query(request, parameters);
         Frame frame = writer.frame(request, Section.AUDIT, "Audit", CommandLines.of("audit search", query));
         Map<String, String> shown = new HashMap<>(parameters.query());
@@ -67,7 +67,7 @@ final class AuditPages implements Area {
                         it.getValue().isEmpty() || !FILTERS.contains(it.getKey()) && !TIMES.contains(it.getKey()));
         int size = Listing.size(parameters, Listing.PAGE_SIZE);
         parameters.queryParam("size").ifPresent(_ -> shown.put("size", Integer.toString(size)));
-        boolean follows = parameters.queryParam(PageRequest.FOLLOW).isPresent();
+        boolean follows = parameters.queryParam(PageParameters.FOLLOW).isPresent();
         parameters.queryParam("cursor").ifPresent(cursor -> query.put("cursor", cursor));
         return search(request, frame, query, size, SEARCH_TIME, found -> {
             Map<String, Object> values =
@@ -82,7 +82,7 @@ final class AuditPages implements Area {
     }
 
     /** A fragment, which the list loads afterwards. */
-    Page histogram(SignedInRequest request, PageRequest parameters) {
+    Page histogram(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.fragment(request, Section.AUDIT);
         return search(
                 request,
@@ -93,7 +93,7 @@ final class AuditPages implements Area {
                 found -> writer.page("audit-histogram.jte", frame, Map.of("found", found)));
     }
 
-    Page export(SignedInRequest request, PageRequest parameters) {
+    Page export(SignedInRequest request, PageParameters parameters) {
         Map<String, String> query = query(request, parameters);
         Frame frame = writer.frame(request, Section.AUDIT, "Audit", CommandLines.of("audit search", query));
         RecordFormat format = Arrays.stream(RecordFormat.values())
@@ -112,7 +112,7 @@ final class AuditPages implements Area {
     }
 
     /** The filters as the API and the command line name them. The API rejects a time that is malformed. */
-    private static Map<String, String> query(SignedInRequest request, PageRequest parameters) {
+    private static Map<String, String> query(SignedInRequest request, PageParameters parameters) {
         Map<String, String> query = new LinkedHashMap<>();
         FILTERS.forEach(name -> parameters.queryParam(name).ifPresent(value -> query.put(name, value)));
         TIMES.forEach(name -> parameters

@@ -8,7 +8,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -38,7 +38,7 @@ final class CertificatePages implements Area {
                 .with("name", "serial"));
     }
 
-    private Page certificates(SignedInRequest request, PageRequest parameters) {
+    private Page certificates(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.OPERATORS, "Operators", "craton-admin operator certificate list");
         boolean revoked =
                 parameters.queryParam("show").filter("revoked"::equals).isPresent();

@@ -11,7 +11,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -77,7 +77,7 @@ final class ClusterPages implements Area {
     }
 
     /** The tests of a backend are listed from the first reachable node, since all nodes run the same tests. */
-    private Page selfTests(SignedInRequest request, PageRequest parameters) {
+    private Page selfTests(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.SELF_TESTS, "Self-tests", CommandLines.SELF_TESTS);
         return writer.answered(api.get(request.caller(), AdminOperation.SELF_TEST_LIST), frame, value -> {
             JsonNode backends = firstReachable(value.path("nodes")).path("backends");

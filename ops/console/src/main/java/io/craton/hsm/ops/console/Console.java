@@ -1,20 +1,20 @@
 package io.craton.hsm.ops.console;
 
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
+import io.craton.hsm.listener.HttpsServer;
+import io.craton.hsm.listener.ListenerSettings;
 import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.CsrfGuard;
 import io.craton.hsm.ops.console.page.Documentation;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
-import io.craton.hsm.ops.console.page.Response;
+import io.craton.hsm.ops.console.page.ResponseHeaders;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.SessionGate;
-import io.craton.hsm.listener.HttpsServer;
-import io.craton.hsm.listener.ListenerSettings;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
@@ -89,58 +89,61 @@ public final class Console implements AutoCloseable {
         config.routes.addHttpHandler(
                 HandlerType.POST,
                 "/sign-out",
-                context -> change(context, _ -> Response.redirect(context, authenticator.signOut(context))));
+                context -> change(context, _ -> ResponseHeaders.redirect(context, authenticator.signOut(context))));
         config.routes.addHttpHandler(HandlerType.GET, "/events", this::events);
         routes.pages()
                 .forEach((path, page) -> config.routes.addHttpHandler(
                         HandlerType.GET,
                         path,
-                        context -> page(context, request -> page.render(request, PageRequest.of(context)))));
+                        context -> page(context, request -> page.render(request, PageParameters.of(context)))));
         routes.forms()
                 .forEach((path, form) -> config.routes.addHttpHandler(
                         HandlerType.POST,
                         path,
                         context -> change(
                                 context,
-                                request -> Response.result(
-                                        context, request.session(), form.handle(request, PageRequest.of(context))))));
+                                request -> ResponseHeaders.result(
+                                        context,
+                                        request.session(),
+                                        form.handle(request, PageParameters.of(context))))));
         config.routes.error(404, context -> page(context, writer::notFound));
         config.routes.error(405, context -> page(context, writer::notFound));
         config.routes.exception(
                 OperatorStateUnavailableException.class,
-                (e, context) -> Response.text(context, 503, "The request failed: " + e.getMessage() + "."));
+                (e, context) -> ResponseHeaders.text(context, 503, "The request failed: " + e.getMessage() + "."));
         config.routes.exception(RuntimeException.class, this::failed);
     }
 
     private void addSignIn(JavalinConfig config) {
-        String provider = Response.SIGN_IN + "/oidc/{provider}";
-        config.routes.addHttpHandler(HandlerType.GET, Response.SIGN_IN, signIn::methods);
-        config.routes.addHttpHandler(HandlerType.POST, Response.SIGN_IN + "/password", signIn::password);
-        config.routes.addHttpHandler(HandlerType.POST, Response.SIGN_IN + "/certificate", signIn::certificate);
-        config.routes.addHttpHandler(HandlerType.POST, Response.SIGN_IN + "/code", signIn::code);
-        config.routes.addHttpHandler(HandlerType.POST, Response.SIGN_IN + "/enrolment", signIn::enrolment);
+        String provider = ResponseHeaders.SIGN_IN + "/oidc/{provider}";
+        config.routes.addHttpHandler(HandlerType.GET, ResponseHeaders.SIGN_IN, signIn::methods);
+        config.routes.addHttpHandler(HandlerType.POST, ResponseHeaders.SIGN_IN + "/password", signIn::password);
+        config.routes.addHttpHandler(HandlerType.POST, ResponseHeaders.SIGN_IN + "/certificate", signIn::certificate);
+        config.routes.addHttpHandler(HandlerType.POST, ResponseHeaders.SIGN_IN + "/code", signIn::code);
+        config.routes.addHttpHandler(HandlerType.POST, ResponseHeaders.SIGN_IN + "/enrolment", signIn::enrolment);
         config.routes.addHttpHandler(HandlerType.POST, provider, signIn::provider);
         config.routes.addHttpHandler(HandlerType.GET, provider + "/return", signIn::callback);
     }
 
     private void failed(RuntimeException failure, Context context) {
         LOG.error("console request failed: {} {}", context.method(), context.path(), failure);
-        Response.text(context, 500, "Internal error. See the node's log for details.");
+        ResponseHeaders.text(context, 500, "Internal error. See the node's log for details.");
     }
 
     /** Automatic polling does not count as activity, so it does not keep the sign-in alive. */
     private void page(Context context, Function<SignedInRequest, Page> render) {
         authenticator
-                .authenticate(context, !PageRequest.isPolling(context))
+                .authenticate(context, !PageParameters.isPolling(context))
                 .ifPresentOrElse(
-                        request -> Response.html(context, render.apply(request)), () -> Response.toSignIn(context));
+                        request -> ResponseHeaders.html(context, render.apply(request)),
+                        () -> ResponseHeaders.toSignIn(context));
     }
 
     /** Checks the form's token and origin, and then lets {@code make} make the change and respond. */
     private void change(Context context, Consumer<SignedInRequest> make) throws IOException {
         Optional<SignedInRequest> request = authenticator.authenticate(context, true);
         if (request.isEmpty()) {
-            Response.toSignIn(context);
+            ResponseHeaders.toSignIn(context);
             return;
         }
         try (Form form = CsrfGuard.read(context).orElseGet(Form::new)) {
@@ -150,17 +153,17 @@ public final class Console implements AutoCloseable {
                 LOG.warn(
                         "rejected a console form from {}: wrong form token or origin",
                         request.get().operator().id());
-                Response.html(context, writer.refusedForm(request.get()));
+                ResponseHeaders.html(context, writer.refusedForm(request.get()));
             }
         }
     }
 
     private void events(Context context) throws IOException {
         if (authenticator.authenticate(context, true).isEmpty()) {
-            Response.text(context, 401, "Not signed in.");
+            ResponseHeaders.text(context, 401, "Not signed in.");
             return;
         }
-        Response.headers(context);
+        ResponseHeaders.headers(context);
         status.stream(context, () -> authenticator.authenticate(context, false), dashboard::live);
     }
 

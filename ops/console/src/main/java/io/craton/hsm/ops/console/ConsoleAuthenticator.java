@@ -8,7 +8,7 @@ import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.listener.HttpsServer;
 import io.craton.hsm.ops.console.page.ConsoleSession;
-import io.craton.hsm.ops.console.page.Response;
+import io.craton.hsm.ops.console.page.ResponseHeaders;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.console.page.Times;
 import io.craton.hsm.ops.http.CallerGate.Decision;
@@ -110,7 +110,7 @@ final class ConsoleAuthenticator implements AutoCloseable {
     String signOut(Context context) {
         endPrevious(context);
         Cookies.SESSION.clear(context);
-        return Response.SIGN_IN;
+        return ResponseHeaders.SIGN_IN;
     }
 
     private void endPrevious(Context context) {

@@ -12,7 +12,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -46,7 +46,7 @@ public final class DashboardPages implements Area {
         routes.page("/alerts", this::alerts);
     }
 
-    private Page dashboard(SignedInRequest request, PageRequest parameters) {
+    private Page dashboard(SignedInRequest request, PageParameters parameters) {
         if (!request.may(AdminOperation.CLUSTER_SHOW)) {
             return writer.page(
                     "team.jte",
@@ -109,7 +109,7 @@ public final class DashboardPages implements Area {
         };
     }
 
-    private Page alerts(SignedInRequest request, PageRequest parameters) {
+    private Page alerts(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.ALERTS, "Alerts", CommandLines.ALERTS);
         return writer.answered(
                 api.get(request.caller(), AdminOperation.ALERT_LIST),

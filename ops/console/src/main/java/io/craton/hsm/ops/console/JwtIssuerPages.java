@@ -7,7 +7,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -43,7 +43,7 @@ final class JwtIssuerPages implements Area {
                 Change.of(LIST + "/{name}/remove", AdminOperation.JWT_ISSUER_REMOVE, LIST, "JWT issuer removed."));
     }
 
-    private Page list(SignedInRequest request, PageRequest parameters) {
+    private Page list(SignedInRequest request, PageParameters parameters) {
         Frame frame =
                 writer.frame(request, Section.APPLICATIONS, "JWT issuers", "craton-admin application jwt-issuer list");
         return writer.answered(

@@ -8,7 +8,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -38,7 +38,7 @@ final class MechanismPages implements Area {
         routes.page(ALL, (request, parameters) -> page(request, parameters, ALL));
     }
 
-    private Page page(SignedInRequest request, PageRequest parameters, String path) {
+    private Page page(SignedInRequest request, PageParameters parameters, String path) {
         boolean inUse = path.equals(IN_USE);
         Frame frame = writer.frame(
                 request, Section.MECHANISMS, "Mechanisms", CommandLines.MECHANISMS + (inUse ? " --in-use" : ""));
@@ -55,7 +55,7 @@ final class MechanismPages implements Area {
         });
     }
 
-    private static boolean matches(JsonNode mechanism, PageRequest parameters) {
+    private static boolean matches(JsonNode mechanism, PageParameters parameters) {
         Optional<String> part =
                 parameters.queryParam("name").map(text -> text.strip().toUpperCase(Locale.ROOT));
         return part.map(("CKM_" + mechanism.path("name").asText())::contains).orElse(true)

@@ -18,7 +18,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -183,7 +183,7 @@ final class OperatorPages implements Area {
         return writer.frame(request, Section.OPERATORS, "Operators", command);
     }
 
-    private Page operators(SignedInRequest request, PageRequest parameters) {
+    private Page operators(SignedInRequest request, PageParameters parameters) {
         Frame frame = frame(request, CommandLines.OPERATORS);
         String part = parameters.queryParam("name").orElse("").toLowerCase(Locale.ROOT);
         return writer.answered(allOperators(request), frame, all -> {
@@ -213,7 +213,7 @@ final class OperatorPages implements Area {
         return new Reply.Answered(all);
     }
 
-    private Page roles(SignedInRequest request, PageRequest parameters) {
+    private Page roles(SignedInRequest request, PageParameters parameters) {
         Frame frame = frame(request, "craton-admin operator roles");
         return writer.answered(
                 api.get(request.caller(), AdminOperation.PROVIDER_LIST),
@@ -231,7 +231,7 @@ final class OperatorPages implements Area {
                                                         ROLES, parameters, roles.path("assignments"), Map.of(), "")))));
     }
 
-    private Page permissions(SignedInRequest request, PageRequest parameters) {
+    private Page permissions(SignedInRequest request, PageParameters parameters) {
         Frame frame = frame(request, "craton-admin operator roles --permissions");
         return writer.answered(
                 api.get(request.caller(), AdminOperation.ROLE_LIST),
@@ -239,7 +239,7 @@ final class OperatorPages implements Area {
                 roles -> writer.page("operator-permissions.jte", frame, Map.of("roles", roles)));
     }
 
-    private Page providers(SignedInRequest request, PageRequest parameters) {
+    private Page providers(SignedInRequest request, PageParameters parameters) {
         Frame frame = frame(request, "craton-admin operator provider list");
         return writer.answered(
                 api.get(request.caller(), AdminOperation.PROVIDER_LIST),
@@ -247,7 +247,7 @@ final class OperatorPages implements Area {
                 found -> writer.page("operator-providers.jte", frame, Map.of("providers", found.path("providers"))));
     }
 
-    private Page rules(SignedInRequest request, PageRequest parameters) {
+    private Page rules(SignedInRequest request, PageParameters parameters) {
         Frame frame = frame(request, "craton-admin approval rules");
         return writer.answered(
                 api.get(request.caller(), AdminOperation.SIGN_IN_POLICY_SHOW),

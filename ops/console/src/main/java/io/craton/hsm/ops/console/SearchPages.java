@@ -10,7 +10,7 @@ import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.Format;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Query;
 import io.craton.hsm.ops.console.page.Routes;
@@ -48,7 +48,7 @@ public final class SearchPages implements Area {
         routes.page("/search", this::search);
     }
 
-    Page search(SignedInRequest request, PageRequest parameters) {
+    Page search(SignedInRequest request, PageParameters parameters) {
         String text = parameters.queryParam("q").orElse("").strip();
         String command = "craton-admin key find --search=" + (text.isEmpty() ? "TEXT" : CommandLines.quoted(text));
         List<Group> groups = text.isEmpty()

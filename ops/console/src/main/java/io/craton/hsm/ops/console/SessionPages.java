@@ -11,7 +11,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -50,7 +50,7 @@ final class SessionPages implements Area {
                 "Session closed."));
     }
 
-    Page sessions(SignedInRequest request, PageRequest parameters) {
+    Page sessions(SignedInRequest request, PageParameters parameters) {
         String slot = parameters
                 .queryParam("slot")
                 .orElseGet(() -> request.operator().tokensFor(AdminOperation.SESSION_LIST).numbers().stream()
@@ -91,7 +91,7 @@ final class SessionPages implements Area {
                                         processes(found, parameters)))));
     }
 
-    private static Listing<JsonNode> processes(JsonNode found, PageRequest parameters) {
+    private static Listing<JsonNode> processes(JsonNode found, PageParameters parameters) {
         List<JsonNode> all = found.path("applications").valueStream().toList();
         return Listing.of("/sessions", parameters, all, Map.of("name", Listing.byText("name")), "name", ROWS);
     }
@@ -110,7 +110,7 @@ final class SessionPages implements Area {
         return tabs;
     }
 
-    private Page ofProcess(SignedInRequest request, PageRequest parameters, String slot, String process) {
+    private Page ofProcess(SignedInRequest request, PageParameters parameters, String slot, String process) {
         JsonNode tokens =
                 api.get(request.caller(), AdminOperation.TOKEN_LIST).answer().orElse(MissingNode.getInstance());
         String token = CommandLines.token(tokens, slot);

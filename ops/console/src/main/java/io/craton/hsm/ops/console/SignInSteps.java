@@ -16,7 +16,7 @@ import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.ops.console.page.CsrfGuard;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.Response;
+import io.craton.hsm.ops.console.page.ResponseHeaders;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.http.RateLimit;
 import io.craton.hsm.ops.http.SessionGate;
@@ -67,9 +67,9 @@ final class SignInSteps {
     /** Shows the page with all sign-in methods. */
     void methods(Context context) throws IOException {
         if (authenticator.authenticate(context, true).isPresent()) {
-            Response.redirect(context, "/");
+            ResponseHeaders.redirect(context, "/");
         } else {
-            withService(context, service -> Response.html(context, methods(context, service, Optional.empty())));
+            withService(context, service -> ResponseHeaders.html(context, methods(context, service, Optional.empty())));
         }
     }
 
@@ -115,11 +115,11 @@ final class SignInSteps {
             String provider = context.pathParam("provider");
             Optional<OidcAuthenticator.Beginning> started = begin(service, provider);
             if (started.isEmpty()) {
-                Response.html(context, methods(context, service, problem(Reason.PROVIDER_UNAVAILABLE)));
+                ResponseHeaders.html(context, methods(context, service, problem(Reason.PROVIDER_UNAVAILABLE)));
                 return;
             }
             Cookies.PROVIDER.set(context, provider + "." + started.get().browserState());
-            Response.html(
+            ResponseHeaders.html(
                     context,
                     pages.onward(
                             started.get().location(),
@@ -160,7 +160,7 @@ final class SignInSteps {
                 if (result instanceof SignIn.Refused refused
                         && refused.refusal().reason() != Reason.NOT_PENDING) {
                     boolean enrolling = form.text("enrolling").equals("true");
-                    Response.html(
+                    ResponseHeaders.html(
                             context,
                             pages.code(CsrfGuard.tokenOf(pending.text()), enrolling, Optional.of(refused.message())));
                 } else {
@@ -179,7 +179,7 @@ final class SignInSteps {
 
     private void enrol(Context context, OperatorSignInService service, SessionToken pending) {
         Optional<TotpEnrolment> enrolment = service.enrol(pending);
-        Response.html(
+        ResponseHeaders.html(
                 context,
                 enrolment
                         .map(it -> pages.enrolment(it, CsrfGuard.tokenOf(pending.text())))
@@ -198,15 +198,16 @@ final class SignInSteps {
                 }
                 if (crossSite) {
                     String message = "You are signed in as " + operator.id().name() + ".";
-                    Response.html(context, pages.onward(FIRST_PAGE, "Signed in", message));
+                    ResponseHeaders.html(context, pages.onward(FIRST_PAGE, "Signed in", message));
                 } else {
-                    Response.redirect(context, "/");
+                    ResponseHeaders.redirect(context, "/");
                 }
             }
             case SignIn.SecondFactorNeeded(SessionToken pending) -> {
                 try (pending) {
                     Cookies.PENDING.set(context, pending.text());
-                    Response.html(context, pages.code(CsrfGuard.tokenOf(pending.text()), false, Optional.empty()));
+                    ResponseHeaders.html(
+                            context, pages.code(CsrfGuard.tokenOf(pending.text()), false, Optional.empty()));
                 }
             }
             case SignIn.EnrolmentNeeded(SessionToken pending) -> {
@@ -216,7 +217,7 @@ final class SignInSteps {
                 }
             }
             case SignIn.Refused refused ->
-                Response.html(context, methods(context, service, Optional.of(refused.message())));
+                ResponseHeaders.html(context, methods(context, service, Optional.of(refused.message())));
         }
     }
 
@@ -231,19 +232,19 @@ final class SignInSteps {
     private void withService(Context context, Step step) throws IOException {
         if (!rate.allows(context.ip(), System.nanoTime())) {
             context.header("Retry-After", "1");
-            Response.text(context, 429, "Too many requests. Try again in a second.");
+            ResponseHeaders.text(context, 429, "Too many requests. Try again in a second.");
             return;
         }
         Optional<OperatorSignInService> service = node.ifServing(ServingServices::signIn);
         if (service.isEmpty()) {
-            Response.text(context, 503, "This node is starting or rejoining the cluster. Try another node.");
+            ResponseHeaders.text(context, 503, "This node is starting or rejoining the cluster. Try another node.");
             return;
         }
         try {
             step.run(service.get());
         } catch (OperatorStateUnavailableException e) {
             LOG.warn("cannot process a sign-in from {}: {}", context.ip(), e.getMessage());
-            Response.text(context, 503, "Sign-in is unavailable: " + e.getMessage() + ".");
+            ResponseHeaders.text(context, 503, "Sign-in is unavailable: " + e.getMessage() + ".");
         }
     }
 
@@ -290,6 +291,6 @@ final class SignInSteps {
 
     private void refuse(Context context, OperatorSignInService service) {
         LOG.warn("rejected a sign-in form from {}: wrong form token or origin", context.ip());
-        Response.html(context, methods(context, service, problem(Reason.NOT_PENDING)));
+        ResponseHeaders.html(context, methods(context, service, problem(Reason.NOT_PENDING)));
     }
 }

@@ -11,7 +11,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -85,7 +85,7 @@ final class TokenPages implements Area {
         return Change.of("/slots/{slot}/" + action, operation, "/slots/{slot}", done);
     }
 
-    private Page slots(SignedInRequest request, PageRequest parameters) {
+    private Page slots(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.TOKENS, "Tokens", CommandLines.TOKENS);
         return writer.answered(api.get(request.caller(), AdminOperation.TOKEN_LIST), frame, value -> {
             List<TokenRow> all = Change.read(TokenApi.LIST, value).slots().stream()

@@ -5,20 +5,20 @@ import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.listener.HttpsServer;
+import io.craton.hsm.listener.ListenerSettings;
 import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.CsrfGuard;
 import io.craton.hsm.ops.console.page.Documentation;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
-import io.craton.hsm.ops.console.page.Response;
+import io.craton.hsm.ops.console.page.ResponseHeaders;
 import io.craton.hsm.ops.http.BrowserOrigin;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.http.RouteCaller.UnauthenticatedCaller;
-import io.craton.hsm.listener.HttpsServer;
-import io.craton.hsm.listener.ListenerSettings;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
@@ -77,10 +77,10 @@ public final class UnsealPage {
     }
 
     private static void toForm(Context context) {
-        if (PageRequest.isPart(context)) {
-            Response.text(context, 503, "This node is sealed.");
+        if (PageParameters.isPart(context)) {
+            ResponseHeaders.text(context, 503, "This node is sealed.");
         } else {
-            Response.redirect(context, PATH);
+            ResponseHeaders.redirect(context, PATH);
         }
     }
 
@@ -126,7 +126,7 @@ public final class UnsealPage {
                 problem,
                 "recipients",
                 recipients(context));
-        Response.html(context, new Page(status, templates.apply("unseal.jte", values)));
+        ResponseHeaders.html(context, new Page(status, templates.apply("unseal.jte", values)));
     }
 
     /** The other nodes that can receive the secret. Empty if this node's key file is not protected. */

@@ -9,8 +9,8 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.console.key.KeyUsagePages;
@@ -19,7 +19,7 @@ import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
@@ -58,11 +58,11 @@ class AuditPagesTest {
             assertThat(log.write(new AuditEntry(
                             Instant.parse("2026-12-18T12:00:00Z").plusSeconds(i),
                             new Actor.Person("local:<olga>", "192.0.2.1"),
-                            Act.of(
+                            AuditAction.of(
                                     "Act" + i,
-                                    Act.detail("slot", 0),
-                                    Act.detail("object", Integer.toString(i)),
-                                    Act.detail("object_label", i % 10 == 0 ? LABEL : "web")),
+                                    AuditAction.detail("slot", 0),
+                                    AuditAction.detail("object", Integer.toString(i)),
+                                    AuditAction.detail("object_label", i % 10 == 0 ? LABEL : "web")),
                             i % 2 == 0 ? AuditEntry.SUCCESS : "PIN_INCORRECT",
                             "")))
                     .isTrue();
@@ -90,7 +90,7 @@ class AuditPagesTest {
     }
 
     private String page(boolean part, Map<String, String> query) {
-        return pages.audit(request(Role.AUDITOR), new PageRequest(Map.of(), query, part))
+        return pages.audit(request(Role.AUDITOR), new PageParameters(Map.of(), query, part))
                 .html();
     }
 
@@ -130,7 +130,7 @@ class AuditPagesTest {
 
     @Test
     void requiresPermissionToReadTheLog() {
-        Page refused = pages.audit(request(Role.OPERATOR), new PageRequest(Map.of(), Map.of(), false));
+        Page refused = pages.audit(request(Role.OPERATOR), new PageParameters(Map.of(), Map.of(), false));
         assertThat(refused.status()).isEqualTo(403);
         assertThat(refused.html()).doesNotContain("Act60", "href=\"/audit\"");
         assertThat(page(false, Map.of())).contains("href=\"/audit\"");
@@ -152,7 +152,8 @@ class AuditPagesTest {
 
     @Test
     void exportsTheMatchingRecordsAndSaysThatANodeIsMissing() {
-        Page file = pages.export(request(Role.AUDITOR), new PageRequest(Map.of(), Map.of("result", "refused"), false));
+        Page file =
+                pages.export(request(Role.AUDITOR), new PageParameters(Map.of(), Map.of("result", "refused"), false));
         assertThat(file.fileName()).isEqualTo("audit-incomplete.csv");
         assertThat(file.html().lines()).hasSize(31).first().asString().startsWith("time,node,");
     }
@@ -160,26 +161,31 @@ class AuditPagesTest {
     @Test
     void showsWhoUsedAKeyAndTheCommandForIt() {
         Map<String, String> query = Map.of("label", LABEL, "period", "9999d");
-        Page page = usage.usage(request(Role.AUDITOR), new PageRequest(Map.of(), query, false));
+        Page page = usage.usage(request(Role.AUDITOR), new PageParameters(Map.of(), query, false));
         assertThat(page.html())
                 .contains("key usage --since ", "Node n2 did not answer", "The period is not")
                 .doesNotContain("<b>");
-        assertThat(usage.usage(request(Role.OPERATOR), new PageRequest(Map.of(), query, false))
+        assertThat(usage.usage(request(Role.OPERATOR), new PageParameters(Map.of(), query, false))
                         .status())
                 .isEqualTo(403);
-        assertThat(usage.usage(request(Role.AUDITOR), new PageRequest(Map.of(), Map.of(), false))
+        assertThat(usage.usage(request(Role.AUDITOR), new PageParameters(Map.of(), Map.of(), false))
                         .html())
                 .contains("Enter the label of a key");
     }
 
     @Test
     void showsOnlyChangesIfAsked() {
-        Act.Detail slot = Act.detail("slot", 0);
-        write(Act.of("GenerateKeyPair", slot, Act.detail("public_key", "2"), Act.detail("private_key", "33554435")));
-        write(Act.of("DeriveKey", slot, Act.detail("key", "4"), Act.detail("object", "33554435")));
-        write(Act.of("Sign", slot, Act.detail("key", "4")));
+        AuditAction.Detail slot = AuditAction.detail("slot", 0);
+        write(AuditAction.of(
+                "GenerateKeyPair",
+                slot,
+                AuditAction.detail("public_key", "2"),
+                AuditAction.detail("private_key", "33554435")));
+        write(AuditAction.of(
+                "DeriveKey", slot, AuditAction.detail("key", "4"), AuditAction.detail("object", "33554435")));
+        write(AuditAction.of("Sign", slot, AuditAction.detail("key", "4")));
         Stream.of("application.grant", "backup.verify", "DeleteAuditRecords")
-                .map(Act::of)
+                .map(AuditAction::of)
                 .forEach(this::write);
 
         assertThat(page(false, Map.of("changes", "true")))
@@ -189,14 +195,14 @@ class AuditPagesTest {
 
     @Test
     void leavesOutDetailsThatRepeatTheColumns() {
-        write(Act.of(
+        write(AuditAction.of(
                 "Sign",
-                Act.detail("mechanism", "ECDSA"),
-                Act.detail("slot", 0),
-                Act.detail("token", "demo"),
-                Act.detail("key", "4"),
-                Act.detail("key_label", "web"),
-                Act.detail("key_id", "0a")));
+                AuditAction.detail("mechanism", "ECDSA"),
+                AuditAction.detail("slot", 0),
+                AuditAction.detail("token", "demo"),
+                AuditAction.detail("key", "4"),
+                AuditAction.detail("key_label", "web"),
+                AuditAction.detail("key_id", "0a")));
 
         assertThat(page(true, Map.of("operation", "Sign"))).contains(">mechanism: ECDSA<");
     }
@@ -212,20 +218,20 @@ class AuditPagesTest {
     @Test
     @Tag("full")
     void theHistogramSaysWhatItCovers() {
-        PageRequest all = new PageRequest(Map.of(), Map.of(), true);
+        PageParameters all = new PageParameters(Map.of(), Map.of(), true);
 
         assertThat(pages.histogram(request(Role.AUDITOR), all).html())
                 .contains("Records per 1s", "12:00:01: 1<", "60 found; the logs are incomplete")
                 .doesNotContain(">now<");
         assertThat(pages.histogram(request(Role.OPERATOR), all).status()).isEqualTo(403);
 
-        IntStream.range(0, AuditPages.MAX_COUNTED).forEach(_ -> write(Act.of("Sign")));
+        IntStream.range(0, AuditPages.MAX_COUNTED).forEach(_ -> write(AuditAction.of("Sign")));
         assertThat(pages.histogram(request(Role.AUDITOR), all).html())
                 .contains("older ones are not counted")
                 .doesNotContain("12:00:01");
     }
 
-    private void write(Act act) {
+    private void write(AuditAction act) {
         Actor.Person person = new Actor.Person("certificate:sam", "192.0.2.1");
         assertThat(log.write(
                         new AuditEntry(Instant.parse("2026-12-18T13:00:00Z"), person, act, AuditEntry.SUCCESS, "")))

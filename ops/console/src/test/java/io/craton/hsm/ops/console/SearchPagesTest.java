@@ -7,7 +7,7 @@ import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.ConsoleSession;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
@@ -52,7 +52,7 @@ class SearchPagesTest {
         return new SearchPages(keys.api, new PageWriter(keys.node(), "test", Assets.load()))
                 .search(
                         new SignedInRequest(new ConsoleSession(caller, "form"), caller),
-                        new PageRequest(Map.of(), Map.of("q", text), false))
+                        new PageParameters(Map.of(), Map.of("q", text), false))
                 .html();
     }
 }

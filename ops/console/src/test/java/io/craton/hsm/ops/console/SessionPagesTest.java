@@ -11,7 +11,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.ConsoleSession;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
@@ -44,7 +44,7 @@ class SessionPagesTest {
         String page = new SessionPages(api, new PageWriter(new FakeNode(), "test", Assets.load()))
                 .sessions(
                         new SignedInRequest(new ConsoleSession(caller, "form"), caller),
-                        new PageRequest(Map.of(), Map.of("process", "web", "size", "50"), false))
+                        new PageParameters(Map.of(), Map.of("process", "web", "size", "50"), false))
                 .html();
 
         assertThat(page).contains("100 per page", "cursor=more&amp;process=web&amp;size=50");

@@ -6,7 +6,7 @@ import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.FormResult;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -50,14 +50,14 @@ class TokenPagesTest {
         try (Form form = Form.read(("shownKeyPolicy=strict&" + fields).getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()) {
             assertThat(Objects.requireNonNull(routes.forms().get("/slots/{slot}/policy"))
-                            .handle(request.with(form), new PageRequest(Map.of("slot", "0"), Map.of(), false)))
+                            .handle(request.with(form), new PageParameters(Map.of("slot", "0"), Map.of(), false)))
                     .isInstanceOf(FormResult.Done.class);
         }
     }
 
     private static String page(Routes routes, SignedInRequest request, String path, String slot) {
         return Objects.requireNonNull(routes.pages().get(path))
-                .render(request, new PageRequest(Map.of("slot", slot), Map.of(), false))
+                .render(request, new PageParameters(Map.of("slot", slot), Map.of(), false))
                 .html();
     }
 }

@@ -6,6 +6,7 @@ import io.craton.hsm.actors.downing.DowningLeases;
 import io.craton.hsm.actors.journal.PersistedType;
 import io.craton.hsm.actors.journal.SealingSetup;
 import io.craton.hsm.actors.memory.HeapExchange;
+import io.craton.hsm.audit.AuditTreeUpdater;
 import io.craton.hsm.auth.approval.ApprovalEvent;
 import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.core.audit.AuditTreeEvent;
@@ -18,7 +19,6 @@ import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.attest.AgreedAttestation;
-import io.craton.hsm.audit.AuditTreeUpdater;
 import io.craton.hsm.ops.backup.BackupRuns;
 import io.craton.hsm.ops.backup.BackupSchedule;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
@@ -30,8 +30,8 @@ import io.craton.hsm.ops.members.PendingMembers;
 import io.craton.hsm.ops.operators.AgreedOperators;
 import io.craton.hsm.ops.operators.AgreedSettings;
 import io.craton.hsm.ops.operators.ClientCertificateService;
-import io.craton.hsm.ops.operators.FormerTotpSeals;
 import io.craton.hsm.ops.operators.OperatorCertificateService;
+import io.craton.hsm.ops.operators.TotpResealer;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.util.List;
 import java.util.stream.Stream;
@@ -75,7 +75,7 @@ final class ClusterStates {
                 new AgreedJournal<>(
                         agreed.state(AgreedOperators.KIND),
                         AgreedOperators.KIND,
-                        new FormerTotpSeals(clusterKey)::again,
+                        new TotpResealer(clusterKey)::again,
                         _ -> new SignInEvent.PendingDropped(List.of())),
                 AgreedSettings.journal(agreed, clusterKey),
                 OperatorCertificateService.journal(agreed),

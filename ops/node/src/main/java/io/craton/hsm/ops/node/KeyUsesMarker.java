@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.node;
 
 import io.craton.hsm.audit.KeyUseAuditMode;
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.formats.file.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,8 +22,8 @@ final class KeyUsesMarker {
     }
 
     /** Details for the record of this start. */
-    List<Act.Detail> details() {
-        return existed ? List.of(Act.detail("key_uses_before", KeyUseAuditMode.LEFT_OUT)) : List.of();
+    List<AuditAction.Detail> details() {
+        return existed ? List.of(AuditAction.detail("key_uses_before", KeyUseAuditMode.LEFT_OUT)) : List.of();
     }
 
     /** Call after that record is on disk, and before the node serves applications. */

@@ -13,8 +13,8 @@ import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.audit.RecordNames;
 import io.craton.hsm.audit.Recorder;
 import io.craton.hsm.audit.Retention;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
@@ -152,11 +152,11 @@ final class NodeAudit implements AutoCloseable {
 
     private void recordStart(NodeConfiguration configuration, Path directory) throws IOException, NodeStartException {
         KeyUsesMarker marker = new KeyUsesMarker(configuration.node().dataDirectory());
-        Act act = Act.of(
+        AuditAction act = AuditAction.of(
                 "StartNode",
-                Act.detail("version", ProgramVersion.number()),
-                Act.detail("configuration", FileDigest.sha256(configuration.file())),
-                Act.detail("key_uses", settings.keyUses()));
+                AuditAction.detail("version", ProgramVersion.number()),
+                AuditAction.detail("configuration", FileDigest.sha256(configuration.file())),
+                AuditAction.detail("key_uses", settings.keyUses()));
         if (!log.write(entry(act.with(marker.details()), AuditEntry.SUCCESS))) {
             throw NodeStartException.temporary(
                     "the audit log in " + directory + " cannot be written; see the node log for the cause");
@@ -164,18 +164,18 @@ final class NodeAudit implements AutoCloseable {
         marker.update(settings.keyUses());
     }
 
-    private AuditEntry entry(Act act, String result) {
+    private AuditEntry entry(AuditAction act, String result) {
         return new AuditEntry(clock.instant(), Actor.Itself.NODE, act, result, "");
     }
 
     /** Records the results of the cryptographic self-tests. */
     void tested(CryptoModule crypto) throws NodeStartException {
         for (BackendStatus backend : crypto.backends()) {
-            Act act = Act.of(
+            AuditAction act = AuditAction.of(
                     "SelfTest",
-                    Act.detail("backend", backend.name()),
-                    Act.detail("version", backend.version()),
-                    Act.detail("detail", backend.detail()));
+                    AuditAction.detail("backend", backend.name()),
+                    AuditAction.detail("version", backend.version()),
+                    AuditAction.detail("detail", backend.detail()));
             if (!log.writeSoon(entry(act, backend.usable() ? AuditEntry.SUCCESS : AuditEntry.FAILED))) {
                 throw new NodeStartException("the audit log cannot be written; see the node log for the cause");
             }
@@ -311,7 +311,7 @@ final class NodeAudit implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        var _ = log.writeSoon(entry(Act.of("StopNode"), AuditEntry.SUCCESS));
+        var _ = log.writeSoon(entry(AuditAction.of("StopNode"), AuditEntry.SUCCESS));
         log.close();
         receivers.close();
         CloseStack.close(tree);

@@ -3,7 +3,7 @@ package io.craton.hsm.ops.node;
 import io.craton.hsm.actors.system.NodeAddress;
 import io.craton.hsm.audit.AuditLog;
 import io.craton.hsm.audit.OperatorTrail;
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.crypto.memory.SecretMemoryException;
@@ -87,9 +87,9 @@ public final class SealedStart implements NodeAssembly {
                     cluster.keyFile(), file, cluster.keyProtection().shareLifetime(), peers, trail));
             node.tryDevice(devices);
             if (node.isSealed()) {
-                trail.byItself(Act.of(
+                trail.byItself(AuditAction.of(
                         "StartSealed",
-                        Act.detail("method", file.protection().method().word())));
+                        AuditAction.detail("method", file.protection().method().word())));
                 SealedListeners.start(configuration, certificates, node, peers, trail, started);
                 waiting = node;
                 LOG.warn("node {} is sealed: {}", name, sealed().orElse(""));

@@ -3,7 +3,7 @@ package io.craton.hsm.ops.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.audit.KeyUseAuditMode;
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.AuditAction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KeyUsesMarkerTest {
-    private static List<Act.Detail> start(Path data, KeyUseAuditMode keyUses) throws IOException {
+    private static List<AuditAction.Detail> start(Path data, KeyUseAuditMode keyUses) throws IOException {
         KeyUsesMarker marker = new KeyUsesMarker(data);
         marker.update(keyUses);
         return marker.details();
@@ -21,7 +21,7 @@ class KeyUsesMarkerTest {
     void aStartSaysIfThePreviousRunLeftOutKeyUses(@TempDir Path data) throws IOException {
         assertThat(start(data, KeyUseAuditMode.LEFT_OUT)).isEmpty();
         assertThat(start(data, KeyUseAuditMode.BATCHED))
-                .containsExactly(Act.detail("key_uses_before", KeyUseAuditMode.LEFT_OUT));
+                .containsExactly(AuditAction.detail("key_uses_before", KeyUseAuditMode.LEFT_OUT));
         assertThat(start(data, KeyUseAuditMode.BATCHED)).isEmpty();
     }
 }

@@ -2,16 +2,16 @@ package io.craton.hsm.formats.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.audit.AuditCluster;
+import io.craton.hsm.audit.AuditTreeUpdater;
+import io.craton.hsm.audit.TreeStatus;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.Anchor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.formats.file.Directories;
-import io.craton.hsm.audit.AuditCluster;
-import io.craton.hsm.audit.AuditTreeUpdater;
-import io.craton.hsm.audit.TreeStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -81,7 +81,7 @@ class AttacksTest {
         }
         for (int i = from - 1; i < lines.size(); i++) {
             ChainHead.Added added = head.add(
-                    new AuditEntry(Instant.EPOCH, Actor.Itself.NODE, Act.of("Forged"), AuditEntry.SUCCESS, ""));
+                    new AuditEntry(Instant.EPOCH, Actor.Itself.NODE, AuditAction.of("Forged"), AuditEntry.SUCCESS, ""));
             lines.set(i, new String(added.line(), StandardCharsets.UTF_8));
             head = added.head();
         }

@@ -5,18 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
-import io.craton.hsm.core.audit.Act;
-import io.craton.hsm.core.audit.Actor;
-import io.craton.hsm.core.audit.AuditEntry;
-import io.craton.hsm.core.audit.ChainHead;
-import io.craton.hsm.core.audit.Checkpoint;
-import io.craton.hsm.core.audit.MerkleHash;
 import io.craton.hsm.audit.AuditLog;
 import io.craton.hsm.audit.CheckpointFile;
 import io.craton.hsm.audit.CheckpointPublisher;
 import io.craton.hsm.audit.CheckpointReceiver;
 import io.craton.hsm.audit.Forwarder;
 import io.craton.hsm.audit.OtlpCollector;
+import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
+import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.audit.ChainHead;
+import io.craton.hsm.core.audit.Checkpoint;
+import io.craton.hsm.core.audit.MerkleHash;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -82,7 +82,7 @@ class HttpReceiversTest {
         assertThat(log.write(new AuditEntry(
                         Instant.ofEpochSecond(1, 5000),
                         new Actor.Person("local:olga", "192.0.2.1"),
-                        Act.of(name),
+                        AuditAction.of(name),
                         "PIN_INCORRECT",
                         "")))
                 .isTrue();

@@ -3,10 +3,10 @@ package io.craton.hsm.formats.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.craton.hsm.core.audit.Act;
-import io.craton.hsm.core.audit.Actor;
-import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.audit.AuditLog;
+import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
+import io.craton.hsm.core.audit.AuditEntry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -46,8 +46,8 @@ class LogReaderTest {
     }
 
     private static void write(AuditLog log) {
-        assertThat(log.write(
-                        new AuditEntry(Instant.EPOCH, Actor.Itself.NODE, Act.of("SignOfLife"), AuditEntry.SUCCESS, "")))
+        assertThat(log.write(new AuditEntry(
+                        Instant.EPOCH, Actor.Itself.NODE, AuditAction.of("SignOfLife"), AuditEntry.SUCCESS, "")))
                 .isTrue();
     }
 

@@ -3,8 +3,8 @@ package io.craton.hsm.formats.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.audit.AuditLog;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.formats.record.AuditRecord;
@@ -52,7 +52,7 @@ class NewestFirstTest {
             ChainHead.Added added = head.add(new AuditEntry(
                     START.plusSeconds(number),
                     Actor.Itself.NODE,
-                    Act.of(number % 10 == 0 ? "Tenth" : "Act"),
+                    AuditAction.of(number % 10 == 0 ? "Tenth" : "Act"),
                     AuditEntry.SUCCESS,
                     ""));
             lines.writeBytes(added.line());
@@ -114,7 +114,8 @@ class NewestFirstTest {
         files.compress(files.list().subList(0, files.list().size() - 1));
         try (AuditLog log = AuditLog.open(directory, "n1", Clock.systemUTC())) {
             assertThat(log.head()).isEqualTo(head);
-            assertThat(log.write(new AuditEntry(START, Actor.Itself.NODE, Act.of("After"), AuditEntry.SUCCESS, "")))
+            assertThat(log.write(
+                            new AuditEntry(START, Actor.Itself.NODE, AuditAction.of("After"), AuditEntry.SUCCESS, "")))
                     .isTrue();
             assertThat(page(search(null, null, null), Long.MAX_VALUE, 2).records())
                     .extracting(AuditRecord::operation)

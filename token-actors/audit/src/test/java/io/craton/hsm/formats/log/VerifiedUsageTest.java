@@ -1,19 +1,19 @@
 package io.craton.hsm.formats.log;
 
-import static io.craton.hsm.core.audit.Act.detail;
+import static io.craton.hsm.core.audit.AuditAction.detail;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.audit.AuditCluster;
+import io.craton.hsm.audit.NodeKeyFile;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.Anchor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.audit.NoteKey;
 import io.craton.hsm.formats.query.CopiedLogs;
 import io.craton.hsm.formats.query.KeyQuery;
 import io.craton.hsm.formats.query.UseCount;
-import io.craton.hsm.audit.AuditCluster;
-import io.craton.hsm.audit.NodeKeyFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -51,7 +51,8 @@ class VerifiedUsageTest {
     }
 
     private void sign(String node) {
-        Act act = Act.of("Sign", detail("slot", 0), detail("key", "14"), detail("key_label", "release"));
+        AuditAction act =
+                AuditAction.of("Sign", detail("slot", 0), detail("key", "14"), detail("key_label", "release"));
         AuditEntry entry =
                 new AuditEntry(cluster.now(), new Actor.Person("local:olga", ""), act, AuditEntry.SUCCESS, "");
         assertThat(cluster.node(node).log().write(entry)).isTrue();
@@ -167,7 +168,7 @@ class VerifiedUsageTest {
         Instant past = start.minus(Duration.ofDays(1));
         assertThat(cluster.node("n2")
                         .log()
-                        .write(new AuditEntry(past, Actor.Itself.NODE, Act.of("Old"), AuditEntry.SUCCESS, "")))
+                        .write(new AuditEntry(past, Actor.Itself.NODE, AuditAction.of("Old"), AuditEntry.SUCCESS, "")))
                 .isTrue();
         long backdated = cluster.node("n2").log().head().sequence();
         cluster.run(8);

@@ -1,13 +1,13 @@
 package io.craton.hsm.formats.query;
 
-import static io.craton.hsm.core.audit.Act.detail;
+import static io.craton.hsm.core.audit.AuditAction.detail;
 import static io.craton.hsm.core.audit.AuditEntry.SUCCESS;
 import static io.craton.hsm.formats.query.WrittenLogs.START;
 import static io.craton.hsm.formats.query.WrittenLogs.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.Step;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,8 +32,8 @@ class KeyUsageSearchTest {
         logs = new WrittenLogs(directory);
     }
 
-    private static Act on(String operation, String role, long handle, String label) {
-        return Act.of(
+    private static AuditAction on(String operation, String role, long handle, String label) {
+        return AuditAction.of(
                 operation,
                 detail("slot", 0),
                 detail("token", "payments"),
@@ -46,7 +46,7 @@ class KeyUsageSearchTest {
     }
 
     private void rename(long second, long handle, String from, String to, String result) {
-        Act act = on("SetAttributeValue", "object", handle, from).with(List.of(detail("new_label", to)));
+        AuditAction act = on("SetAttributeValue", "object", handle, from).with(List.of(detail("new_label", to)));
         logs.write("n3", second, WEB, act, result);
     }
 
@@ -78,11 +78,12 @@ class KeyUsageSearchTest {
 
     @Test
     void countsTheStepsOfARequestAndNotTheRequestItself() {
-        Act sign = on("Sign", "key", 14, "release");
+        AuditAction sign = on("Sign", "key", 14, "release");
         Actor anne = new Actor.Person("anne", "192.0.2.1");
         logs.write(
                 "n1", 2_000, WEB, sign, "DATA_INVALID", new Step(sign, SUCCESS, 50), new Step(sign, "DATA_INVALID", 2));
-        logs.write("n1", 2_001, anne, Act.of("key.csr", detail("slot", 0)), SUCCESS, new Step(sign, SUCCESS, 1));
+        logs.write(
+                "n1", 2_001, anne, AuditAction.of("key.csr", detail("slot", 0)), SUCCESS, new Step(sign, SUCCESS, 1));
 
         assertThat(uses("release")).containsExactlyInAnyOrder("web Sign 50/2", "anne Sign 1/0");
     }
@@ -127,10 +128,10 @@ class KeyUsageSearchTest {
 
     @Test
     void includesDestroyedKeysExportsAndRecordsWithoutNames() {
-        Act withoutLabel = Act.of("Sign", detail("slot", 0), detail("key", "14"));
+        AuditAction withoutLabel = AuditAction.of("Sign", detail("slot", 0), detail("key", "14"));
         logs.write("n1", 1_500, application("", ""), withoutLabel, SUCCESS);
         logs.write("n1", 1_600, WEB, withoutLabel, "KEY_HANDLE_INVALID");
-        logs.write("n1", 1_700, WEB, Act.of("Sign", detail("slot", 1), detail("key", "14")), SUCCESS);
+        logs.write("n1", 1_700, WEB, AuditAction.of("Sign", detail("slot", 1), detail("key", "14")), SUCCESS);
         logs.write("n1", 1_800, WEB, on("WrapKey", "object", 14, "release").with(List.of(detail("key", "2"))), SUCCESS);
         Actor olga = new Actor.Person("local:olga", "192.0.2.7");
         logs.write("n2", 2_000, olga, on("DestroyObject", "object", 14, "release"), SUCCESS);
@@ -217,10 +218,12 @@ class KeyUsageSearchTest {
 
     @Test
     void knowsFromTheStartsOfANodeWhetherItRecordedUsesInThePeriod() {
-        Act switchedOn = Act.of("StartNode", detail("key_uses", "BATCHED"), detail("key_uses_before", "LEFT_OUT"));
+        AuditAction switchedOn =
+                AuditAction.of("StartNode", detail("key_uses", "BATCHED"), detail("key_uses_before", "LEFT_OUT"));
         logs.write("n1", 500, Actor.Itself.NODE, switchedOn, SUCCESS);
         logs.write("n2", 20_000, Actor.Itself.NODE, switchedOn, SUCCESS);
-        logs.write("n3", 20_000, Actor.Itself.NODE, Act.of("StartNode", detail("key_uses", "LEFT_OUT")), SUCCESS);
+        logs.write(
+                "n3", 20_000, Actor.Itself.NODE, AuditAction.of("StartNode", detail("key_uses", "LEFT_OUT")), SUCCESS);
         logs.withoutKeyUses.add("n3");
         assertThat(gaps()).singleElement().asString().startsWith("Node n2 did not record");
     }

@@ -1,11 +1,11 @@
 package io.craton.hsm.formats.query;
 
-import static io.craton.hsm.core.audit.Act.detail;
+import static io.craton.hsm.core.audit.AuditAction.detail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.formats.log.Search;
 import io.craton.hsm.formats.record.AuditRecord;
@@ -34,7 +34,7 @@ class MergedSearchTest {
     void write(@TempDir Path directory) throws IOException {
         logs = new WrittenLogs(directory);
         for (int second = 1; second <= LAST; second++) {
-            Act act = Act.of(
+            AuditAction act = AuditAction.of(
                     "Sign",
                     detail("token", "payments"),
                     detail("key", "14"),
@@ -90,7 +90,8 @@ class MergedSearchTest {
     @Test
     void returnsEveryRecordOnceAndTheNewestFirstWhileTheLogsGrow() {
         Runnable grow = () -> logs.nodes()
-                .forEach(node -> logs.write(node, LAST + 1, Actor.Itself.NODE, Act.of("Later"), AuditEntry.SUCCESS));
+                .forEach(node ->
+                        logs.write(node, LAST + 1, Actor.Itself.NODE, AuditAction.of("Later"), AuditEntry.SUCCESS));
         assertThat(seconds(ALL, 7, grow)).isEqualTo(newestFirst().boxed().toList());
     }
 
@@ -137,7 +138,11 @@ class MergedSearchTest {
     void splitsLargeRecordsIntoAnswersThatFitIntoAMessage() {
         for (int i = 1; i <= 600; i++) {
             logs.write(
-                    "n1", LAST + i, Actor.Itself.NODE, Act.of("Long", detail("text", "\"".repeat(1_000))), "Success");
+                    "n1",
+                    LAST + i,
+                    Actor.Itself.NODE,
+                    AuditAction.of("Long", detail("text", "\"".repeat(1_000))),
+                    "Success");
         }
         assertThat(seconds(ALL, 1_000, () -> {})).hasSize(LAST + 600).doesNotHaveDuplicates();
     }

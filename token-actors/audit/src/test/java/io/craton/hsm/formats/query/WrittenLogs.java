@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.message.WireLimits;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.audit.Step;
@@ -59,7 +59,7 @@ final class WrittenLogs implements NodeLogs {
                 new ApplicationId(Octets.ofHex("ab".repeat(ApplicationId.BYTES))), Caller.application(name, source));
     }
 
-    void write(String node, long second, Actor actor, Act act, String result, Step... steps) {
+    void write(String node, long second, Actor actor, AuditAction act, String result, Step... steps) {
         Log log = log(node);
         ChainHead.Added added = log.head.add(
                 new AuditEntry(START.plusSeconds(second), actor, act, result, Long.toString(second), List.of(steps)));

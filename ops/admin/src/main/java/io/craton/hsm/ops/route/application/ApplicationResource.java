@@ -13,7 +13,7 @@ import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.PageRequest;
 import io.craton.hsm.ops.api.application.SessionApi;
 import io.craton.hsm.ops.api.application.SessionApi.ClientProcess;
@@ -29,7 +29,7 @@ import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.ServingServices;
-import io.craton.hsm.ops.route.token.TokenWords;
+import io.craton.hsm.ops.route.token.TokenWording;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,7 @@ public final class ApplicationResource {
                 Route.of(
                                 SessionApi.EVICT,
                                 call -> eviction(call).evict(access.serving().hsm()))
-                        .describedBy(call -> TokenWords.describe(
+                        .describedBy(call -> TokenWording.describe(
                                 access,
                                 call,
                                 token -> "Close all sessions of "
@@ -88,26 +88,26 @@ public final class ApplicationResource {
                 .orElse(null);
     }
 
-    private ProcessEviction eviction(ApiCall<Nothing> call) {
+    private ProcessEviction eviction(ApiCall<Empty> call) {
         SlotId slot = Parameters.slot(call);
         return new ProcessEviction(access, access.serving().admin(), slot, call);
     }
 
-    private static SessionHandle session(ApiCall<Nothing> call) {
+    private static SessionHandle session(ApiCall<Empty> call) {
         SlotId slot = Parameters.slot(call);
         return Parameters.session(call.parameter("session"))
                 .filter(handle -> handle.slot().equals(slot))
                 .orElseThrow(() -> Parameters.noSuch("session"));
     }
 
-    private Evicted close(ApiCall<Nothing> call) {
+    private Evicted close(ApiCall<Empty> call) {
         SessionHandle session = session(call);
         return eviction(call).close(access.serving().hsm(), session);
     }
 
-    private ChangeSummary describeClosing(ApiCall<Nothing> call) {
+    private ChangeSummary describeClosing(ApiCall<Empty> call) {
         SessionHandle session = session(call);
-        return TokenWords.describe(
+        return TokenWording.describe(
                 access,
                 call,
                 token -> "Close session " + Wording.quote(call.parameter("session"))

@@ -77,7 +77,7 @@ public final class CredentialResource {
 
     /** The secret that is checked here is never stored. */
     private ChangeSummary describe(SecretKind kind, ApiCall<SecretLifetime> call) {
-        return RegistryWords.ofGenerated(
+        return RegistryWording.ofGenerated(
                 kind, registry.accepting(adding(issue(kind, call), call)), call.parameter(NAME), days(call));
     }
 

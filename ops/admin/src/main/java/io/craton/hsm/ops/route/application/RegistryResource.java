@@ -228,7 +228,7 @@ public final class RegistryResource {
     }
 
     private ChangeSummary describe(ApplicationCommand command, ApiCall<?> call) {
-        return RegistryWords.of(access, accepting(command), command, call.deadlineNanos());
+        return RegistryWording.of(access, accepting(command), command, call.deadlineNanos());
     }
 
     /** The current registry, if it would accept the command. */

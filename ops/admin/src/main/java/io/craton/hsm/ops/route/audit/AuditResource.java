@@ -12,7 +12,7 @@ import io.craton.hsm.formats.log.AuditFiles;
 import io.craton.hsm.formats.log.AuditLogException;
 import io.craton.hsm.formats.query.LogQuestion;
 import io.craton.hsm.formats.query.NodeLogs;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.audit.AuditApi;
 import io.craton.hsm.ops.api.audit.AuditApi.ExportConfirmation;
 import io.craton.hsm.ops.api.audit.AuditApi.LogFiles;
@@ -119,7 +119,7 @@ public final class AuditResource {
         };
     }
 
-    private Done exported(ExportConfirmation request) {
+    private Empty exported(ExportConfirmation request) {
         if (request.record() < 1 || !request.hash().matches("[0-9a-f]{64}")) {
             throw Refusal.malformed("Specify a record number and the record's hash (64 hexadecimal digits).");
         }
@@ -127,7 +127,7 @@ public final class AuditResource {
             if (!access.local().audit().exports().confirm(request.record(), Octets.ofHex(request.hash()))) {
                 throw Refusal.conflict("This node has no record with that number and hash.");
             }
-            return Done.DONE;
+            return new Empty();
         } catch (IOException e) {
             throw unreadable(e);
         } catch (AuditLogException e) {

@@ -4,7 +4,7 @@ import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.backup.BackupApi;
 import io.craton.hsm.ops.api.backup.BackupApi.Backup;
 import io.craton.hsm.ops.api.backup.BackupApi.BackupList;
@@ -169,7 +169,7 @@ public final class BackupResource {
         return stored.named(call.parameter("backup")).orElseThrow(() -> Parameters.noSuch("backup"));
     }
 
-    private Verified verify(ApiCall<Nothing> call) {
+    private Verified verify(ApiCall<Empty> call) {
         return run(service -> {
             StoredBackups stored = service.backups().stored();
             BackupName name = named(stored, call);

@@ -15,7 +15,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.keys.FaultText;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.backup.FilePart;
 import io.craton.hsm.ops.api.token.TokenBackupApi;
@@ -34,7 +34,7 @@ import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.token.RecoveryResource;
-import io.craton.hsm.ops.route.token.TokenWords;
+import io.craton.hsm.ops.route.token.TokenWording;
 import java.nio.CharBuffer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -81,7 +81,7 @@ public final class TokenBackupResource {
         return node.serving().tokenBackups();
     }
 
-    private static String describe(TokenWords token, TokenBackupRequest request) {
+    private static String describe(TokenWording token, TokenBackupRequest request) {
         return "Export all keys of " + token.name() + ", including those that are not extractable, to a backup that "
                 + (request.passphrase() == null
                         ? request.threshold() + " of " + request.shares()
@@ -89,7 +89,7 @@ public final class TokenBackupResource {
                         : "the requester's passphrase opens");
     }
 
-    private TokenWords token(ApiCall<TokenBackupRequest> call) {
+    private TokenWording token(ApiCall<TokenBackupRequest> call) {
         if (!isAllowed) {
             throw Refusal.conflict(
                     "Token backups export keys that are not extractable, and are disabled on this node. To allow"
@@ -97,7 +97,7 @@ public final class TokenBackupResource {
         }
         checkProtection(call.request());
         var _ = service(node);
-        TokenWords token = TokenWords.of(node, call);
+        TokenWording token = TokenWording.of(node, call);
         if (!token.token().initialized()) {
             throw Refusal.conflict("Slot " + token.slot() + " has no token.");
         }
@@ -146,7 +146,7 @@ public final class TokenBackupResource {
         }
     }
 
-    private TokenBackup create(TokenWords token, ApiCall<TokenBackupRequest> call) {
+    private TokenBackup create(TokenWording token, ApiCall<TokenBackupRequest> call) {
         TokenBackups backups = service(node);
         HsmService hsm = node.serving().hsm();
         try (TokenBackups.Source source = open(backups, hsm, token.id(), call)) {
@@ -257,7 +257,7 @@ public final class TokenBackupResource {
         }
     }
 
-    private TokenBackupApi.BackupProgress progress(ApiCall<Nothing> call) {
+    private TokenBackupApi.BackupProgress progress(ApiCall<Empty> call) {
         return Parameters.slot(call.parameter("slot"))
                 .flatMap(files.running()::of)
                 .map(it -> new TokenBackupApi.BackupProgress(

@@ -8,7 +8,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.secret.Secret;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.backup.FilePart;
 import io.craton.hsm.ops.api.token.SlotView;
@@ -31,7 +31,7 @@ import io.craton.hsm.ops.route.token.SlotReader;
 import io.craton.hsm.ops.route.token.SlotResource;
 import io.craton.hsm.ops.route.token.TokenLabels;
 import io.craton.hsm.ops.route.token.TokenResource;
-import io.craton.hsm.ops.route.token.TokenWords;
+import io.craton.hsm.ops.route.token.TokenWording;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -71,7 +71,7 @@ public final class TokenRestoreResource {
                         .describedBy(call -> emptySlot(call).summary(slot -> describe(slot, call.request()))));
     }
 
-    private Done upload(ApiCall<UploadRequest> call) {
+    private Empty upload(ApiCall<UploadRequest> call) {
         long offset = new FilePart.From(call.request().offset()).checked();
         var _ = TokenBackupResource.service(node);
         try {
@@ -81,7 +81,7 @@ public final class TokenRestoreResource {
                     .forEach(text ->
                             bytes.writeBytes(Base64.getDecoder().decode(Objects.requireNonNullElse(text, "?"))));
             files.write(call.caller().id().toString(), call.parameter("digest"), offset, bytes.toByteArray());
-            return Done.DONE;
+            return new Empty();
         } catch (IllegalArgumentException e) {
             throw Refusal.malformed("The field 'data' must be a list of base64 texts.");
         } catch (BackupException e) {
@@ -93,31 +93,31 @@ public final class TokenRestoreResource {
         return Boolean.TRUE.equals(request.dryRun());
     }
 
-    private static String describe(TokenWords slot, TokenRestoreRequest request) {
+    private static String describe(TokenWording slot, TokenRestoreRequest request) {
         return (isDryRun(request) ? "Check, without restoring it, " : "Restore ")
                 + "the token backup with the SHA-256 " + quote(request.digest()) + " in slot " + slot.slot()
                 + ", with new PINs"
-                + TokenWords.clause("existing grants give access to", TokenResource.permitted(slot));
+                + TokenWording.clause("existing grants give access to", TokenResource.permitted(slot));
     }
 
-    private TokenWords emptySlot(ApiCall<TokenRestoreRequest> call) {
+    private TokenWording emptySlot(ApiCall<TokenRestoreRequest> call) {
         if ((call.request().passphrase() == null) == (call.request().shares() == null)) {
             throw Refusal.malformed("Specify either a passphrase or shares.");
         }
         var _ = TokenBackupResource.service(node);
-        TokenWords slot = TokenWords.of(node, call);
+        TokenWording slot = TokenWording.of(node, call);
         if (slot.token().initialized()) {
             throw Refusal.conflict("Slot " + slot.slot() + " is not empty.");
         }
         return slot;
     }
 
-    private TokenRestored open(TokenWords slot, ApiCall<TokenRestoreRequest> call) {
+    private TokenRestored open(TokenWording slot, ApiCall<TokenRestoreRequest> call) {
         return files.running().run(slot.id(), progress -> open(slot, call, progress));
     }
 
     private TokenRestored open(
-            TokenWords slot, ApiCall<TokenRestoreRequest> call, Consumer<RunningBackups.Progress> progress) {
+            TokenWording slot, ApiCall<TokenRestoreRequest> call, Consumer<RunningBackups.Progress> progress) {
         TokenRestoreRequest request = call.request();
         Pin given = Objects.requireNonNull(request.shares() == null ? request.passphrase() : request.shares());
         TokenBackups service = TokenBackupResource.service(node);
@@ -133,7 +133,7 @@ public final class TokenRestoreResource {
     }
 
     /** A second copy of a token in one cluster would escape the states and limits that its keys got since the backup. A dry run passes, so that you can check a backup before you delete its token. */
-    private String label(TokenWords slot, TokenManifest manifest, ApiCall<TokenRestoreRequest> call) {
+    private String label(TokenWording slot, TokenManifest manifest, ApiCall<TokenRestoreRequest> call) {
         String label = Objects.requireNonNullElse(call.request().label(), manifest.label());
         List<SlotView> all = slots.all(call.withDeadline(TokenBackupResource.deadline()));
         for (SlotView other : all) {
@@ -149,7 +149,7 @@ public final class TokenRestoreResource {
         return label;
     }
 
-    private TokenRestored restore(Opened backup, TokenWords slot, String label, ApiCall<TokenRestoreRequest> call) {
+    private TokenRestored restore(Opened backup, TokenWording slot, String label, ApiCall<TokenRestoreRequest> call) {
         TokenManifest manifest = backup.manifest();
         int minimum = Math.max(manifest.minPinLength(), minPinBytes);
         HsmService hsm = node.serving().hsm();
@@ -173,7 +173,7 @@ public final class TokenRestoreResource {
         }
     }
 
-    private static TokenRestored result(String verb, TokenWords slot, String label, TokenManifest it) {
+    private static TokenRestored result(String verb, TokenWording slot, String label, TokenManifest it) {
         return new TokenRestored(
                 slot.slot(),
                 label,
@@ -184,7 +184,7 @@ public final class TokenRestoreResource {
                 verb + " token " + quote(label) + " with " + count(it.objects(), "object") + " in slot " + slot.slot()
                         + ", as it was in " + it.cluster() + " at "
                         + it.created()
-                        + TokenWords.clause("existing grants give access to", TokenResource.permitted(slot))
+                        + TokenWording.clause("existing grants give access to", TokenResource.permitted(slot))
                         + ". Its policy is " + it.policy().words()
                         + ". Keys with usage limits are blocked until you set their counts.");
     }

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.route.cluster;
 
 import io.craton.hsm.core.time.TimeOfDay;
-import io.craton.hsm.ops.admin.ProcessFacts;
+import io.craton.hsm.ops.admin.ProcessInfo;
 import io.craton.hsm.ops.admin.RecentLog;
 import io.craton.hsm.ops.admin.ThreadDump;
 import io.craton.hsm.ops.api.cluster.NodeApi;
@@ -33,7 +33,7 @@ public final class DiagnosticsResource {
                 version,
                 TimeOfDay.CLOCK.instant(),
                 settings.describe(),
-                ProcessFacts.describe(configuration.node().dataDirectory()),
+                ProcessInfo.describe(configuration.node().dataDirectory()),
                 settings.redact(RecentLog.PROCESS.text()),
                 settings.redact(ThreadDump.take()));
     }

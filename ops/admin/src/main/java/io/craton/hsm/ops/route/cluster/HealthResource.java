@@ -4,7 +4,7 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.NodeCondition;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.cluster.Health;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
@@ -71,7 +71,7 @@ public final class HealthResource {
                 : new Health(false, "the node is not safe to stop; the status of the cluster shows why");
     }
 
-    private Route<Nothing, Health> route(AdminOperation operation, Function<NodeDescription, Health> check) {
+    private Route<Empty, Health> route(AdminOperation operation, Function<NodeDescription, Health> check) {
         return Route.of(
                 Health.endpoint(operation),
                 _ -> check.apply(access.local().status().describe()));

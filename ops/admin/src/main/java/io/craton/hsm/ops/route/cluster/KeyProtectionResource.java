@@ -23,7 +23,7 @@ import io.craton.hsm.ops.api.cluster.ClusterKeyApi.ProtectRequest;
 import io.craton.hsm.ops.api.cluster.ClusterKeyApi.Protection;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.Clearance;
+import io.craton.hsm.ops.route.GivenApprovals;
 import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
@@ -165,7 +165,7 @@ public final class KeyProtectionResource {
                         lock,
                         call.isClearedFor(REPLACEMENT, node.local().approvalRules()))
                 .map(switched -> view(service, switched))
-                .orElseThrow(() -> Refusal.conflict(Clearance.OVERTAKEN));
+                .orElseThrow(() -> Refusal.conflict(GivenApprovals.OVERTAKEN));
     }
 
     private static boolean hasLineBreak(Secret secret) {

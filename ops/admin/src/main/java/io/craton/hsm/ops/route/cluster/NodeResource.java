@@ -6,8 +6,7 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.ops.api.Done;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.api.cluster.NodeApi;
 import io.craton.hsm.ops.api.cluster.NodeApi.DrainRequest;
@@ -44,24 +43,24 @@ public final class NodeResource {
                                 + Wording.quote(call.parameter("group"))));
     }
 
-    private ClusterView.Node node(AdminService admin, ApiCall<Nothing> call) {
+    private ClusterView.Node node(AdminService admin, ApiCall<Empty> call) {
         return ClusterViews.collect(clusterName, admin, List.of(), access.sealedNodes()).nodes().stream()
                 .filter(node -> node.name().equals(call.parameter("node")))
                 .findFirst()
                 .orElseThrow(() -> Parameters.noSuch("node"));
     }
 
-    private Done drain(ApiCall<DrainRequest> call) {
+    private Empty drain(ApiCall<DrainRequest> call) {
         AdminService admin = access.serving().admin();
         return switch (admin.drain(call.parameter("node"), call.request().draining(), DEADLINE)) {
-            case DrainAnswer.Done _ -> Done.DONE;
+            case DrainAnswer.Done _ -> new Empty();
             case DrainAnswer.NoSuchNode _ -> throw Parameters.noSuch("node");
             case DrainAnswer.Refused(String words) -> throw Refusal.conflict(words + ".");
             case DrainAnswer.Failed(Fault fault) -> throw timedOut(fault);
         };
     }
 
-    private Done lead(ApiCall<LeaderRequest> call) {
+    private Empty lead(ApiCall<LeaderRequest> call) {
         AdminService admin = access.serving().admin();
         if (admin.transferLeadership(call.parameter("group"), call.request().node(), DEADLINE)
                 instanceof Outcome.Refused<Outcome.Unit> refused) {
@@ -73,7 +72,7 @@ public final class NodeResource {
                 default -> timedOut(refused.fault());
             };
         }
-        return Done.DONE;
+        return new Empty();
     }
 
     private static Refusal timedOut(Fault fault) {

@@ -10,7 +10,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.keyring.ProtectionMethod;
 import io.craton.hsm.core.keyring.ProtectionState;
 import io.craton.hsm.ops.api.ApiJson;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
 import io.craton.hsm.ops.api.cluster.ClusterKeyApi.CeremonyCheck;
 import io.craton.hsm.ops.api.cluster.ClusterKeyApi.CeremonyReport;
@@ -42,13 +42,13 @@ public final class CeremonyResource {
                 Route.of(ClusterKeyApi.CEREMONY_SIGN, this::sign));
     }
 
-    private Done check(CeremonyCheck request) {
+    private Empty check(CeremonyCheck request) {
         ProtectionMethod method = ProtectionMethod.named(request.method())
                 .orElseThrow(() -> Refusal.malformed("The method must be shares, tpm or pkcs11."));
         KeyProtectionResource.checkUsable(node, method);
         // Only a signature shows that the key exists and that its certificates are valid.
         var _ = AttestationKeyResource.service(node).signDocument("ceremony-check", new byte[0]);
-        return Done.DONE;
+        return new Empty();
     }
 
     private SignedTranscript sign(ApiCall<CeremonyReport> call) {

@@ -13,7 +13,7 @@ import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.ServingServices;
-import io.craton.hsm.ops.route.token.TokenWords;
+import io.craton.hsm.ops.route.token.TokenWording;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -41,7 +41,7 @@ record KeyCall<Q>(ApiCall<Q> api, NodeAccess node, KeyService keys) {
 
     /** The summary for approvers, given the name of the token. It holds only for the token that is in the slot now. */
     ChangeSummary summary(UnaryOperator<String> words) {
-        return TokenWords.of(node, keys.slot(), api).summary(token -> words.apply(token.name()));
+        return TokenWording.of(node, keys.slot(), api).summary(token -> words.apply(token.name()));
     }
 
     /**

@@ -21,7 +21,7 @@ import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenObject;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.key.CertificateEntry;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyDetails;
@@ -51,7 +51,7 @@ final class KeyDetailResource {
                 routes.direct(KeyApi.SHOW, this::show));
     }
 
-    private KeyDetails show(KeyCall<Nothing> call) {
+    private KeyDetails show(KeyCall<Empty> call) {
         KeyService keys = call.keys();
         Key key = call.key();
         Key.Version version = key.selectedVersion();

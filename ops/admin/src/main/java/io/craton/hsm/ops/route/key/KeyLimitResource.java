@@ -9,7 +9,7 @@ import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenObject;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
 import io.craton.hsm.ops.api.key.KeyLimitView;
@@ -38,7 +38,7 @@ final class KeyLimitResource {
                 routes.planned(KeyApi.REMOVE_LIMIT, call -> plan(call, removal(call.request()))));
     }
 
-    private static KeyLimitView show(KeyCall<Nothing> call) {
+    private static KeyLimitView show(KeyCall<Empty> call) {
         TokenObject key = call.keys().object(call.key().selected());
         LimitStatus status = call.keys().limits().status(key);
         KeyLimits limits = status.limits();

@@ -18,7 +18,7 @@ import io.craton.hsm.core.object.TagNotation;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenObject;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.ops.api.key.Deletion;
 import io.craton.hsm.ops.api.key.GenerateRequest;
@@ -260,7 +260,7 @@ final class KeyResource {
                         + (key.state() == KeyState.DISABLED ? "." : ". It can be used until then.")));
     }
 
-    private static Plan<KeyChanged> cancelDeletion(KeyCall<Nothing> call) {
+    private static Plan<KeyChanged> cancelDeletion(KeyCall<Empty> call) {
         Key key = call.key();
         String name = KeyWording.capitalized(call.keys().inWords(key));
         return Plan.of(key, "Cancel the deletion of " + KeyWording.of(key.selectedVersion()), () -> {

@@ -11,8 +11,8 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.keys.lifecycle.KeyStateChanges;
 import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.AvailabilityView;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyStateView;
@@ -91,7 +91,7 @@ final class KeyStateResource {
                                 : ""));
     }
 
-    private static KeyStateView show(KeyCall<Nothing> call) {
+    private static KeyStateView show(KeyCall<Empty> call) {
         ObjectHandle key = call.selector() instanceof KeySelector.WithHandle(ObjectHandle handle)
                 ? handle
                 : call.key().selected();

@@ -10,11 +10,11 @@ import io.craton.hsm.core.object.ObjectText;
 import io.craton.hsm.keys.exchange.BatchImport;
 import io.craton.hsm.keys.exchange.Migration;
 import io.craton.hsm.keys.token.KeyWording;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Migrations;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.token.TokenWords;
+import io.craton.hsm.ops.route.token.TokenWording;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ final class MigrationResource {
                 routes.planned(KeyApi.START_MIGRATION, this::start), routes.direct(KeyApi.MIGRATE_BATCH, this::batch));
     }
 
-    private KeyRoutes.Plan<Done> start(KeyCall<Migrations.Start> call) {
+    private KeyRoutes.Plan<Empty> start(KeyCall<Migrations.Start> call) {
         Migrations.Start request = call.request();
         byte[] digests = request.batches().base64().orElse(new byte[0]);
         if (digests.length == 0 || digests.length % DIGEST_BYTES != 0 || request.objects() < 1) {
@@ -55,7 +55,7 @@ final class MigrationResource {
                 "",
                 () -> {
                     announced.begin(name(call), new Migration(batches, request.objects()), System.nanoTime());
-                    return Done.DONE;
+                    return new Empty();
                 });
     }
 
@@ -87,7 +87,7 @@ final class MigrationResource {
     }
 
     private static AnnouncedMigrations.Name name(KeyCall<?> call) {
-        TokenWords token = TokenWords.of(call.node(), call.api());
+        TokenWording token = TokenWording.of(call.node(), call.api());
         return new AnnouncedMigrations.Name(call.api().caller().id(), token.slot(), token.serial());
     }
 }

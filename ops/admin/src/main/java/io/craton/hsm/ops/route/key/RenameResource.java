@@ -13,7 +13,7 @@ import io.craton.hsm.ops.api.key.KeyChanged;
 import io.craton.hsm.ops.api.key.RenameRequest;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.key.KeyRoutes.Plan;
-import io.craton.hsm.ops.route.token.TokenWords;
+import io.craton.hsm.ops.route.token.TokenWording;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -49,10 +49,10 @@ final class RenameResource {
         }
         if (!gaining.isEmpty()) {
             throw Refusal.conflict("The new name would give applications further rights on the key"
-                    + TokenWords.clause("affected:", List.copyOf(gaining))
+                    + TokenWording.clause("affected:", List.copyOf(gaining))
                     + ". Grant them the key under its present name first, or choose another name.");
         }
-        String loss = TokenWords.clause("access ends for", List.copyOf(losing));
+        String loss = TokenWording.clause("access ends for", List.copyOf(losing));
         if (!losing.isEmpty() && !KeyCall.isSet(call.request().force())) {
             throw Refusal.conflict("Some grants do not cover the new name" + loss
                     + ". Grant the new name first, or force the rename (--force).");

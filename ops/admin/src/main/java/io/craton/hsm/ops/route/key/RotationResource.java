@@ -12,7 +12,7 @@ import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.lifecycle.KeyRotation;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenObject;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Rotations;
@@ -20,7 +20,7 @@ import io.craton.hsm.ops.api.key.VersionList;
 import io.craton.hsm.ops.route.Periods;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.key.KeyRoutes.Plan;
-import io.craton.hsm.ops.route.token.TokenWords;
+import io.craton.hsm.ops.route.token.TokenWording;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ final class RotationResource {
                 routes.planned(KeyApi.UNSCHEDULE_ROTATION, call -> unschedule(routes.asUser(call))));
     }
 
-    private static VersionList versions(KeyCall<Nothing> call) {
+    private static VersionList versions(KeyCall<Empty> call) {
         Key key = call.key();
         return new VersionList(
                 key.versions().stream().map(it -> entry(call.keys(), it)).toList(),
@@ -154,7 +154,7 @@ final class RotationResource {
         Key.Version newer = key.current();
         Key.Version previous = KeyRotation.predecessor(key);
         List<String> losing = losing(call, newer, previous);
-        String loss = TokenWords.clause("access ends for", losing);
+        String loss = TokenWording.clause("access ends for", losing);
         if (!losing.isEmpty() && !KeyCall.isSet(call.request().force())) {
             throw Refusal.conflict("Some grants do not cover version " + previous.number() + loss
                     + ". Change the grants, or force the change (--force).");
@@ -206,7 +206,7 @@ final class RotationResource {
         });
     }
 
-    private static Plan<Rotations.Result> unschedule(KeyCall<Nothing> call) {
+    private static Plan<Rotations.Result> unschedule(KeyCall<Empty> call) {
         Key key = call.key();
         String done = KeyWording.capitalized(call.keys().inWords(key)) + " has no rotation schedule now.";
         return Plan.of(
@@ -242,7 +242,7 @@ final class RotationResource {
 
     private static String notGranted(List<String> applications) {
         return "A new version has a new ID, which some grants do not cover"
-                + TokenWords.clause("affected:", applications) + ".";
+                + TokenWording.clause("affected:", applications) + ".";
     }
 
     private static Rotations.Result rotated(KeyCall<?> call, Key before, List<String> losing, Supplier<Key> change) {

@@ -10,7 +10,7 @@ import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.keys.transfer.IncomingTransfer;
 import io.craton.hsm.keys.transfer.OutgoingTransfer;
 import io.craton.hsm.keys.transfer.TransportKeys;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Transfers;
 import io.craton.hsm.ops.route.RequestLogin;
@@ -45,7 +45,7 @@ final class TransferResource {
                 key.publicKeyPem().orElse(""));
     }
 
-    private static Transfers.TransportKeyList list(KeyCall<Nothing> call) {
+    private static Transfers.TransportKeyList list(KeyCall<Empty> call) {
         TransportKeys keys = new TransportKeys(call.keys());
         return new Transfers.TransportKeyList(
                 call.keys().tokenLabel(),

@@ -12,8 +12,8 @@ import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.operator.ApprovalApi;
 import io.craton.hsm.ops.api.operator.ApprovalApi.Approvals;
 import io.craton.hsm.ops.api.operator.ApprovalEntry;
@@ -58,7 +58,7 @@ public final class ApprovalResource {
                 vote(ApprovalApi.DENY, ApprovalService::deny));
     }
 
-    private Route<Nothing, ApprovalEntry> vote(Endpoint<Nothing, ApprovalEntry> endpoint, Vote vote) {
+    private Route<Empty, ApprovalEntry> vote(Endpoint<Empty, ApprovalEntry> endpoint, Vote vote) {
         return Route.of(
                         endpoint,
                         call -> Refusals.ofApprovals(node, approvals -> {
@@ -80,7 +80,7 @@ public final class ApprovalResource {
         return SeparationOfDuties.concerns(duties, stored.request(), approver);
     }
 
-    private Approvals list(ApiCall<Nothing> call) {
+    private Approvals list(ApiCall<Empty> call) {
         Operator caller = call.caller();
         return Refusals.ofApprovals(node, approvals -> {
             List<StoredRequest> visible = approvals.list().stream()
@@ -104,7 +104,7 @@ public final class ApprovalResource {
     }
 
     /** A request that the caller may not see is reported as not found. */
-    private static StoredRequest visible(ApprovalService approvals, ApiCall<Nothing> call) {
+    private static StoredRequest visible(ApprovalService approvals, ApiCall<Empty> call) {
         return approvals
                 .find(call.parameter("approval"))
                 .filter(stored -> hasPermission(call.caller(), stored) || isRequester(call.caller(), stored))
@@ -126,8 +126,7 @@ public final class ApprovalResource {
                 && operator.may(AdminOperation.APPROVAL_APPROVE, ApprovalGate.tokensOf(stored));
     }
 
-    private static ApprovalEntry cast(
-            ApprovalService approvals, StoredRequest stored, ApiCall<Nothing> call, Vote vote) {
+    private static ApprovalEntry cast(ApprovalService approvals, StoredRequest stored, ApiCall<Empty> call, Vote vote) {
         if (!mayVote(call.caller(), stored)) {
             throw new Refusal(
                     ProblemKind.NOT_ALLOWED,

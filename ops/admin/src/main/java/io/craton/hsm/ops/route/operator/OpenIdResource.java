@@ -5,7 +5,7 @@ import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.operator.SignInApi;
 import io.craton.hsm.ops.api.operator.SignInApi.BackChannelLogout;
@@ -77,14 +77,14 @@ public final class OpenIdResource {
     }
 
     /** Section 2.8 requires status 400 for a rejected token. */
-    private Done logout(ApiCall<BackChannelLogout> call) {
+    private Empty logout(ApiCall<BackChannelLogout> call) {
         return Refusals.ofSignIn(node, signIn -> {
             Optional<SignInRefusal> refusal = signIn.endAtProvider(
                     call.parameter("provider"), call.request().logout_token());
             if (refusal.isPresent()) {
                 throw Refusal.malformed("The logout token was not accepted.");
             }
-            return Done.DONE;
+            return new Empty();
         });
     }
 }

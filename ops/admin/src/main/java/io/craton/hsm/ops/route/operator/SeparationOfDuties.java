@@ -13,7 +13,7 @@ import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
-import io.craton.hsm.ops.route.Clearance;
+import io.craton.hsm.ops.route.GivenApprovals;
 import io.craton.hsm.ops.route.Impact;
 import java.util.Optional;
 
@@ -26,7 +26,7 @@ final class SeparationOfDuties {
     /** Refuses a call that lacks the roles or approvals for what it does in the state that it is about to change. */
     static void requireCleared(ApiCall<?> call, Impact impact, OperatorSettings now, ChangeSummary change) {
         if (!call.isClearedFor(impact, now.approvals())) {
-            throw Refusal.conflict(Clearance.OVERTAKEN);
+            throw Refusal.conflict(GivenApprovals.OVERTAKEN);
         }
         call.clearance().requireAsApproved(() -> change);
     }

@@ -15,8 +15,8 @@ import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.operator.ActionResult;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.route.ApiCall;
@@ -74,7 +74,7 @@ final class SettingsRoutes {
         this.node = node;
     }
 
-    <R extends Record> Route<Nothing, R> read(Endpoint<Nothing, R> endpoint, Function<OperatorSettings, R> view) {
+    <R extends Record> Route<Empty, R> read(Endpoint<Empty, R> endpoint, Function<OperatorSettings, R> view) {
         return Route.of(
                 endpoint, _ -> with(service -> view.apply(service.current().settings())));
     }

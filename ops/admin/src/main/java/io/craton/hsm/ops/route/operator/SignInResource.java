@@ -4,8 +4,7 @@ import io.craton.hsm.auth.Credentials.ClientCertificate;
 import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.signin.SourceAddress;
-import io.craton.hsm.ops.api.Done;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.operator.SignInApi;
 import io.craton.hsm.ops.api.operator.SignInApi.CodeRequest;
@@ -86,11 +85,11 @@ public final class SignInResource {
         });
     }
 
-    private Done signOut(ApiCall<SignOutRequest> call) {
+    private Empty signOut(ApiCall<SignOutRequest> call) {
         return Refusals.ofSignIn(node, signIn -> {
             try (Pin token = call.request().token()) {
                 token(token).ifPresent(signIn::signOut);
-                return Done.DONE;
+                return new Empty();
             }
         });
     }
@@ -99,7 +98,7 @@ public final class SignInResource {
         return SessionToken.parse(text.text());
     }
 
-    private SignInView signInByCertificate(ApiCall<Nothing> call) {
+    private SignInView signInByCertificate(ApiCall<Empty> call) {
         return Refusals.ofSignIn(node, signIn -> {
             if (call.chain().isEmpty()) {
                 throw SignInViews.refused();

@@ -9,7 +9,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.keys.FaultText;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.api.token.TokenApi.BlankRequest;
@@ -34,22 +34,22 @@ public final class RecoveryResource {
     public List<Route<?, ?>> routes() {
         return List.of(
                 Route.of(TokenApi.UNLOCK_PIN, this::unlock)
-                        .describedBy(call -> TokenWords.describe(
+                        .describedBy(call -> TokenWording.describe(
                                 access,
                                 call,
                                 token -> "Unlock the " + (call.request().pin().equals("user") ? "user" : "SO")
                                         + " PIN of " + token.name())),
                 Route.of(TokenApi.DESTROY, this::blank)
-                        .describedBy(call -> TokenWords.describe(
+                        .describedBy(call -> TokenWording.describe(
                                 access,
                                 call,
                                 token -> "Delete " + token.name() + ": " + token.loss()
-                                        + TokenWords.clause(
+                                        + TokenWording.clause(
                                                 "removes the grants of",
                                                 token.token().grants().named()))));
     }
 
-    private Done unlock(ApiCall<UnlockRequest> call) {
+    private Empty unlock(ApiCall<UnlockRequest> call) {
         SlotId slot = Parameters.slot(call);
         Role role = switch (call.request().pin()) {
             case "user" -> Role.USER;
@@ -57,16 +57,16 @@ public final class RecoveryResource {
             default -> throw Refusal.malformed("The field 'pin' must be 'user' or 'security-officer'.");
         };
         require(access.serving().admin().unlockPin(slot, role, request(access, call), call.deadlineNanos()));
-        return Done.DONE;
+        return new Empty();
     }
 
-    private Done blank(ApiCall<BlankRequest> call) {
+    private Empty blank(ApiCall<BlankRequest> call) {
         SlotId slot = Parameters.slot(call);
         String serial = call.request().serial();
         SlotView.Token token = new SlotReader(access).token(slot, call);
         if (!token.initialized()) {
             changeSettings(now -> now.with(now.approvals().withoutToken(slot)));
-            return Done.DONE;
+            return new Empty();
         }
         if (!serial.equals(token.serial())) {
             throw refused(Fault.ARGUMENTS_BAD);
@@ -92,7 +92,7 @@ public final class RecoveryResource {
                             Refusals.problem(e).detail() + " The grants for this slot have already been removed.");
         }
         changeSettings(now -> now.with(now.approvals().withoutToken(slot)));
-        return Done.DONE;
+        return new Empty();
     }
 
     private void changeSettings(UnaryOperator<OperatorSettings> edit) {

@@ -15,7 +15,7 @@ import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.keys.FaultText;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi;
@@ -48,18 +48,18 @@ public final class SlotResource {
                 Route.of(TokenApi.SHOW, call -> slots.one(Parameters.slot(call), call)),
                 Route.of(TokenApi.INIT, this::init)
                         .assessedBy(this::initImpact)
-                        .describedBy(call -> TokenWords.describe(
+                        .describedBy(call -> TokenWording.describe(
                                 access,
                                 call,
                                 token -> describeInit(token, call.request().label()))),
                 Route.of(TokenApi.RESET_PIN, this::userPin)
-                        .describedBy(call -> TokenWords.describe(
+                        .describedBy(call -> TokenWording.describe(
                                 access,
                                 call,
                                 token -> "Set a new user PIN for " + token.name()
                                         + ": the current user PIN stops working")),
                 Route.of(TokenApi.CHANGE_SO_PIN, this::soPin)
-                        .describedBy(call -> TokenWords.describe(
+                        .describedBy(call -> TokenWording.describe(
                                 access,
                                 call,
                                 token -> "Change the SO PIN of " + token.name()
@@ -81,7 +81,7 @@ public final class SlotResource {
         return Impact.of(AdminOperation.TOKEN_INIT, keepsLabel ? SlotSet.of(slot) : SlotSet.ALL);
     }
 
-    private static String describeInit(TokenWords token, String label) {
+    private static String describeInit(TokenWording token, String label) {
         return "Initialise " + token.name()
                 + (label.equals(token.label()) ? "" : " with the label " + Wording.quote(label))
                 + (token.token().initialized() ? ": " + token.loss() : "");
@@ -107,7 +107,7 @@ public final class SlotResource {
                 : Refusal.of(refused.fault(), detail);
     }
 
-    private Done init(ApiCall<InitRequest> call) {
+    private Empty init(ApiCall<InitRequest> call) {
         SlotId slot = Parameters.slot(call);
         String label = call.request().label();
         SlotView.Token former = slots.token(slot, call);
@@ -123,7 +123,7 @@ public final class SlotResource {
             caller.leave(access, slot, call.deadlineNanos());
             throw refused(refused, initDetail(refused.fault()), slot, call);
         }
-        return Done.DONE;
+        return new Empty();
     }
 
     private static String initDetail(Fault fault) {
@@ -134,7 +134,7 @@ public final class SlotResource {
         };
     }
 
-    private Done userPin(ApiCall<UserPinRequest> call) {
+    private Empty userPin(ApiCall<UserPinRequest> call) {
         UserPinRequest pins = call.request();
         return asSecurityOfficer(
                 call,
@@ -142,7 +142,7 @@ public final class SlotResource {
                 (hsm, session) -> new HsmRequest.InitPin(session, pins.newPin().into(hsm.secrets())));
     }
 
-    private Done soPin(ApiCall<SoPinRequest> call) {
+    private Empty soPin(ApiCall<SoPinRequest> call) {
         SoPinRequest pins = call.request();
         try (Pin forLogin = new Pin(pins.soPin().copy())) {
             return asSecurityOfficer(
@@ -155,7 +155,7 @@ public final class SlotResource {
         }
     }
 
-    private Done asSecurityOfficer(
+    private Empty asSecurityOfficer(
             ApiCall<?> call, Pin soPin, BiFunction<HsmService, SessionHandle, HsmRequest<Outcome.Unit>> change) {
         SlotId slot = Parameters.slot(call);
         HsmService hsm = access.serving().hsm();
@@ -173,7 +173,7 @@ public final class SlotResource {
                 String detail = fault == Fault.PIN_INCORRECT ? "The SO PIN is incorrect." : FaultText.of(fault);
                 throw refused(refused, detail, slot, call);
             }
-            return Done.DONE;
+            return new Empty();
         } finally {
             if (opened.isDone()) {
                 caller.leave(access, slot, call.deadlineNanos());

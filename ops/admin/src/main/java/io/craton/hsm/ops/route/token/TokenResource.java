@@ -61,13 +61,13 @@ public final class TokenResource {
                                 + (request.minPinLength() == null
                                         ? ""
                                         : " with PINs of at least " + request.minPinLength() + " bytes")
-                                + TokenWords.clause("existing grants give access to", permitted(token))),
+                                + TokenWording.clause("existing grants give access to", permitted(token))),
                 route(
                         TokenApi.FORCE_INIT,
                         this::confirmed,
                         this::forceInit,
                         (token, _) -> "Initialise " + token.name() + " without its SO PIN and set new PINs: "
-                                + token.loss() + TokenWords.clause("access remains for", permitted(token))),
+                                + token.loss() + TokenWording.clause("access remains for", permitted(token))),
                 route(
                         TokenApi.RENAME,
                         this::renamable,
@@ -89,10 +89,10 @@ public final class TokenResource {
 
     private <Q extends Record> Route<Q, TokenChanged> route(
             Endpoint<Q, TokenChanged> endpoint,
-            Function<ApiCall<Q>, TokenWords> target,
-            BiFunction<TokenWords, ApiCall<Q>, TokenChanged> change,
-            BiFunction<TokenWords, Q, String> words) {
-        Function<ApiCall<Q>, TokenWords> checked = call -> {
+            Function<ApiCall<Q>, TokenWording> target,
+            BiFunction<TokenWording, ApiCall<Q>, TokenChanged> change,
+            BiFunction<TokenWording, Q, String> words) {
+        Function<ApiCall<Q>, TokenWording> checked = call -> {
             var _ = node.serving().admin();
             return target.apply(call);
         };
@@ -100,7 +100,7 @@ public final class TokenResource {
                 .describedBy(call -> checked.apply(call).summary(token -> words.apply(token, call.request())));
     }
 
-    public static List<String> permitted(TokenWords token) {
+    public static List<String> permitted(TokenWording token) {
         return token.token().grants().all();
     }
 
@@ -120,7 +120,7 @@ public final class TokenResource {
         }
     }
 
-    private TokenWords emptySlot(ApiCall<CreateRequest> call) {
+    private TokenWording emptySlot(ApiCall<CreateRequest> call) {
         CreateRequest request = call.request();
         checkLength(Objects.requireNonNullElse(request.minPinLength(), TokenLimits.MIN_PIN_BYTES));
         List<SlotView> all = slots.all(call);
@@ -130,9 +130,9 @@ public final class TokenResource {
         return wanted == null ? firstEmpty(all) : empty(wanted, call);
     }
 
-    private static TokenWords firstEmpty(List<SlotView> all) {
+    private static TokenWording firstEmpty(List<SlotView> all) {
         return all.stream()
-                .map(slot -> new TokenWords(slot.slot(), Objects.requireNonNull(slot.token())))
+                .map(slot -> new TokenWording(slot.slot(), Objects.requireNonNull(slot.token())))
                 .filter(slot -> !slot.token().initialized())
                 .findFirst()
                 .orElseThrow(() -> Refusal.conflict("All " + all.size() + " slots have a token. "
@@ -141,38 +141,38 @@ public final class TokenResource {
                                 : "Let applications share a token through grants, or use another cluster.")));
     }
 
-    private TokenWords empty(int slot, ApiCall<?> call) {
+    private TokenWording empty(int slot, ApiCall<?> call) {
         int count = node.serving().hsm().slots();
         if (slot < 0 || slot >= count) {
             throw Refusal.conflict("There is no slot " + slot + ". Slots are numbered from 0 to " + (count - 1) + ".");
         }
-        TokenWords found = TokenWords.of(node, new SlotId(slot), call);
+        TokenWording found = TokenWording.of(node, new SlotId(slot), call);
         if (found.token().initialized()) {
             throw Refusal.conflict("Slot " + slot + " already has a token. Leave out the slot to use a free one.");
         }
         return found;
     }
 
-    private TokenWords confirmed(ApiCall<ForceInitRequest> call) {
-        TokenWords token = TokenWords.existing(node, call);
+    private TokenWording confirmed(ApiCall<ForceInitRequest> call) {
+        TokenWording token = TokenWording.existing(node, call);
         if (!token.serial().equals(call.request().serial())) {
             throw RecoveryResource.refused(Fault.ARGUMENTS_BAD);
         }
         return token;
     }
 
-    private TokenWords renamable(ApiCall<RenameRequest> call) {
-        TokenWords token = TokenWords.existing(node, call);
+    private TokenWording renamable(ApiCall<RenameRequest> call) {
+        TokenWording token = TokenWording.existing(node, call);
         TokenLabels.checkAll(call.request().label(), token.slot(), slots.all(call));
         return token;
     }
 
-    private TokenWords withValidPinPolicy(ApiCall<PinPolicyRequest> call) {
+    private TokenWording withValidPinPolicy(ApiCall<PinPolicyRequest> call) {
         checkLength(call.request().minPinLength());
-        return TokenWords.existing(node, call);
+        return TokenWording.existing(node, call);
     }
 
-    private TokenChanged create(TokenWords slot, ApiCall<CreateRequest> call) {
+    private TokenChanged create(TokenWording slot, ApiCall<CreateRequest> call) {
         CreateRequest request = call.request();
         int minimum = Objects.requireNonNullElse(request.minPinLength(), 0);
         initialise(
@@ -189,11 +189,11 @@ public final class TokenResource {
                 slot.slot(),
                 request.label(),
                 "Token " + quote(request.label()) + " created" + inDevice(request)
-                        + TokenWords.clause("existing grants give access to", permitted(slot))
+                        + TokenWording.clause("existing grants give access to", permitted(slot))
                         + (request.wantsUnattended() ? "." : ". It is attended: its keys need the user PIN."));
     }
 
-    private TokenChanged forceInit(TokenWords token, ApiCall<ForceInitRequest> call) {
+    private TokenChanged forceInit(TokenWording token, ApiCall<ForceInitRequest> call) {
         ForceInitRequest request = call.request();
         int minimum = Math.max(TokenLimits.MIN_PIN_BYTES, token.token().minPinLength());
         Optional<DeviceBinding> device = Refusal.valueOf(node.serving().admin().token(token.id(), call.deadlineNanos()))
@@ -212,11 +212,11 @@ public final class TokenResource {
                 token.slot(),
                 token.label(),
                 "The " + token.name() + " is empty and has the new PINs"
-                        + TokenWords.clause("access remains for", permitted(token)) + ".");
+                        + TokenWording.clause("access remains for", permitted(token)) + ".");
     }
 
     private void initialise(
-            TokenWords slot,
+            TokenWording slot,
             ApiCall<?> call,
             String label,
             int minPinBytes,
@@ -249,14 +249,14 @@ public final class TokenResource {
         return bytes.length >= minBytes && bytes.length <= TokenLimits.MAX_PIN_BYTES;
     }
 
-    private TokenChanged rename(TokenWords token, ApiCall<RenameRequest> call) {
+    private TokenChanged rename(TokenWording token, ApiCall<RenameRequest> call) {
         String label = call.request().label();
         slots.expect(token.id(), call, now -> label.equals(now.label()));
         configure(token, call, label, 0);
         return new TokenChanged(token.slot(), label, "The " + token.name() + " is now called " + quote(label) + ".");
     }
 
-    private TokenChanged setPinPolicy(TokenWords token, ApiCall<PinPolicyRequest> call) {
+    private TokenChanged setPinPolicy(TokenWording token, ApiCall<PinPolicyRequest> call) {
         int bytes = call.request().minPinLength();
         configure(token, call, "", bytes);
         return new TokenChanged(
@@ -265,9 +265,9 @@ public final class TokenResource {
                 "New PINs of " + token.name() + " need at least " + bytes + " bytes. The current PINs stay valid.");
     }
 
-    private TokenWords withValidPolicy(ApiCall<TokenApi.PolicyRequest> call) {
+    private TokenWording withValidPolicy(ApiCall<TokenApi.PolicyRequest> call) {
         var _ = change(call.request());
-        return TokenWords.existing(node, call);
+        return TokenWording.existing(node, call);
     }
 
     private static TokenPolicy.Change change(TokenApi.PolicyRequest request) {
@@ -292,7 +292,7 @@ public final class TokenResource {
                 .collect(Collectors.joining("; "));
     }
 
-    private TokenChanged setPolicy(TokenWords token, ApiCall<TokenApi.PolicyRequest> call) {
+    private TokenChanged setPolicy(TokenWording token, ApiCall<TokenApi.PolicyRequest> call) {
         TokenPolicy.Change change = change(call.request());
         var command = new TokenCommand.ConfigureToken(token.serial(), change, RecoveryResource.request(node, call));
         RecoveryResource.require(tokens().configure(token.id(), command, call.deadlineNanos()));
@@ -302,7 +302,7 @@ public final class TokenResource {
                 "Changed the policy of " + token.name() + " on all nodes: " + words(change) + ".");
     }
 
-    private void configure(TokenWords token, ApiCall<?> call, String label, int minPinBytes) {
+    private void configure(TokenWording token, ApiCall<?> call, String label, int minPinBytes) {
         RequestId by = RecoveryResource.request(node, call);
         var command = new TokenCommand.ConfigureToken(token.serial(), label, minPinBytes, TokenPolicy.Change.NONE, by);
         require(tokens().configure(token.id(), command, call.deadlineNanos()), "A new PIN", minPinBytes);

@@ -62,7 +62,7 @@ public final class UnattendedResource {
                                                 + ": ends its logins, and it can then log in with the user PIN")));
     }
 
-    private static String describeMode(TokenWords token, boolean unattended) {
+    private static String describeMode(TokenWording token, boolean unattended) {
         return unattended
                 ? "Make " + token.name()
                         + " unattended: the cluster key with a disk or a backup then opens its keys without a PIN"
@@ -72,18 +72,18 @@ public final class UnattendedResource {
 
     /** The approval is not valid for a later application of the same name. */
     private ChangeSummary describe(ApiCall<?> call, String verb, String name, String effect) {
-        TokenWords token = unattendedToken(call);
+        TokenWording token = unattendedToken(call);
         return ChangeSummary.of(verb + " " + pinOf(name, token) + ": " + effect)
                 .basedOn(token.serial())
                 .basedOn(owner(name));
     }
 
-    private static String pinOf(String application, TokenWords token) {
+    private static String pinOf(String application, TokenWording token) {
         return "the PIN of application " + quote(application) + " for " + token.name();
     }
 
     private TokenChanged setMode(ApiCall<ModeRequest> call) {
-        TokenWords token = token(call);
+        TokenWording token = token(call);
         boolean unattended = call.request().unattended();
         new SlotReader(node).expect(token.id(), call, now -> now.unattended() == unattended);
         withUserPin(
@@ -103,7 +103,7 @@ public final class UnattendedResource {
     }
 
     private TokenChanged setPin(ApiCall<NewPinRequest> call) {
-        TokenWords token = unattendedToken(call);
+        TokenWording token = unattendedToken(call);
         String name = call.request().application();
         OwnerId owner = owner(name);
         try (Secret pin = call.request().newPin().into(hsm().secrets())) {
@@ -121,7 +121,7 @@ public final class UnattendedResource {
     }
 
     private TokenChanged revokePin(ApiCall<ApplicationRequest> call) {
-        TokenWords token = unattendedToken(call);
+        TokenWording token = unattendedToken(call);
         String name = call.request().application();
         restrict(call, token, new UnattendedChange.PinRevoked(owner(name), name));
         return new TokenChanged(
@@ -130,7 +130,7 @@ public final class UnattendedResource {
 
     /** Finds the PIN in the token, because its application may no longer exist. */
     private TokenChanged removePin(ApiCall<ApplicationRequest> call) {
-        TokenWords token = token(call);
+        TokenWording token = token(call);
         String name = call.request().application();
         OwnerId owner = Refusal.valueOf(tokens().inspect(token.id(), call.deadlineNanos())).applicationPins().stream()
                 .filter(pin -> pin.application().equals(name))
@@ -147,7 +147,7 @@ public final class UnattendedResource {
 
     private void withUserPin(
             ApiCall<?> call,
-            TokenWords token,
+            TokenWording token,
             Pin userPin,
             Function<TokenManager.UserPinProof, Outcome<Outcome.Unit>> change) {
         OperatorApplication caller =
@@ -160,12 +160,12 @@ public final class UnattendedResource {
         }
     }
 
-    private void restrict(ApiCall<?> call, TokenWords token, UnattendedChange.Restriction change) {
+    private void restrict(ApiCall<?> call, TokenWording token, UnattendedChange.Restriction change) {
         RequestId by = RecoveryResource.request(node, call);
         require(tokens().restrict(token.id(), change, by, call.deadlineNanos()), token);
     }
 
-    private static void require(Outcome<Outcome.Unit> outcome, TokenWords token) {
+    private static void require(Outcome<Outcome.Unit> outcome, TokenWording token) {
         if (outcome instanceof Outcome.Refused<Outcome.Unit> refused) {
             Fault fault = refused.fault();
             throw switch (fault) {
@@ -183,12 +183,12 @@ public final class UnattendedResource {
         }
     }
 
-    private TokenWords token(ApiCall<?> call) {
-        return TokenWords.existing(node, call);
+    private TokenWording token(ApiCall<?> call) {
+        return TokenWording.existing(node, call);
     }
 
-    private TokenWords unattendedToken(ApiCall<?> call) {
-        TokenWords token = token(call);
+    private TokenWording unattendedToken(ApiCall<?> call) {
+        TokenWording token = token(call);
         if (!token.token().unattended()) {
             throw Refusal.conflict("Applications have their own PINs only for an unattended token, and " + token.name()
                     + " is attended. See 'craton-admin token unattended'.");

@@ -33,8 +33,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.crypto.seal.ClusterKey;
-import io.craton.hsm.ops.api.Done;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChanged;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
@@ -143,7 +142,7 @@ class RegistryResourceTest {
                 fixture.call(recovery, "POST", path, new BlankRequest("00"), "slot", "1"), 422, "ARGUMENTS_BAD");
         assertThat(first.read().find("payer").orElseThrow().policy().sees(new SlotId(1)))
                 .isTrue();
-        Fixture.value(fixture.call(recovery, "POST", path, new BlankRequest(serial), "slot", "1"), Done.class);
+        Fixture.value(fixture.call(recovery, "POST", path, new BlankRequest(serial), "slot", "1"), Empty.class);
 
         assertThat(first.read().find("payer").orElseThrow().policy().grants())
                 .containsExactly(Grant.parse("slot=0 keys=all allow=use"));
@@ -232,7 +231,7 @@ class RegistryResourceTest {
     }
 
     private ChangeSummary summary(ApplicationCommand command) throws UnavailableException {
-        return RegistryWords.of(fixture, first.read(), command, System.nanoTime() + PATIENCE.toNanos());
+        return RegistryWording.of(fixture, first.read(), command, System.nanoTime() + PATIENCE.toNanos());
     }
 
     @Test
@@ -262,7 +261,7 @@ class RegistryResourceTest {
         Fixture.assertRefused(onToken(AdminOperation.PIN_REMOVE, till), 404, null);
 
         Fixture.value(setPin("till"), TokenApi.TokenChanged.class);
-        Fixture.value(call(AdminOperation.APPLICATION_REVOKE, new Nothing(), "till"), ApplicationChanged.class);
+        Fixture.value(call(AdminOperation.APPLICATION_REVOKE, new Empty(), "till"), ApplicationChanged.class);
         assertThat(pins()).isEmpty();
         first.change(new ApplicationCommand.Delete("till"), "anne");
     }
@@ -274,7 +273,7 @@ class RegistryResourceTest {
     }
 
     private List<String> pins() {
-        SlotView view = Fixture.value(onToken(AdminOperation.TOKEN_SHOW, new Nothing()), SlotView.class);
+        SlotView view = Fixture.value(onToken(AdminOperation.TOKEN_SHOW, new Empty()), SlotView.class);
         return Objects.requireNonNull(view.token()).applicationPins().stream()
                 .map(pin -> pin.application() + ": " + pin.words())
                 .toList();
@@ -353,7 +352,7 @@ class RegistryResourceTest {
         create("mail", "slot=0 label=dkim");
         // A busy machine may miss the time for a confirmation. Repeating a revocation asks again.
         await().atMost(PATIENCE)
-                .until(() -> changed(AdminOperation.APPLICATION_REVOKE, new Nothing(), "mail")
+                .until(() -> changed(AdminOperation.APPLICATION_REVOKE, new Empty(), "mail")
                         .unconfirmedNodes()
                         .isEmpty());
         assertThat(second.current().find("mail").orElseThrow().revoked()).isTrue();
@@ -364,7 +363,7 @@ class RegistryResourceTest {
         create("lost", "slot=0 label=lost");
         cluster.consensus().cut("n2");
         try {
-            ApplicationChanged revoked = changed(AdminOperation.APPLICATION_REVOKE, new Nothing(), "lost");
+            ApplicationChanged revoked = changed(AdminOperation.APPLICATION_REVOKE, new Empty(), "lost");
             assertThat(revoked.unconfirmedNodes()).contains("n2");
             assertThat(revoked.words()).contains("Not confirmed by", "n2", "8 seconds");
         } finally {
@@ -404,7 +403,7 @@ class RegistryResourceTest {
                     .isInstanceOf(Outcome.Done.class);
         }
 
-        assertThat(changed(AdminOperation.APPLICATION_REVOKE, new Nothing(), "orphan")
+        assertThat(changed(AdminOperation.APPLICATION_REVOKE, new Empty(), "orphan")
                         .sessionsClosed())
                 .isTrue();
 
@@ -436,7 +435,7 @@ class RegistryResourceTest {
         Fixture.assertRefused(call(AdminOperation.APPLICATION_GRANT, new GrantRequest("slot=0"), "listed"), 400, null);
         Fixture.assertRefused(
                 call(AdminOperation.APPLICATION_GRANT, new GrantRequest("slot=2 keys=all"), "listed"), 400, null);
-        Fixture.assertRefused(call(AdminOperation.APPLICATION_REVOKE, new Nothing(), "unknown"), 404, null);
+        Fixture.assertRefused(call(AdminOperation.APPLICATION_REVOKE, new Empty(), "unknown"), 404, null);
     }
 
     @Test
@@ -449,7 +448,7 @@ class RegistryResourceTest {
                 .isEqualTo("Grant application \"twice\" (certificate with common name twice; for pkcs11): Use keys with"
                         + " label \"root\" in token \"demo\"");
 
-        changed(AdminOperation.APPLICATION_REVOKE, new Nothing(), "twice");
+        changed(AdminOperation.APPLICATION_REVOKE, new Empty(), "twice");
         create("twice", "slot=0 label=twice");
 
         assertThat(summary(grant)).isNotEqualTo(approved);

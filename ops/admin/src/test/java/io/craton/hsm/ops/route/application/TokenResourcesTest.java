@@ -7,8 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.ops.api.Done;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.PageRequest;
 import io.craton.hsm.ops.api.application.SessionApi;
 import io.craton.hsm.ops.api.application.SessionApi.SessionPageRequest;
@@ -60,8 +59,8 @@ class TokenResourcesTest {
 
     @BeforeEach
     void initialise() {
-        value(init("0", SO_PIN), Done.class);
-        value(userPin(SO_PIN), Done.class);
+        value(init("0", SO_PIN), Empty.class);
+        value(userPin(SO_PIN), Empty.class);
         fixture.credential = Fixture.userPin(USER_PIN);
     }
 
@@ -93,12 +92,12 @@ class TokenResourcesTest {
     void changesTheSoPinOnlyWithTheCurrentOne() {
         assertRefused(soPin("wrong-pin", "another-pin"), 422, "PIN_INCORRECT");
         assertRefused(soPin(SO_PIN, "x"), 422, "PIN_LEN_RANGE");
-        value(soPin(SO_PIN, "another-pin"), Done.class);
+        value(soPin(SO_PIN, "another-pin"), Empty.class);
 
         assertThat(fixture.node.sessions()).isZero();
         value(open(USER_PIN), ObjectList.class);
         assertRefused(userPin(SO_PIN), 422, "PIN_INCORRECT");
-        value(userPin("another-pin"), Done.class);
+        value(userPin("another-pin"), Empty.class);
     }
 
     private RouteResult<?> soPin(String current, String next) {
@@ -111,11 +110,11 @@ class TokenResourcesTest {
         assertRefused(userPin("wrong"), 422, "PIN_INCORRECT");
         assertThat(token().soPinFailures()).isOne();
 
-        value(unlock("security-officer"), Done.class);
+        value(unlock("security-officer"), Empty.class);
         assertThat(token().soPinFailures()).isZero();
         assertThat(token().userPinFailures()).isOne();
 
-        value(unlock("user"), Done.class);
+        value(unlock("user"), Empty.class);
         assertThat(token().userPinFailures()).isZero();
         assertRefused(unlock("root"), 400, null);
     }
@@ -126,7 +125,7 @@ class TokenResourcesTest {
         RequestLogin login = fixture.logIn(USER_PIN);
         assertRefused(blank(token().view().serial()), 409, "SESSION_EXISTS");
         login.close();
-        value(blank(token().view().serial()), Done.class);
+        value(blank(token().view().serial()), Empty.class);
         assertThat(token().view().initialized()).isFalse();
     }
 
@@ -144,11 +143,11 @@ class TokenResourcesTest {
 
     @Test
     void showsASlotWhoseLeaderIsGoneAsNotAnswering() {
-        Slots slots = value(call("GET", "/api/v1/tokens", new Nothing()), Slots.class);
+        Slots slots = value(call("GET", "/api/v1/tokens", new Empty()), Slots.class);
         assertThat(slots.slots()).hasSize(2);
         assertThat(slots.slots().getFirst().token()).isNotNull();
         assertThat(slots.slots().getLast()).isEqualTo(SlotView.silent(1));
-        assertRefused(call("GET", "/api/v1/tokens/{token}", new Nothing(), "slot", "1"), 503, "DEVICE_ERROR");
+        assertRefused(call("GET", "/api/v1/tokens/{token}", new Empty(), "slot", "1"), 503, "DEVICE_ERROR");
     }
 
     @Test
@@ -218,7 +217,7 @@ class TokenResourcesTest {
         String object = first.objects().getFirst().object();
         String path = TOKEN + "/objects/{object}";
         assertThat(value(
-                                call("GET", path, new io.craton.hsm.ops.api.Nothing(), "slot", "0", "object", object),
+                                call("GET", path, new io.craton.hsm.ops.api.Empty(), "slot", "0", "object", object),
                                 ObjectView.class)
                         .attributes())
                 .isNotEmpty();
@@ -227,7 +226,7 @@ class TokenResourcesTest {
                 call("DELETE", path, new Deletion.DestroyObjects(null), "slot", "0", "object", object),
                 404,
                 "OBJECT_HANDLE_INVALID");
-        assertRefused(call("GET", path, new io.craton.hsm.ops.api.Nothing(), "slot", "0", "object", "0"), 404, null);
+        assertRefused(call("GET", path, new io.craton.hsm.ops.api.Empty(), "slot", "0", "object", "0"), 404, null);
     }
 
     @Test
@@ -250,7 +249,7 @@ class TokenResourcesTest {
                 call("GET", sessions, new SessionPageRequest(application, null, null), "slot", "0"), Sessions.class);
         assertThat(held.sessions()).hasSize(1);
         value(
-                call("DELETE", path + "/{application}", new Nothing(), "slot", "0", "application", application),
+                call("DELETE", path + "/{application}", new Empty(), "slot", "0", "application", application),
                 SessionApi.Evicted.class);
         String other = second.applications().getFirst().application();
         Sessions others =
@@ -259,7 +258,7 @@ class TokenResourcesTest {
                 call(
                         "DELETE",
                         sessions + "/{session}",
-                        new Nothing(),
+                        new Empty(),
                         "slot",
                         "0",
                         "session",
@@ -268,8 +267,8 @@ class TokenResourcesTest {
         assertThat(fixture.node.sessions()).isOne();
 
         assertRefused(
-                call("DELETE", path + "/{application}", new Nothing(), "slot", "0", "application", "zz"), 404, null);
-        assertRefused(call("DELETE", sessions + "/{session}", new Nothing(), "slot", "1", "session", "256"), 404, null);
+                call("DELETE", path + "/{application}", new Empty(), "slot", "0", "application", "zz"), 404, null);
+        assertRefused(call("DELETE", sessions + "/{session}", new Empty(), "slot", "1", "session", "256"), 404, null);
         assertRefused(call("GET", sessions, new SessionPageRequest("zz", null, null), "slot", "0"), 404, null);
         assertRefused(call("GET", path, new PageRequest("zz", null), "slot", "0"), 400, null);
     }

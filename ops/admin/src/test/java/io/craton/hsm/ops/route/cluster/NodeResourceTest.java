@@ -5,8 +5,7 @@ import static io.craton.hsm.ops.route.Fixture.reason;
 import static io.craton.hsm.ops.route.Fixture.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.ops.api.Done;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.cluster.ClusterApi.BackendTests;
 import io.craton.hsm.ops.api.cluster.ClusterApi.KnownAnswer;
 import io.craton.hsm.ops.api.cluster.ClusterApi.NodeTests;
@@ -39,19 +38,19 @@ class NodeResourceTest {
 
     @Test
     void showsTheClusterAndEachNode() {
-        ClusterView view = value(call("GET", "/api/v1/cluster", new Nothing()), ClusterView.class);
+        ClusterView view = value(call("GET", "/api/v1/cluster", new Empty()), ClusterView.class);
         assertThat(view.name()).isEqualTo("test");
         assertThat(view.answeredBy()).isEqualTo("n1");
         assertThat(view.nodes()).hasSize(2);
-        assertThat(value(call("GET", "/api/v1/nodes/{node}", new Nothing(), "node", "n2"), ClusterView.Node.class)
+        assertThat(value(call("GET", "/api/v1/nodes/{node}", new Empty(), "node", "n2"), ClusterView.Node.class)
                         .answers())
                 .isFalse();
-        assertRefused(call("GET", "/api/v1/nodes/{node}", new Nothing(), "node", "n9"), 404, null);
+        assertRefused(call("GET", "/api/v1/nodes/{node}", new Empty(), "node", "n9"), 404, null);
     }
 
     @Test
     void showsTheSelfTestsOfEveryNode() {
-        SelfTests tests = value(call("GET", "/api/v1/self-tests", new Nothing()), SelfTests.class);
+        SelfTests tests = value(call("GET", "/api/v1/self-tests", new Empty()), SelfTests.class);
         assertThat(tests.nodes().getFirst().backends())
                 .containsExactly(new BackendTests(
                         "jdk",
@@ -67,21 +66,21 @@ class NodeResourceTest {
 
     @Test
     void runsSelfTestsOnTheRequestedNode() {
-        NodeTests tests = value(call("POST", "/api/v1/self-tests", new Nothing()), NodeTests.class);
+        NodeTests tests = value(call("POST", "/api/v1/self-tests", new Empty()), NodeTests.class);
         assertThat(tests.node()).isEqualTo("n1");
         assertThat(fixture.selfTests).isOne();
     }
 
     @Test
     void movesLeadershipOrReportsWhyNot() {
-        value(lead("g1", "n1"), Done.class);
+        value(lead("g1", "n1"), Empty.class);
         assertRefused(lead("g1", "n2"), 409, null);
         assertRefused(lead("g9", "n1"), 404, null);
     }
 
     @Test
     void drainsOrReportsWhyNot() {
-        value(drain("n1"), Done.class);
+        value(drain("n1"), Empty.class);
         assertRefused(drain("n2"), 503, "DEVICE_ERROR");
         assertRefused(drain("n9"), 404, null);
         assertRefused(drain("n3"), 409, null);

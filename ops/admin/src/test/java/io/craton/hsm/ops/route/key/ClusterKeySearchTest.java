@@ -8,7 +8,7 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.inventory.InventoryApi.KeyMatch;
 import io.craton.hsm.ops.api.inventory.InventoryApi.KeyMatches;
 import io.craton.hsm.ops.route.ApiCall;
@@ -84,9 +84,9 @@ class ClusterKeySearchTest {
         return new ClusterKeySearch(keys.node(), 1).find(call(), text);
     }
 
-    private ApiCall<Nothing> call() {
+    private ApiCall<Empty> call() {
         long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
         return new ApiCall<>(
-                "1", "192.0.2.1", List.of(), Optional.of(keys.caller.operator()), Map.of(), new Nothing(), deadline);
+                "1", "192.0.2.1", List.of(), Optional.of(keys.caller.operator()), Map.of(), new Empty(), deadline);
     }
 }

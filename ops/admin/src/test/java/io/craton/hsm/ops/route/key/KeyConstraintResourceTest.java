@@ -13,8 +13,8 @@ import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.ops.api.key.ConstraintRemoval;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
-import io.craton.hsm.ops.route.Clearance;
 import io.craton.hsm.ops.route.Fixture;
+import io.craton.hsm.ops.route.GivenApprovals;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +98,7 @@ class KeyConstraintResourceTest {
         var approved = keys.approve(AdminOperation.KEY_CONSTRAINT_REMOVE, key, new ConstraintRemoval("expiry"));
         constrain(new KeyEdit.Expires(1_000));
 
-        assertThat(Fixture.reason(approved.get())).isEqualTo(Clearance.OVERTAKEN);
+        assertThat(Fixture.reason(approved.get())).isEqualTo(GivenApprovals.OVERTAKEN);
         assertThat(kinds()).containsExactly("expiry");
     }
 }

@@ -7,8 +7,8 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.ops.api.key.Deletion;
 import io.craton.hsm.ops.api.key.StateRequest;
-import io.craton.hsm.ops.route.Clearance;
 import io.craton.hsm.ops.route.Fixture;
+import io.craton.hsm.ops.route.GivenApprovals;
 import io.craton.hsm.ops.route.KeyFixture;
 import io.craton.hsm.ops.route.RouteResult;
 import java.util.List;
@@ -110,7 +110,7 @@ class KeyStateResourceTest {
         var approved = keys.approve(AdminOperation.KEY_ENABLE, key, new StateRequest("resolved", null));
         KeyFixture.done(keys.call(AdminOperation.KEY_DISABLE, key, REASON));
 
-        assertThat(Fixture.reason(approved.get())).isEqualTo(Clearance.OVERTAKEN);
+        assertThat(Fixture.reason(approved.get())).isEqualTo(GivenApprovals.OVERTAKEN);
         assertThat(keys.show(key).at("/key/state").asText()).isEqualTo("disabled");
     }
 
@@ -131,7 +131,7 @@ class KeyStateResourceTest {
 
         assertThat(List.of(compromise, destroy))
                 .allSatisfy(
-                        approved -> assertThat(Fixture.reason(approved.get())).isEqualTo(Clearance.OVERTAKEN));
+                        approved -> assertThat(Fixture.reason(approved.get())).isEqualTo(GivenApprovals.OVERTAKEN));
         assertThat(keys.show(other).at("/key/state").asText()).isEqualTo("active");
     }
 

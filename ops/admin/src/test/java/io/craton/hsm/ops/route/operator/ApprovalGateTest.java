@@ -18,9 +18,8 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.operator.ApprovalEntry;
 import io.craton.hsm.ops.approvals.ApprovalService;
@@ -58,16 +57,16 @@ class ApprovalGateTest {
     private Optional<Refusal> refusal = Optional.empty();
     private int keys = 41;
 
-    private final Route<Init, Done> init =
-            gate.before(Route.of(new Endpoint<>(AdminOperation.TOKEN_INIT, Init.class, Done.class), call -> {
+    private final Route<Init, Empty> init =
+            gate.before(Route.of(new Endpoint<>(AdminOperation.TOKEN_INIT, Init.class, Empty.class), call -> {
                         done.add(call.parameter("slot") + call.request().label());
                         call.request().soPin().close();
                         return answer();
                     })
                     .describedAs(call -> "Initialise " + call.request().label() + ": destroys " + keys + " keys"));
 
-    private final Route<Nothing, Done> destroy =
-            gate.before(Route.of(new Endpoint<>(AdminOperation.OBJECT_DESTROY, Nothing.class, Done.class), call -> {
+    private final Route<Empty, Empty> destroy =
+            gate.before(Route.of(new Endpoint<>(AdminOperation.OBJECT_DESTROY, Empty.class, Empty.class), call -> {
                 done.add(call.parameter("object"));
                 return answer();
             }));
@@ -84,11 +83,11 @@ class ApprovalGateTest {
         fixture.close();
     }
 
-    private Done answer() {
+    private Empty answer() {
         if (refusal.isPresent()) {
             throw refusal.get();
         }
-        return Done.DONE;
+        return new Empty();
     }
 
     private static Operator operator(String name, Role... roles) {
@@ -101,7 +100,7 @@ class ApprovalGateTest {
                 "0123", "192.0.2.1", List.of(), Optional.of(operator), parameters, request, Long.MAX_VALUE));
     }
 
-    private RouteResult<Done> init(Operator operator, String label, String pin) {
+    private RouteResult<Empty> init(Operator operator, String label, String pin) {
         return call(init, operator, new Init(label, new Pin(pin.toCharArray())), Map.of("slot", "1"));
     }
 
@@ -122,7 +121,7 @@ class ApprovalGateTest {
 
     @SuppressWarnings("unchecked")
     private static <R> RouteResult<R> nothing(Route<?, R> route, Operator operator, String id) {
-        return call((Route<Nothing, R>) route, operator, new Nothing(), Map.of("approval", id));
+        return call((Route<Empty, R>) route, operator, new Empty(), Map.of("approval", id));
     }
 
     private ApprovalEntry approve(Operator operator, String id) {
@@ -138,21 +137,21 @@ class ApprovalGateTest {
         assertThat(done).isEmpty();
 
         assertThat(pending(init(BOB, "x", "1234"))).isNotEqualTo(id);
-        assertThat(value(init(ANNE, "x", "1234"), Done.class)).isEqualTo(Done.DONE);
+        assertThat(value(init(ANNE, "x", "1234"), Empty.class)).isEqualTo(new Empty());
         assertThat(pending(init(ANNE, "x", "1234"))).isNotEqualTo(id);
         assertThat(done).containsExactly("1x");
     }
 
     @Test
     void reportsWhyTheStateOfApprovalsIsUnavailable() {
-        Route<Nothing, Done> route = Route.of(
-                new Endpoint<>(AdminOperation.APPROVAL_LIST, Nothing.class, Done.class),
+        Route<Empty, Empty> route = Route.of(
+                new Endpoint<>(AdminOperation.APPROVAL_LIST, Empty.class, Empty.class),
                 _ -> Refusals.ofApprovals(fixture, _ -> {
                     throw new OperatorStateUnavailableException(
                             "the journal rejected the change", new IllegalStateException());
                 }));
 
-        RouteResult<Done> answer = call(route, ANNE, new Nothing(), Map.of());
+        RouteResult<Empty> answer = call(route, ANNE, new Empty(), Map.of());
 
         assertRefused(answer, 503, null);
         assertThat(reason(answer)).isEqualTo("Approvals are unavailable: the journal rejected the change.");
@@ -188,10 +187,10 @@ class ApprovalGateTest {
         approve(CAROL, id);
         keys++;
 
-        RouteResult<Done> again = init(ANNE, "x", "1234");
+        RouteResult<Empty> again = init(ANNE, "x", "1234");
 
         assertThat(pending(again)).isNotEqualTo(id);
-        assertThat(((RouteResult.Pending<Done>) again).approval().words())
+        assertThat(((RouteResult.Pending<Empty>) again).approval().words())
                 .contains("destroys 42 keys", id + ": Outdated");
         assertThat(done).isEmpty();
     }
@@ -214,8 +213,8 @@ class ApprovalGateTest {
                 .startsWith("Denied by bob");
         assertRefused(about(CAROL, "POST", "/approve", id), 409, null);
 
-        RouteResult<Done> again = init(ANNE, "x", "1234");
-        assertThat(((RouteResult.Pending<Done>) again).approval().words()).contains(id + ": Denied by bob");
+        RouteResult<Empty> again = init(ANNE, "x", "1234");
+        assertThat(((RouteResult.Pending<Empty>) again).approval().words()).contains(id + ": Denied by bob");
     }
 
     @Test
@@ -225,10 +224,10 @@ class ApprovalGateTest {
         approve(BOB, id);
         approve(CAROL, id);
         refusal = Optional.of(Refusal.conflict("Sessions are open."));
-        assertThat(reason(((RouteResult.Approved<Done>) init(ANNE, "x", "1234")).answer()))
+        assertThat(reason(((RouteResult.Approved<Empty>) init(ANNE, "x", "1234")).answer()))
                 .isEqualTo("Sessions are open.");
         refusal = Optional.of(new Refusal(ProblemKind.UNAVAILABLE, "No answer."));
-        assertThat(reason(((RouteResult.Approved<Done>) init(ANNE, "x", "1234")).answer()))
+        assertThat(reason(((RouteResult.Approved<Empty>) init(ANNE, "x", "1234")).answer()))
                 .isEqualTo("No answer.");
 
         assertThat(pending(init(ANNE, "x", "1234"))).isNotEqualTo(id);
@@ -243,12 +242,12 @@ class ApprovalGateTest {
         Map<String, String> first = Map.of("slot", "1", "object", "42");
 
         Map<String, String> otherSlot = Map.of("slot", "0", "object", "42");
-        String id = pending(call(destroy, ANNE, new Nothing(), first));
+        String id = pending(call(destroy, ANNE, new Empty(), first));
         approve(BOB, id);
         approve(CAROL, id);
 
-        assertThat(pending(call(destroy, ANNE, new Nothing(), otherSlot))).isNotEqualTo(id);
-        assertThat(value(call(destroy, ANNE, new Nothing(), first), Done.class)).isEqualTo(Done.DONE);
+        assertThat(pending(call(destroy, ANNE, new Empty(), otherSlot))).isNotEqualTo(id);
+        assertThat(value(call(destroy, ANNE, new Empty(), first), Empty.class)).isEqualTo(new Empty());
     }
 
     @Test
@@ -271,7 +270,7 @@ class ApprovalGateTest {
         assertRefused(ApprovalGate.completing(id, () -> init(ANNE, "x", "1235")), 409, null);
         assertRefused(ApprovalGate.completing(id, () -> init(ANNE, "y", "1234")), 409, null);
         assertRefused(ApprovalGate.completing(id, () -> init(BOB, "x", "1234")), 409, null);
-        value(ApprovalGate.completing(id, () -> init(ANNE, "x", "1234")), Done.class);
+        value(ApprovalGate.completing(id, () -> init(ANNE, "x", "1234")), Empty.class);
         assertRefused(ApprovalGate.completing(id, () -> init(ANNE, "x", "1234")), 409, null);
 
         assertThat(done).containsExactly("1x");

@@ -30,15 +30,15 @@ import io.craton.hsm.auth.state.SignInCommand;
 import io.craton.hsm.auth.state.SignInLimits;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Effect;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.operator.ApprovalEntry;
 import io.craton.hsm.ops.approvals.ApprovalExecutor;
 import io.craton.hsm.ops.approvals.ApprovalService;
@@ -81,7 +81,7 @@ class ApprovedExecutionTest {
 
     private static List<X509Certificate> certificate;
 
-    record Drain(Boolean draining) implements OnRecord {}
+    record Drain(Boolean draining) implements AuditedRequest {}
 
     record Drained(String on) {}
 
@@ -129,12 +129,12 @@ class ApprovedExecutionTest {
                             "certificate:anne", SOURCE, new Authentication("approval", "serial:1000", "")));
             assertThat(record.result()).isEqualTo(AuditEntry.SUCCESS);
             assertThat(record.act())
-                    .isEqualTo(Act.of(
+                    .isEqualTo(AuditAction.of(
                             "node.drain",
-                            Act.detail("node", "n3"),
-                            Act.detail("draining", true),
-                            Act.detail("approval", id),
-                            Act.detail("approvedBy", List.of(BOB.id(), CAROL.id()))));
+                            AuditAction.detail("node", "n3"),
+                            AuditAction.detail("draining", true),
+                            AuditAction.detail("approval", id),
+                            AuditAction.detail("approvedBy", List.of(BOB.id(), CAROL.id()))));
         });
     }
 
@@ -305,7 +305,7 @@ class ApprovedExecutionTest {
         assertNotExecuted(id);
         assertThat(n1.trail.entries).singleElement().satisfies(record -> {
             assertThat(record.result()).isEqualTo("NOT_ALLOWED");
-            assertThat(record.act().details()).contains(Act.detail("approval", id));
+            assertThat(record.act().details()).contains(AuditAction.detail("approval", id));
         });
     }
 
@@ -524,7 +524,7 @@ class ApprovedExecutionTest {
                             .filter(each -> each.operation() == operation)
                             .findFirst()
                             .orElseThrow();
-            return call(route, operator, new Nothing(), Map.of("approval", id), deadlineNanos);
+            return call(route, operator, new Empty(), Map.of("approval", id), deadlineNanos);
         }
 
         private <Q extends Record> RouteResult<?> call(

@@ -15,7 +15,7 @@ import io.craton.hsm.auth.state.SignInCommand;
 import io.craton.hsm.auth.state.SignInLimits;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.crypto.seal.ClusterKey;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.PageRequest;
 import io.craton.hsm.ops.api.operator.ActionResult;
 import io.craton.hsm.ops.api.operator.OperatorApi.OperatorName;
@@ -162,7 +162,7 @@ class OperatorResourceTest {
 
     @Test
     void namesTheBreakGlassAccountAmongTheProvidersAndTriesIt() {
-        Providers found = value(call("GET", "/providers", new Nothing()), Providers.class);
+        Providers found = value(call("GET", "/providers", new Empty()), Providers.class);
         assertThat(found.providers().getLast().groups().getFirst().roles())
                 .containsExactly("security-officer", "cluster-admin");
         ProviderApi.TestResult check = value(

@@ -18,9 +18,8 @@ import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.Generated;
 import io.craton.hsm.ops.api.key.ObjectList;
@@ -151,10 +150,10 @@ class TokenManagementTest {
 
     @Test
     void keepsTheMinimumPinLengthUntilTheTokenIsDeleted() {
-        value(init(), Done.class);
+        value(init(), Empty.class);
         assertThat(token().minPinLength()).isEqualTo(10);
 
-        value(delete(), Done.class);
+        value(delete(), Empty.class);
         assertThat(token().minPinLength()).isEqualTo(6);
     }
 
@@ -172,7 +171,7 @@ class TokenManagementTest {
         value(forceInit(token().serial(), "another-pin"), TokenChanged.class);
         assertThat(token().policy().words()).isEqualTo("compatible, allows sha1-signing");
 
-        value(delete(), Done.class);
+        value(delete(), Empty.class);
         value(create("payments", null), TokenChanged.class);
         assertThat(token().policy().words()).isEqualTo("strict");
     }
@@ -275,7 +274,7 @@ class TokenManagementTest {
     }
 
     private SlotView.Token token() {
-        return Objects.requireNonNull(value(call(AdminOperation.TOKEN_SHOW, new Nothing(), "slot", "0"), SlotView.class)
+        return Objects.requireNonNull(value(call(AdminOperation.TOKEN_SHOW, new Empty(), "slot", "0"), SlotView.class)
                 .token());
     }
 

@@ -2,12 +2,12 @@ package io.craton.hsm.ops.api.application;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.SecretKind;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.AuditedResponse;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.NotAudited;
 import io.craton.hsm.ops.api.NotCached;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
-import io.craton.hsm.ops.api.ResultOnRecord;
-import io.craton.hsm.ops.api.Unrecorded;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class ApplicationApi {
     public static final Endpoint<ApplicationQuery, ApplicationEntry> SHOW =
             new Endpoint<>(AdminOperation.APPLICATION_SHOW, ApplicationQuery.class, ApplicationEntry.class);
-    public static final Endpoint<Nothing, ApplicationChanged> DELETE =
-            new Endpoint<>(AdminOperation.APPLICATION_DELETE, Nothing.class, ApplicationChanged.class);
+    public static final Endpoint<Empty, ApplicationChanged> DELETE =
+            new Endpoint<>(AdminOperation.APPLICATION_DELETE, Empty.class, ApplicationChanged.class);
     public static final Endpoint<NewApplication, ApplicationChanged> CREATE =
             new Endpoint<>(AdminOperation.APPLICATION_CREATE, NewApplication.class, ApplicationChanged.class);
     public static final Endpoint<ApplicationChange, ApplicationChanged> SET =
@@ -26,8 +26,8 @@ public final class ApplicationApi {
             new Endpoint<>(AdminOperation.APPLICATION_GRANT, GrantRequest.class, ApplicationChanged.class);
     public static final Endpoint<GrantRequest, ApplicationChanged> UNGRANT =
             new Endpoint<>(AdminOperation.APPLICATION_UNGRANT, GrantRequest.class, ApplicationChanged.class);
-    public static final Endpoint<Nothing, ApplicationChanged> REVOKE =
-            new Endpoint<>(AdminOperation.APPLICATION_REVOKE, Nothing.class, ApplicationChanged.class);
+    public static final Endpoint<Empty, ApplicationChanged> REVOKE =
+            new Endpoint<>(AdminOperation.APPLICATION_REVOKE, Empty.class, ApplicationChanged.class);
     public static final Endpoint<KeyFilter, RegisteredApplications> LIST =
             new Endpoint<>(AdminOperation.APPLICATION_LIST_REGISTERED, KeyFilter.class, RegisteredApplications.class);
 
@@ -45,7 +45,7 @@ public final class ApplicationApi {
             @Nullable List<String> credentials,
             @Nullable LimitSettings limits,
             @Nullable String profile)
-            implements OnRecord {}
+            implements AuditedRequest {}
 
     /** An absent field stays as it is. {@code interfaces} replaces all of them. */
     public record ApplicationChange(
@@ -55,7 +55,7 @@ public final class ApplicationApi {
             @Nullable List<String> removeCredentials,
             @Nullable LimitSettings limits,
             @Nullable String profile)
-            implements OnRecord {
+            implements AuditedRequest {
         public static ApplicationChange ofCredentials(@Nullable List<String> added, @Nullable List<String> removed) {
             return new ApplicationChange(null, null, added, removed, null, null);
         }
@@ -78,7 +78,7 @@ public final class ApplicationApi {
     }
 
     /** @param grant for example {@code slot=0 label=web allow=use} */
-    public record GrantRequest(String grant) implements OnRecord {}
+    public record GrantRequest(String grant) implements AuditedRequest {}
 
     /**
      * A committed change.
@@ -95,17 +95,17 @@ public final class ApplicationApi {
             String words) {}
 
     /** @param days how long it is valid; 90 by default */
-    public record SecretLifetime(@Nullable Integer days) implements OnRecord {}
+    public record SecretLifetime(@Nullable Integer days) implements AuditedRequest {}
 
     /** @param secret the API token or the secret access key, which no other response has */
     public record NewCredential(
-            @Unrecorded String secret,
+            @NotAudited String secret,
             String id,
             Instant expiresAt,
 
-            @Unrecorded List<String> unconfirmedNodes,
-            @Unrecorded String words)
-            implements NotCached, ResultOnRecord {
+            @NotAudited List<String> unconfirmedNodes,
+            @NotAudited String words)
+            implements NotCached, AuditedResponse {
         @Override
         public String toString() {
             return "(secret)";

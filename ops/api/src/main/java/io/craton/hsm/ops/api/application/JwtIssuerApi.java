@@ -1,22 +1,22 @@
 package io.craton.hsm.ops.api.application;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.Digested;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.ShownAsDigest;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChanged;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The operations on the issuers whose JWTs can identify applications. {@link #SET} and {@link #REMOVE} have the path variable {@code name}. */
 public final class JwtIssuerApi {
-    public static final Endpoint<Nothing, JwtIssuers> LIST =
-            new Endpoint<>(AdminOperation.JWT_ISSUER_LIST, Nothing.class, JwtIssuers.class);
+    public static final Endpoint<Empty, JwtIssuers> LIST =
+            new Endpoint<>(AdminOperation.JWT_ISSUER_LIST, Empty.class, JwtIssuers.class);
     public static final Endpoint<JwtIssuerRequest, ApplicationChanged> SET =
             new Endpoint<>(AdminOperation.JWT_ISSUER_SET, JwtIssuerRequest.class, ApplicationChanged.class);
-    public static final Endpoint<Nothing, ApplicationChanged> REMOVE =
-            new Endpoint<>(AdminOperation.JWT_ISSUER_REMOVE, Nothing.class, ApplicationChanged.class);
+    public static final Endpoint<Empty, ApplicationChanged> REMOVE =
+            new Endpoint<>(AdminOperation.JWT_ISSUER_REMOVE, Empty.class, ApplicationChanged.class);
 
     /**
      * Without {@code jwksUrl} and {@code jwks}, the keys are found by OpenID Connect Discovery.
@@ -30,9 +30,9 @@ public final class JwtIssuerApi {
             String issuer,
             String audience,
             @Nullable String jwksUrl,
-            @Digested @Nullable String jwks,
-            @Digested @Nullable String authorities)
-            implements OnRecord {}
+            @ShownAsDigest @Nullable String jwks,
+            @ShownAsDigest @Nullable String authorities)
+            implements AuditedRequest {}
 
     public record JwtIssuers(List<JwtIssuerEntry> issuers) {}
 

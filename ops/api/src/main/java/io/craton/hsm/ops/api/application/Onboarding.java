@@ -3,8 +3,8 @@ package io.craton.hsm.ops.api.application;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
 import io.craton.hsm.ops.api.application.ApplicationApi.GrantRequest;
@@ -230,7 +230,7 @@ public final class Onboarding<X extends Exception> {
     /** A repetition must not unlock a PIN, or undo its revocation. */
     private void setPin(int slot) throws X {
         Optional<SlotView.ApplicationPin> earlier = Optional.ofNullable(
-                        api.call(TokenApi.SHOW, new Nothing(), slot).token())
+                        api.call(TokenApi.SHOW, new Empty(), slot).token())
                 .orElseThrow(() -> api.refusal("the token does not answer; try again"))
                 .applicationPins()
                 .stream()

@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.api.application;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.AuditedResponse;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.PageRequest;
-import io.craton.hsm.ops.api.ResultOnRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 public final class SessionApi {
     public static final Endpoint<PageRequest, Processes> PROCESSES =
             new Endpoint<>(AdminOperation.APPLICATION_LIST, PageRequest.class, Processes.class);
-    public static final Endpoint<Nothing, Evicted> EVICT =
-            new Endpoint<>(AdminOperation.APPLICATION_EVICT, Nothing.class, Evicted.class);
+    public static final Endpoint<Empty, Evicted> EVICT =
+            new Endpoint<>(AdminOperation.APPLICATION_EVICT, Empty.class, Evicted.class);
     public static final Endpoint<SessionPageRequest, Sessions> LIST =
             new Endpoint<>(AdminOperation.SESSION_LIST, SessionPageRequest.class, Sessions.class);
-    public static final Endpoint<Nothing, Evicted> CLOSE =
-            new Endpoint<>(AdminOperation.SESSION_CLOSE, Nothing.class, Evicted.class);
+    public static final Endpoint<Empty, Evicted> CLOSE =
+            new Endpoint<>(AdminOperation.SESSION_CLOSE, Empty.class, Evicted.class);
 
     public record SessionPageRequest(
             @Nullable String application,
@@ -61,7 +61,7 @@ public final class SessionApi {
      * @param name their application or operator; empty if no answering node knows it
      * @param from their addresses or local users
      */
-    public record Evicted(String name, String from, int processes) implements ResultOnRecord {}
+    public record Evicted(String name, String from, int processes) implements AuditedResponse {}
 
     private SessionApi() {}
 }

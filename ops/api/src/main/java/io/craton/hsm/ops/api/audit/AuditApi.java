@@ -6,12 +6,11 @@ import io.craton.hsm.formats.log.AuditFiles;
 import io.craton.hsm.formats.query.KeyUsageDocument;
 import io.craton.hsm.formats.query.LogCoverage;
 import io.craton.hsm.ops.api.ApiEnum;
-import io.craton.hsm.ops.api.Digested;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
-import io.craton.hsm.ops.api.Verdict;
+import io.craton.hsm.ops.api.FailureReport;
+import io.craton.hsm.ops.api.ShownAsDigest;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,20 +23,20 @@ public final class AuditApi {
             new Endpoint<>(AdminOperation.AUDIT_SEARCH_CLUSTER, SearchRequest.class, ClusterRecords.class);
     public static final Endpoint<KeyUsageRequest, KeyUsageDocument> KEY_USAGE =
             new Endpoint<>(AdminOperation.AUDIT_KEY_USAGE, KeyUsageRequest.class, KeyUsageDocument.class);
-    public static final Endpoint<Nothing, TreeStatus> STATUS =
-            new Endpoint<>(AdminOperation.AUDIT_STATUS, Nothing.class, TreeStatus.class);
-    public static final Endpoint<Nothing, Renewed> RENEW =
-            new Endpoint<>(AdminOperation.AUDIT_RENEW, Nothing.class, Renewed.class);
+    public static final Endpoint<Empty, TreeStatus> STATUS =
+            new Endpoint<>(AdminOperation.AUDIT_STATUS, Empty.class, TreeStatus.class);
+    public static final Endpoint<Empty, Renewed> RENEW =
+            new Endpoint<>(AdminOperation.AUDIT_RENEW, Empty.class, Renewed.class);
     public static final Endpoint<FilesRequest, LogFiles> LIST_FILES =
             new Endpoint<>(AdminOperation.AUDIT_LIST_FILES, FilesRequest.class, LogFiles.class);
-    public static final Endpoint<ExportConfirmation, Done> CONFIRM_EXPORT =
-            new Endpoint<>(AdminOperation.AUDIT_CONFIRM_EXPORT, ExportConfirmation.class, Done.class);
+    public static final Endpoint<ExportConfirmation, Empty> CONFIRM_EXPORT =
+            new Endpoint<>(AdminOperation.AUDIT_CONFIRM_EXPORT, ExportConfirmation.class, Empty.class);
     public static final Endpoint<PartRequest, LogPart> READ_FILE =
             new Endpoint<>(AdminOperation.AUDIT_READ_FILE, PartRequest.class, LogPart.class);
     public static final Endpoint<VerificationRequest, Verifications> VERIFY =
             new Endpoint<>(AdminOperation.AUDIT_VERIFY, VerificationRequest.class, Verifications.class);
-    public static final Endpoint<Nothing, Verifications> VERIFICATION_SHOW =
-            new Endpoint<>(AdminOperation.AUDIT_VERIFICATION_SHOW, Nothing.class, Verifications.class);
+    public static final Endpoint<Empty, Verifications> VERIFICATION_SHOW =
+            new Endpoint<>(AdminOperation.AUDIT_VERIFICATION_SHOW, Empty.class, Verifications.class);
     public static final Endpoint<FollowRequest, NewRecords> FOLLOW =
             new Endpoint<>(AdminOperation.AUDIT_FOLLOW, FollowRequest.class, NewRecords.class);
 
@@ -94,7 +93,7 @@ public final class AuditApi {
             @Nullable String since,
             @Nullable String until,
             @Nullable String cursor)
-            implements OnRecord {}
+            implements AuditedRequest {}
 
     /**
      * @param size the number of anchors
@@ -120,7 +119,7 @@ public final class AuditApi {
     public record Renewed(boolean changed) {}
 
     /** @param node by default this node */
-    public record FilesRequest(@Nullable String node) implements OnRecord {}
+    public record FilesRequest(@Nullable String node) implements AuditedRequest {}
 
     /**
      * @param nodes the members of the cluster
@@ -132,23 +131,23 @@ public final class AuditApi {
      * @param record the sequence number of the last exported record
      * @param hash the hash of that record, in hexadecimal
      */
-    public record ExportConfirmation(long record, String hash) implements OnRecord {}
+    public record ExportConfirmation(long record, String hash) implements AuditedRequest {}
 
     public record PartRequest(
-            @Nullable String node, @Nullable Long offset) implements OnRecord {}
+            @Nullable String node, @Nullable Long offset) implements AuditedRequest {}
 
     /** @param content Base64 */
     public record LogPart(String content) {}
 
     /** @param keys the nodes' public keys, one on each line */
-    public record VerificationRequest(@Digested String keys) implements OnRecord {}
+    public record VerificationRequest(@ShownAsDigest String keys) implements AuditedRequest {}
 
     /** How far a node has got with verifying its log. */
     public record NodeVerification(
             String node, VerificationState state, @Nullable Instant started, String words, List<String> findings) {}
 
     /** @param ok whether all nodes have answered; otherwise {@code words} says why not */
-    public record Verifications(List<NodeVerification> nodes, boolean ok, String words) implements Verdict {
+    public record Verifications(List<NodeVerification> nodes, boolean ok, String words) implements FailureReport {
         @Override
         public String failure() {
             return ok ? "" : words;
@@ -179,7 +178,7 @@ public final class AuditApi {
             @Nullable String result,
             @Nullable String token,
             @Nullable String key)
-            implements OnRecord {}
+            implements AuditedRequest {}
 
     /**
      * If there is no record, the response waits for up to ten seconds. Ask again at once.

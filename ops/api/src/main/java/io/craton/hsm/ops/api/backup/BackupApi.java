@@ -1,23 +1,23 @@
 package io.craton.hsm.ops.api.backup;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The operations on the cluster's backups and their schedule. */
 public final class BackupApi {
-    public static final Endpoint<Nothing, BackupList> LIST =
-            new Endpoint<>(AdminOperation.BACKUP_LIST, Nothing.class, BackupList.class);
+    public static final Endpoint<Empty, BackupList> LIST =
+            new Endpoint<>(AdminOperation.BACKUP_LIST, Empty.class, BackupList.class);
     public static final Endpoint<BackupRequest, Backup> CREATE =
             new Endpoint<>(AdminOperation.BACKUP_CREATE, BackupRequest.class, Backup.class);
     public static final Endpoint<FilePart.From, FilePart> DOWNLOAD =
             new Endpoint<>(AdminOperation.BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class);
-    public static final Endpoint<Nothing, Verified> VERIFY =
-            new Endpoint<>(AdminOperation.BACKUP_VERIFY, Nothing.class, Verified.class);
+    public static final Endpoint<Empty, Verified> VERIFY =
+            new Endpoint<>(AdminOperation.BACKUP_VERIFY, Empty.class, Verified.class);
     public static final Endpoint<ExpireRequest, Expired> EXPIRE =
             new Endpoint<>(AdminOperation.BACKUP_EXPIRE, ExpireRequest.class, Expired.class);
     public static final Endpoint<ScheduleRequest, Schedule> SET_SCHEDULE =
@@ -54,7 +54,7 @@ public final class BackupApi {
             @Nullable Integer offsetSeconds,
             @Nullable Integer keepCount,
             @Nullable Integer keepDays)
-            implements OnRecord {}
+            implements AuditedRequest {}
 
     /**
      * @param backups the newest of {@code total} backups, the newest first
@@ -69,7 +69,7 @@ public final class BackupApi {
             List<String> progress) {}
 
     /** @param local keep the backup on this node, whatever the configured destination */
-    public record BackupRequest(@Nullable Boolean local) implements OnRecord {}
+    public record BackupRequest(@Nullable Boolean local) implements AuditedRequest {}
 
     /**
      * @param node the node that created the backup
@@ -89,7 +89,7 @@ public final class BackupApi {
     public record ExpireRequest(
             @Nullable Integer keepCount,
             @Nullable Integer keepDays,
-            @Nullable Boolean dryRun) implements OnRecord {}
+            @Nullable Boolean dryRun) implements AuditedRequest {}
 
     /** @param expired the newest of {@code count} expired backups */
     public record Expired(boolean dryRun, int count, int kept, List<StoredBackup> expired, String words) {}

@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.api.backup;
 
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.NotCached;
-import io.craton.hsm.ops.api.OnRecord;
 import java.util.Base64;
 
 /**
@@ -13,7 +13,7 @@ import java.util.Base64;
  */
 public record FilePart(String data, boolean last) implements NotCached {
     /** @param offset in bytes */
-    public record From(Long offset) implements OnRecord {
+    public record From(Long offset) implements AuditedRequest {
         private static final long MAX_OFFSET = 1L << 50;
 
         public long checked() {

@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.api.cluster;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.Verdict;
+import io.craton.hsm.ops.api.FailureReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -11,20 +11,20 @@ import org.jspecify.annotations.Nullable;
 
 /** The operations on the whole cluster. */
 public final class ClusterApi {
-    public static final Endpoint<Nothing, ClusterView> SHOW =
-            new Endpoint<>(AdminOperation.CLUSTER_SHOW, Nothing.class, ClusterView.class);
-    public static final Endpoint<Nothing, Upgraded> UPGRADE =
-            new Endpoint<>(AdminOperation.CLUSTER_UPGRADE, Nothing.class, Upgraded.class);
-    public static final Endpoint<Nothing, Alerts> ALERTS =
-            new Endpoint<>(AdminOperation.ALERT_LIST, Nothing.class, Alerts.class);
-    public static final Endpoint<Nothing, MechanismView> MECHANISMS =
-            new Endpoint<>(AdminOperation.MECHANISM_LIST, Nothing.class, MechanismView.class);
+    public static final Endpoint<Empty, ClusterView> SHOW =
+            new Endpoint<>(AdminOperation.CLUSTER_SHOW, Empty.class, ClusterView.class);
+    public static final Endpoint<Empty, Upgraded> UPGRADE =
+            new Endpoint<>(AdminOperation.CLUSTER_UPGRADE, Empty.class, Upgraded.class);
+    public static final Endpoint<Empty, Alerts> ALERTS =
+            new Endpoint<>(AdminOperation.ALERT_LIST, Empty.class, Alerts.class);
+    public static final Endpoint<Empty, MechanismView> MECHANISMS =
+            new Endpoint<>(AdminOperation.MECHANISM_LIST, Empty.class, MechanismView.class);
     public static final Endpoint<TrafficQuery, TrafficView> TRAFFIC =
             new Endpoint<>(AdminOperation.TRAFFIC_SHOW, TrafficQuery.class, TrafficView.class);
-    public static final Endpoint<Nothing, SelfTests> SELF_TESTS =
-            new Endpoint<>(AdminOperation.SELF_TEST_LIST, Nothing.class, SelfTests.class);
-    public static final Endpoint<Nothing, NodeTests> RUN_SELF_TESTS =
-            new Endpoint<>(AdminOperation.SELF_TEST_RUN, Nothing.class, NodeTests.class);
+    public static final Endpoint<Empty, SelfTests> SELF_TESTS =
+            new Endpoint<>(AdminOperation.SELF_TEST_LIST, Empty.class, SelfTests.class);
+    public static final Endpoint<Empty, NodeTests> RUN_SELF_TESTS =
+            new Endpoint<>(AdminOperation.SELF_TEST_RUN, Empty.class, NodeTests.class);
 
     /** @param level the cluster's feature level after the upgrade */
     public record Upgraded(int level) {}
@@ -58,7 +58,7 @@ public final class ClusterApi {
      */
     public record SelfTests(boolean approvedOnly, List<String> notTested, List<NodeTests> nodes) {}
 
-    public record NodeTests(String node, boolean answers, List<BackendTests> backends) implements Verdict {
+    public record NodeTests(String node, boolean answers, List<BackendTests> backends) implements FailureReport {
         @Override
         public String failure() {
             return backends.stream()

@@ -1,36 +1,35 @@
 package io.craton.hsm.ops.api.cluster;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.Digested;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.AuditedResponse;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
-import io.craton.hsm.ops.api.ResultOnRecord;
+import io.craton.hsm.ops.api.ShownAsDigest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The operations on the cluster key: replacing it, protecting its files, and unsealing nodes. Responses contain only key IDs. */
 public final class ClusterKeyApi {
-    public static final Endpoint<Nothing, KeyRing> SHOW =
-            new Endpoint<>(AdminOperation.CLUSTER_KEY_SHOW, Nothing.class, KeyRing.class);
-    public static final Endpoint<Nothing, KeyRing> BEGIN =
-            new Endpoint<>(AdminOperation.CLUSTER_KEY_BEGIN, Nothing.class, KeyRing.class);
-    public static final Endpoint<Nothing, KeyRing> ACTIVATE =
-            new Endpoint<>(AdminOperation.CLUSTER_KEY_ACTIVATE, Nothing.class, KeyRing.class);
-    public static final Endpoint<Nothing, KeyRing> FINISH =
-            new Endpoint<>(AdminOperation.CLUSTER_KEY_FINISH, Nothing.class, KeyRing.class);
-    public static final Endpoint<Nothing, Protection> PROTECTION_SHOW =
-            new Endpoint<>(AdminOperation.CLUSTER_KEY_PROTECTION_SHOW, Nothing.class, Protection.class);
+    public static final Endpoint<Empty, KeyRing> SHOW =
+            new Endpoint<>(AdminOperation.CLUSTER_KEY_SHOW, Empty.class, KeyRing.class);
+    public static final Endpoint<Empty, KeyRing> BEGIN =
+            new Endpoint<>(AdminOperation.CLUSTER_KEY_BEGIN, Empty.class, KeyRing.class);
+    public static final Endpoint<Empty, KeyRing> ACTIVATE =
+            new Endpoint<>(AdminOperation.CLUSTER_KEY_ACTIVATE, Empty.class, KeyRing.class);
+    public static final Endpoint<Empty, KeyRing> FINISH =
+            new Endpoint<>(AdminOperation.CLUSTER_KEY_FINISH, Empty.class, KeyRing.class);
+    public static final Endpoint<Empty, Protection> PROTECTION_SHOW =
+            new Endpoint<>(AdminOperation.CLUSTER_KEY_PROTECTION_SHOW, Empty.class, Protection.class);
     public static final Endpoint<ProtectRequest, Protection> PROTECT =
             new Endpoint<>(AdminOperation.CLUSTER_KEY_PROTECT, ProtectRequest.class, Protection.class);
-    public static final Endpoint<Nothing, Recipients> UNSEAL_RECIPIENTS =
-            new Endpoint<>(AdminOperation.UNSEAL_RECIPIENTS, Nothing.class, Recipients.class);
+    public static final Endpoint<Empty, Recipients> UNSEAL_RECIPIENTS =
+            new Endpoint<>(AdminOperation.UNSEAL_RECIPIENTS, Empty.class, Recipients.class);
     public static final Endpoint<UnsealRequest, UnsealProgress> UNSEAL =
             new Endpoint<>(AdminOperation.UNSEAL, UnsealRequest.class, UnsealProgress.class);
-    public static final Endpoint<CeremonyCheck, Done> CEREMONY_CHECK =
-            new Endpoint<>(AdminOperation.CEREMONY_CHECK, CeremonyCheck.class, Done.class);
+    public static final Endpoint<CeremonyCheck, Empty> CEREMONY_CHECK =
+            new Endpoint<>(AdminOperation.CEREMONY_CHECK, CeremonyCheck.class, Empty.class);
     public static final Endpoint<CeremonyReport, SignedTranscript> CEREMONY_SIGN =
             new Endpoint<>(AdminOperation.CEREMONY_SIGN, CeremonyReport.class, SignedTranscript.class);
 
@@ -92,7 +91,7 @@ public final class ClusterKeyApi {
             @Nullable Integer shares,
             boolean complete,
             List<NodeProtection> nodes)
-            implements ResultOnRecord {}
+            implements AuditedResponse {}
 
     /**
      * @param method the protection of its key file, as it last reported
@@ -132,10 +131,10 @@ public final class ClusterKeyApi {
             String words) {}
 
     /** @param method shares, tpm or pkcs11 */
-    public record CeremonyCheck(String method) implements OnRecord {}
+    public record CeremonyCheck(String method) implements AuditedRequest {}
 
     /** @param report a JSON object; its field {@code shareSet} must describe the shares that are in use */
-    public record CeremonyReport(@Digested String report) implements OnRecord {}
+    public record CeremonyReport(@ShownAsDigest String report) implements AuditedRequest {}
 
     /**
      * @param transcript JSON text

@@ -2,8 +2,8 @@ package io.craton.hsm.ops.api.download;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.audit.AuditApi;
 import io.craton.hsm.ops.api.cluster.ClusterApi;
 import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
@@ -36,7 +36,7 @@ public final class NodeBundle {
 
     /** Asks one node. */
     public interface Source {
-        <R extends Record> R call(Endpoint<Nothing, R> endpoint) throws IOException;
+        <R extends Record> R call(Endpoint<Empty, R> endpoint) throws IOException;
 
         String metrics() throws IOException;
     }

@@ -1,23 +1,23 @@
 package io.craton.hsm.ops.api.key;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.Digested;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.ShownAsDigest;
 import org.jspecify.annotations.Nullable;
 
 /** The operations on the cluster's attestation key. */
 public final class AttestationApi {
-    public static final Endpoint<Nothing, Status> SHOW =
-            new Endpoint<>(AdminOperation.ATTESTATION_KEY_SHOW, Nothing.class, Status.class);
+    public static final Endpoint<Empty, Status> SHOW =
+            new Endpoint<>(AdminOperation.ATTESTATION_KEY_SHOW, Empty.class, Status.class);
     public static final Endpoint<CsrRequest, Certificates.Csr> CSR =
             new Endpoint<>(AdminOperation.ATTESTATION_KEY_CSR, CsrRequest.class, Certificates.Csr.class);
     public static final Endpoint<CertifyRequest, Status> CERTIFY =
             new Endpoint<>(AdminOperation.ATTESTATION_KEY_CERTIFY, CertifyRequest.class, Status.class);
 
     /** @param subject a distinguished name; default: {@code CN=CLUSTER attestation} */
-    public record CsrRequest(@Nullable String subject) implements OnRecord {}
+    public record CsrRequest(@Nullable String subject) implements AuditedRequest {}
 
     /**
      * Has either a chain, or asks for a self-signed certificate.
@@ -25,7 +25,7 @@ public final class AttestationApi {
      * @param chain PEM: the certificate of the attestation key, followed by its CAs up to the root
      */
     public record CertifyRequest(
-            @Digested @Nullable String chain, @Nullable Boolean selfSigned) implements OnRecord {}
+            @ShownAsDigest @Nullable String chain, @Nullable Boolean selfSigned) implements AuditedRequest {}
 
     /**
      * @param active the key that signs statements; absent until one is certified

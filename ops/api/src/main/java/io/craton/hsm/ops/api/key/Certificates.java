@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.api.key;
 
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.AuditedRequest;
 import org.jspecify.annotations.Nullable;
 
 /** The requests that sign certificate requests and certificates with a key. */
@@ -9,7 +9,7 @@ public interface Certificates {
      * @param subject a distinguished name (RFC 4514), such as {@code CN=www.example.com,O=Example}
      * @param names subject alternative names, separated by commas or white space
      */
-    record CsrRequest(String subject, @Nullable String names) implements OnRecord {}
+    record CsrRequest(String subject, @Nullable String names) implements AuditedRequest {}
 
     /** @param csr PEM */
     record Csr(String csr) {}
@@ -24,7 +24,7 @@ public interface Certificates {
             String subject,
             @Nullable String names,
             @Nullable Integer days,
-            @Nullable Boolean authority) implements OnRecord {}
+            @Nullable Boolean authority) implements AuditedRequest {}
 
     /**
      * @param certificate PEM

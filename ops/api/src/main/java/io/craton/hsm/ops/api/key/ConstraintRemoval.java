@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.api.key;
 
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.AuditedRequest;
 
 /**
  * Removes a constraint that an application has set.
  *
  * @param kind as in the details of the key, such as {@code deletion-protection}
  */
-public record ConstraintRemoval(String kind) implements OnRecord {}
+public record ConstraintRemoval(String kind) implements AuditedRequest {}

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.api.key;
 
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.AuditedRequest;
 import org.jspecify.annotations.Nullable;
 
 /** The requests that destroy keys and objects. */
@@ -10,15 +10,15 @@ public interface Deletion {
      *
      * @param allVersions destroys the other versions too
      */
-    record Destroy(@Nullable Boolean allVersions) implements OnRecord {}
+    record Destroy(@Nullable Boolean allVersions) implements AuditedRequest {}
 
     /**
      * Destroys all versions of a key after a waiting period.
      *
      * @param after a period, such as {@code 30d}
      */
-    record Schedule(String after) implements OnRecord {}
+    record Schedule(String after) implements AuditedRequest {}
 
     /** @param with the handles of further objects to destroy, such as a key's public key, separated by commas */
-    record DestroyObjects(@Nullable String with) implements OnRecord {}
+    record DestroyObjects(@Nullable String with) implements AuditedRequest {}
 }

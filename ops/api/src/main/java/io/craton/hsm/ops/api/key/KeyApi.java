@@ -2,9 +2,8 @@ package io.craton.hsm.ops.api.key;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.key.KeySelector;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 
 /**
  * The operations on keys. The path variable {@code key} is the {@linkplain KeySelector#text text} of a {@link
@@ -16,26 +15,26 @@ public final class KeyApi {
             new Endpoint<>(AdminOperation.KEY_GENERATE, GenerateRequest.class, Generated.class);
     public static final Endpoint<KeySearch, KeyList> LIST =
             new Endpoint<>(AdminOperation.KEY_LIST, KeySearch.class, KeyList.class);
-    public static final Endpoint<Nothing, KeyDetails> SHOW =
-            new Endpoint<>(AdminOperation.KEY_SHOW, Nothing.class, KeyDetails.class);
+    public static final Endpoint<Empty, KeyDetails> SHOW =
+            new Endpoint<>(AdminOperation.KEY_SHOW, Empty.class, KeyDetails.class);
     public static final Endpoint<TagChange, KeyChanged> TAG =
             new Endpoint<>(AdminOperation.KEY_TAG, TagChange.class, KeyChanged.class);
     public static final Endpoint<Deletion.Destroy, KeyChanged> DESTROY =
             new Endpoint<>(AdminOperation.KEY_DESTROY, Deletion.Destroy.class, KeyChanged.class);
     public static final Endpoint<Deletion.Schedule, KeyChanged> SCHEDULE_DELETION =
             new Endpoint<>(AdminOperation.KEY_DELETION_SET, Deletion.Schedule.class, KeyChanged.class);
-    public static final Endpoint<Nothing, KeyChanged> CANCEL_DELETION =
-            new Endpoint<>(AdminOperation.KEY_DELETION_CANCEL, Nothing.class, KeyChanged.class);
+    public static final Endpoint<Empty, KeyChanged> CANCEL_DELETION =
+            new Endpoint<>(AdminOperation.KEY_DELETION_CANCEL, Empty.class, KeyChanged.class);
 
     public static final Endpoint<ObjectSearch, ObjectList> LIST_OBJECTS =
             new Endpoint<>(AdminOperation.OBJECT_LIST, ObjectSearch.class, ObjectList.class);
-    public static final Endpoint<Nothing, ObjectView> SHOW_OBJECT =
-            new Endpoint<>(AdminOperation.OBJECT_SHOW, Nothing.class, ObjectView.class);
+    public static final Endpoint<Empty, ObjectView> SHOW_OBJECT =
+            new Endpoint<>(AdminOperation.OBJECT_SHOW, Empty.class, ObjectView.class);
     public static final Endpoint<Deletion.DestroyObjects, KeyChanged> DESTROY_OBJECTS =
             new Endpoint<>(AdminOperation.OBJECT_DESTROY, Deletion.DestroyObjects.class, KeyChanged.class);
 
-    public static final Endpoint<Nothing, KeyStateView> SHOW_STATE =
-            new Endpoint<>(AdminOperation.KEY_SHOW_STATE, Nothing.class, KeyStateView.class);
+    public static final Endpoint<Empty, KeyStateView> SHOW_STATE =
+            new Endpoint<>(AdminOperation.KEY_SHOW_STATE, Empty.class, KeyStateView.class);
     public static final Endpoint<StateRequest, StateChanged> SUSPEND = state(AdminOperation.KEY_SUSPEND);
     public static final Endpoint<StateRequest, StateChanged> ACTIVATE = state(AdminOperation.KEY_ACTIVATE);
     public static final Endpoint<StateRequest, StateChanged> DEACTIVATE = state(AdminOperation.KEY_DEACTIVATE);
@@ -45,15 +44,15 @@ public final class KeyApi {
     public static final Endpoint<ConstraintRemoval, KeyChanged> REMOVE_CONSTRAINT =
             new Endpoint<>(AdminOperation.KEY_CONSTRAINT_REMOVE, ConstraintRemoval.class, KeyChanged.class);
 
-    public static final Endpoint<Nothing, KeyLimitView> SHOW_LIMITS =
-            new Endpoint<>(AdminOperation.KEY_LIMIT_SHOW, Nothing.class, KeyLimitView.class);
+    public static final Endpoint<Empty, KeyLimitView> SHOW_LIMITS =
+            new Endpoint<>(AdminOperation.KEY_LIMIT_SHOW, Empty.class, KeyLimitView.class);
     public static final Endpoint<LimitRequest, KeyChanged> SET_LIMIT =
             new Endpoint<>(AdminOperation.KEY_LIMIT_SET, LimitRequest.class, KeyChanged.class);
     public static final Endpoint<LimitRemoval, KeyChanged> REMOVE_LIMIT =
             new Endpoint<>(AdminOperation.KEY_LIMIT_REMOVE, LimitRemoval.class, KeyChanged.class);
 
-    public static final Endpoint<Nothing, VersionList> VERSIONS =
-            new Endpoint<>(AdminOperation.KEY_VERSIONS, Nothing.class, VersionList.class);
+    public static final Endpoint<Empty, VersionList> VERSIONS =
+            new Endpoint<>(AdminOperation.KEY_VERSIONS, Empty.class, VersionList.class);
     public static final Endpoint<Rotations.Rotate, Rotations.Result> ROTATE =
             new Endpoint<>(AdminOperation.KEY_ROTATE, Rotations.Rotate.class, Rotations.Result.class);
     public static final Endpoint<Rotations.Complete, Rotations.Result> COMPLETE_ROTATION =
@@ -64,8 +63,8 @@ public final class KeyApi {
             new Endpoint<>(AdminOperation.KEY_RENAME, RenameRequest.class, KeyChanged.class);
     public static final Endpoint<Rotations.Schedule, Rotations.Result> SCHEDULE_ROTATION =
             new Endpoint<>(AdminOperation.KEY_ROTATION_SET, Rotations.Schedule.class, Rotations.Result.class);
-    public static final Endpoint<Nothing, Rotations.Result> UNSCHEDULE_ROTATION =
-            new Endpoint<>(AdminOperation.KEY_ROTATION_REMOVE, Nothing.class, Rotations.Result.class);
+    public static final Endpoint<Empty, Rotations.Result> UNSCHEDULE_ROTATION =
+            new Endpoint<>(AdminOperation.KEY_ROTATION_REMOVE, Empty.class, Rotations.Result.class);
 
     public static final Endpoint<KeyFiles.Import, KeyFiles.Imported> IMPORT =
             new Endpoint<>(AdminOperation.KEY_IMPORT, KeyFiles.Import.class, KeyFiles.Imported.class);
@@ -73,8 +72,8 @@ public final class KeyApi {
             new Endpoint<>(AdminOperation.KEY_IMPORT_CHECK, KeyFiles.Import.class, KeyFiles.Imported.class);
     public static final Endpoint<KeyFiles.Export, KeyFiles.Exported> EXPORT =
             new Endpoint<>(AdminOperation.KEY_EXPORT, KeyFiles.Export.class, KeyFiles.Exported.class);
-    public static final Endpoint<Migrations.Start, Done> START_MIGRATION =
-            new Endpoint<>(AdminOperation.MIGRATION_START, Migrations.Start.class, Done.class);
+    public static final Endpoint<Migrations.Start, Empty> START_MIGRATION =
+            new Endpoint<>(AdminOperation.MIGRATION_START, Migrations.Start.class, Empty.class);
     public static final Endpoint<Migrations.Batch, Migrations.Results> MIGRATE_BATCH =
             new Endpoint<>(AdminOperation.MIGRATION_BATCH, Migrations.Batch.class, Migrations.Results.class);
 
@@ -87,8 +86,8 @@ public final class KeyApi {
     public static final Endpoint<Statements.Request, Statements.Signed> USAGE_STATEMENT =
             new Endpoint<>(AdminOperation.KEY_USAGE_STATEMENT, Statements.Request.class, Statements.Signed.class);
 
-    public static final Endpoint<Nothing, Transfers.TransportKeyList> LIST_TRANSPORT_KEYS =
-            new Endpoint<>(AdminOperation.TRANSFER_LIST, Nothing.class, Transfers.TransportKeyList.class);
+    public static final Endpoint<Empty, Transfers.TransportKeyList> LIST_TRANSPORT_KEYS =
+            new Endpoint<>(AdminOperation.TRANSFER_LIST, Empty.class, Transfers.TransportKeyList.class);
     public static final Endpoint<Transfers.Prepare, Transfers.TransportKey> PREPARE_TRANSFER =
             new Endpoint<>(AdminOperation.TRANSFER_PREPARE, Transfers.Prepare.class, Transfers.TransportKey.class);
     public static final Endpoint<Transfers.Trust, Transfers.TransportKey> TRUST_TRANSPORT_KEY =

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.api.key;
 
+import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.NotCached;
-import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +76,7 @@ public interface KeyFiles {
      * @param certificatesOnly leaves out the private key, which then need not be exportable
      */
     record Export(
-            String format, @Nullable Pin password, @Nullable Boolean certificatesOnly) implements OnRecord {
+            String format, @Nullable Pin password, @Nullable Boolean certificatesOnly) implements AuditedRequest {
         public static final String RAW = "raw";
     }
 

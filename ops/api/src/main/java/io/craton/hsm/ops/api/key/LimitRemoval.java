@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.api.key;
 
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.AuditedRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,4 +8,4 @@ import org.jspecify.annotations.Nullable;
  *
  * @param period {@code total} or {@code day}; both if absent
  */
-public record LimitRemoval(String operation, @Nullable String period) implements OnRecord {}
+public record LimitRemoval(String operation, @Nullable String period) implements AuditedRequest {}

@@ -2,7 +2,7 @@ package io.craton.hsm.ops.api.key;
 
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.limit.LimitedOperation;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.AuditedRequest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ public record LimitRequest(
         @Nullable Long total,
         @Nullable Long perDay,
         @Nullable Long used,
-        @Nullable Long usedToday) implements OnRecord {
+        @Nullable Long usedToday) implements AuditedRequest {
     /** @throws Refusal if no limit can have this operation */
     public static LimitedOperation operationNamed(String label) {
         return LimitedOperation.labelled(label)

@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.api.key;
 
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.FailureReport;
 import io.craton.hsm.ops.api.Pin;
-import io.craton.hsm.ops.api.Verdict;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,16 +13,16 @@ public interface Migrations {
      * @param objects the number of objects in all batches
      * @param batches the SHA-256 digests of their {@code objects} fields, concatenated, in Base64
      */
-    record Start(String source, Integer objects, Pin batches) implements OnRecord {}
+    record Start(String source, Integer objects, Pin batches) implements AuditedRequest {}
 
     /**
      * @param objects at most 64, in the format of docs/operate/migrating.md
      * @param dryRun validates the objects and creates none; needs no announcement
      */
-    record Batch(Pin objects, @Nullable Boolean dryRun) implements OnRecord {}
+    record Batch(Pin objects, @Nullable Boolean dryRun) implements AuditedRequest {}
 
     /** @param objects in the order of the request */
-    record Results(List<MigratedObject> objects) implements Verdict {
+    record Results(List<MigratedObject> objects) implements FailureReport {
         @Override
         public String failure() {
             long refused =

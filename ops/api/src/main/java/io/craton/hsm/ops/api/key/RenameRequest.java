@@ -1,7 +1,11 @@
 package io.craton.hsm.ops.api.key;
 
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.AuditedRequest;
 import org.jspecify.annotations.Nullable;
 
-/** @param force even if an application loses rights on the key, because its grant names the present label */
-public record RenameRequest(String label, @Nullable Boolean force) implements OnRecord {}
+/**
+ * Gives a key a new label.
+ *
+ * @param force even if an application loses rights on the key, because its grant names the present label
+ */
+public record RenameRequest(String label, @Nullable Boolean force) implements AuditedRequest {}

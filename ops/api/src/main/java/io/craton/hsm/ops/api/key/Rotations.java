@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.api.key;
 
-import io.craton.hsm.ops.api.OnRecord;
-import io.craton.hsm.ops.api.ResultOnRecord;
-import io.craton.hsm.ops.api.Unrecorded;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.AuditedResponse;
+import io.craton.hsm.ops.api.NotAudited;
 import org.jspecify.annotations.Nullable;
 
 /** The requests that rotate keys. */
@@ -12,16 +12,16 @@ public interface Rotations {
      * @param stage whether the new version waits for {@code key.complete-rotation}; default: only if it could not
      *     replace the current one yet
      */
-    record Rotate(@Nullable String overlap, @Nullable Boolean stage) implements OnRecord {}
+    record Rotate(@Nullable String overlap, @Nullable Boolean stage) implements AuditedRequest {}
 
     /** @param force even if the staged version lacks the certificate, trust, grants or limits of the current one */
-    record Complete(@Nullable String overlap, @Nullable Boolean force) implements OnRecord {}
+    record Complete(@Nullable String overlap, @Nullable Boolean force) implements AuditedRequest {}
 
     /**
      * @param overlap how long the newer version stays active; default: that of the schedule, or 7d
      * @param force even if an application has rights on the newer version only
      */
-    record Undo(@Nullable String overlap, @Nullable Boolean force) implements OnRecord {}
+    record Undo(@Nullable String overlap, @Nullable Boolean force) implements AuditedRequest {}
 
     /**
      * @param first the time until the first rotation; default: one interval
@@ -31,7 +31,7 @@ public interface Rotations {
             String every,
             @Nullable String overlap,
             @Nullable String first,
-            @Nullable Boolean stage) implements OnRecord {}
+            @Nullable Boolean stage) implements AuditedRequest {}
 
     /**
      * @param newest the handle of the newest version
@@ -42,5 +42,5 @@ public interface Rotations {
             String newest,
             int version,
             String newestStage,
-            @Unrecorded String words) implements ResultOnRecord {}
+            @NotAudited String words) implements AuditedResponse {}
 }

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.api.key;
 
-import io.craton.hsm.ops.api.ResultOnRecord;
-import io.craton.hsm.ops.api.Unrecorded;
+import io.craton.hsm.ops.api.AuditedResponse;
+import io.craton.hsm.ops.api.NotAudited;
 
 /**
  * The new state of a key.
@@ -9,4 +9,4 @@ import io.craton.hsm.ops.api.Unrecorded;
  * @param objects the handles of the objects that changed, separated by commas
  */
 public record StateChanged(
-        String state, String objects, @Unrecorded String words) implements ResultOnRecord {}
+        String state, String objects, @NotAudited String words) implements AuditedResponse {}

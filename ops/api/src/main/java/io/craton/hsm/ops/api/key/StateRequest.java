@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.api.key;
 
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.AuditedRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,4 +9,4 @@ import org.jspecify.annotations.Nullable;
  * @param reason one line, which the token and the audit log keep
  * @param allVersions also changes each other version that can get the state, one after another
  */
-public record StateRequest(String reason, @Nullable Boolean allVersions) implements OnRecord {}
+public record StateRequest(String reason, @Nullable Boolean allVersions) implements AuditedRequest {}

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.api.key;
 
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.AuditedRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,4 +13,4 @@ import org.jspecify.annotations.Nullable;
 public record TagChange(
         @Nullable String set,
         @Nullable String remove,
-        @Nullable Boolean replace) implements OnRecord {}
+        @Nullable Boolean replace) implements AuditedRequest {}

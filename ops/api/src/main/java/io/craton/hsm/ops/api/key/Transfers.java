@@ -1,22 +1,23 @@
 package io.craton.hsm.ops.api.key;
 
-import io.craton.hsm.ops.api.Digested;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.AuditedResponse;
 import io.craton.hsm.ops.api.Pin;
-import io.craton.hsm.ops.api.ResultOnRecord;
+import io.craton.hsm.ops.api.ShownAsDigest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The requests that move a wrapped key from one token to another. */
 public interface Transfers {
-    record Prepare(String label) implements OnRecord {}
+    record Prepare(String label) implements AuditedRequest {}
 
     /**
      * @param label the name of the receiver in this token
      * @param publicKey PEM
      * @param fingerprint of the public key, as its owner has confirmed it
      */
-    record Trust(Pin soPin, String label, @Digested String publicKey, String fingerprint) implements OnRecord {}
+    record Trust(Pin soPin, String label, @ShownAsDigest String publicKey, String fingerprint)
+            implements AuditedRequest {}
 
     /**
      * @param fingerprint the SHA-256 of the public key
@@ -32,13 +33,13 @@ public interface Transfers {
     record TransportKeyList(String token, List<TransportKey> own, List<TransportKey> trusted) {}
 
     /** @param to the label or fingerprint of a transport key that the token trusts */
-    record Export(String to) implements OnRecord {}
+    record Export(String to) implements AuditedRequest {}
 
     /**
      * @param transfer the transfer file, followed by a statement about it if the cluster has an attestation key
      * @param transportKey its fingerprint
      */
-    record Exported(@Digested String transfer, String transportKey, boolean signed) implements ResultOnRecord {}
+    record Exported(@ShownAsDigest String transfer, String transportKey, boolean signed) implements AuditedResponse {}
 
     /**
      * @param transfer the text of the transfer file
@@ -47,9 +48,9 @@ public interface Transfers {
      */
     record Import(
             Pin transfer,
-            @Digested @Nullable String authority,
-            @Nullable Boolean extractable) implements OnRecord {}
+            @ShownAsDigest @Nullable String authority,
+            @Nullable Boolean extractable) implements AuditedRequest {}
 
     /** @param key the handle of the private or secret key */
-    record Imported(String key, String words) implements ResultOnRecord {}
+    record Imported(String key, String words) implements AuditedResponse {}
 }

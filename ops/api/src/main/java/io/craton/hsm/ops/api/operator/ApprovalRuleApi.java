@@ -3,17 +3,17 @@ package io.craton.hsm.ops.api.operator;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.ApprovalPreset;
 import io.craton.hsm.core.admin.Effect;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that show and set how many approvals each effect needs. */
 public final class ApprovalRuleApi {
-    public static final Endpoint<Nothing, Rules> LIST =
-            new Endpoint<>(AdminOperation.APPROVAL_RULE_LIST, Nothing.class, Rules.class);
+    public static final Endpoint<Empty, Rules> LIST =
+            new Endpoint<>(AdminOperation.APPROVAL_RULE_LIST, Empty.class, Rules.class);
     public static final Endpoint<RuleChange, ActionResult> SET =
             new Endpoint<>(AdminOperation.APPROVAL_RULE_SET, RuleChange.class, ActionResult.class);
 
@@ -30,7 +30,7 @@ public final class ApprovalRuleApi {
     }
 
     /** Sets all of these rules, or none. Other rules stay as they are. */
-    public record RuleChange(List<Rule> rules) implements OnRecord {
+    public record RuleChange(List<Rule> rules) implements AuditedRequest {
         /** @param token a label; null for the whole cluster */
         public static RuleChange of(ApprovalPreset preset, @Nullable String token) {
             return new RuleChange(Stream.of(Effect.values())

@@ -2,25 +2,25 @@ package io.craton.hsm.ops.api.operator;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.ApiEnum;
-import io.craton.hsm.ops.api.Digested;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.AuditedResponse;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
-import io.craton.hsm.ops.api.ResultOnRecord;
+import io.craton.hsm.ops.api.ShownAsDigest;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The operations on the certificates with which operators and applications connect. */
 public final class CertificateApi {
-    public static final Endpoint<Nothing, OperatorCertificates> LIST =
-            new Endpoint<>(AdminOperation.OPERATOR_CERTIFICATE_LIST, Nothing.class, OperatorCertificates.class);
+    public static final Endpoint<Empty, OperatorCertificates> LIST =
+            new Endpoint<>(AdminOperation.OPERATOR_CERTIFICATE_LIST, Empty.class, OperatorCertificates.class);
     public static final Endpoint<CertificateEnrolment, CertificatesChanged> CREATE = new Endpoint<>(
             AdminOperation.OPERATOR_CERTIFICATE_CREATE, CertificateEnrolment.class, CertificatesChanged.class);
     public static final Endpoint<RevocationRequest, CertificatesChanged> REVOKE = new Endpoint<>(
             AdminOperation.OPERATOR_CERTIFICATE_REVOKE, RevocationRequest.class, CertificatesChanged.class);
-    public static final Endpoint<Nothing, ClientCertificates> CLIENT_CERTIFICATE_LIST =
-            new Endpoint<>(AdminOperation.CLIENT_CERTIFICATE_LIST, Nothing.class, ClientCertificates.class);
+    public static final Endpoint<Empty, ClientCertificates> CLIENT_CERTIFICATE_LIST =
+            new Endpoint<>(AdminOperation.CLIENT_CERTIFICATE_LIST, Empty.class, ClientCertificates.class);
     public static final Endpoint<CertificateEnrolment, CertificatesChanged> RENEW = new Endpoint<>(
             AdminOperation.OPERATOR_CERTIFICATE_RENEW, CertificateEnrolment.class, CertificatesChanged.class);
 
@@ -29,10 +29,10 @@ public final class CertificateApi {
      * @param certificate self-signed, in PEM format, without its private key
      */
     public record CertificateEnrolment(
-            String name, @Digested String certificate) implements OnRecord {}
+            String name, @ShownAsDigest String certificate) implements AuditedRequest {}
 
     /** @param serial in hexadecimal; without it, all certificates that the operator has now are revoked */
-    public record RevocationRequest(String name, @Nullable String serial) implements OnRecord {}
+    public record RevocationRequest(String name, @Nullable String serial) implements AuditedRequest {}
 
     /**
      * @param fingerprint the SHA-256 of the certificate
@@ -55,7 +55,7 @@ public final class CertificateApi {
     public record OperatorCertificates(List<EnrolledEntry> certificates, List<RevocationEntry> revocations) {}
 
     /** @param serial in hexadecimal; empty if all certificates of the operator were revoked */
-    public record CertificatesChanged(String name, String serial, String words) implements ResultOnRecord {}
+    public record CertificatesChanged(String name, String serial, String words) implements AuditedResponse {}
 
     public enum CertificateState implements ApiEnum {
         VALID,

@@ -2,10 +2,10 @@ package io.craton.hsm.ops.api.operator;
 
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.NotCached;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.PageRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
 public final class OperatorApi {
     public static final Endpoint<PageRequest, Operators> LIST =
             new Endpoint<>(AdminOperation.OPERATOR_LIST, PageRequest.class, Operators.class);
-    public static final Endpoint<Nothing, NewPassword> BREAK_GLASS_ROTATE =
-            new Endpoint<>(AdminOperation.BREAK_GLASS_ROTATE, Nothing.class, NewPassword.class);
-    public static final Endpoint<Nothing, ActionResult> BREAK_GLASS_DISABLE =
-            new Endpoint<>(AdminOperation.BREAK_GLASS_DISABLE, Nothing.class, ActionResult.class);
+    public static final Endpoint<Empty, NewPassword> BREAK_GLASS_ROTATE =
+            new Endpoint<>(AdminOperation.BREAK_GLASS_ROTATE, Empty.class, NewPassword.class);
+    public static final Endpoint<Empty, ActionResult> BREAK_GLASS_DISABLE =
+            new Endpoint<>(AdminOperation.BREAK_GLASS_DISABLE, Empty.class, ActionResult.class);
     public static final Endpoint<OperatorName, ActionResult> UNLOCK =
             new Endpoint<>(AdminOperation.OPERATOR_UNLOCK, OperatorName.class, ActionResult.class);
     public static final Endpoint<OperatorName, ActionResult> RESET_SECOND_FACTOR =
             new Endpoint<>(AdminOperation.OPERATOR_RESET_SECOND_FACTOR, OperatorName.class, ActionResult.class);
     public static final Endpoint<OperatorName, ActionResult> END_SESSIONS =
             new Endpoint<>(AdminOperation.OPERATOR_END_SESSIONS, OperatorName.class, ActionResult.class);
-    public static final Endpoint<Nothing, PolicyView> SIGN_IN_POLICY =
-            new Endpoint<>(AdminOperation.SIGN_IN_POLICY_SHOW, Nothing.class, PolicyView.class);
+    public static final Endpoint<Empty, PolicyView> SIGN_IN_POLICY =
+            new Endpoint<>(AdminOperation.SIGN_IN_POLICY_SHOW, Empty.class, PolicyView.class);
     public static final Endpoint<PolicyChange, ActionResult> SET_SIGN_IN_POLICY =
             new Endpoint<>(AdminOperation.SIGN_IN_POLICY_SET, PolicyChange.class, ActionResult.class);
 
@@ -33,7 +33,7 @@ public final class OperatorApi {
             List<OperatorEntry> operators, @Nullable String next) {}
 
     /** The affected operator, with provider and name as listed. */
-    public record OperatorName(String provider, String name) implements OnRecord {
+    public record OperatorName(String provider, String name) implements AuditedRequest {
         public String quoted() {
             return Wording.quote(name) + " of provider " + Wording.quote(provider);
         }
@@ -65,7 +65,7 @@ public final class OperatorApi {
             @Nullable Integer absoluteMinutes,
             @Nullable List<String> secondFactorRoles,
             @Nullable String certificateSecondFactor)
-            implements OnRecord {}
+            implements AuditedRequest {}
 
     private OperatorApi() {}
 }

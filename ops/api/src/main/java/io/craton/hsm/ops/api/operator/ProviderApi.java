@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.api.operator;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
-import io.craton.hsm.ops.api.Verdict;
+import io.craton.hsm.ops.api.FailureReport;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +14,8 @@ public final class ProviderApi {
             new Endpoint<>(AdminOperation.PROVIDER_TEST, TestRequest.class, TestResult.class);
     public static final Endpoint<ProviderSettings, TestResult> TEST_SETTINGS =
             new Endpoint<>(AdminOperation.PROVIDER_TEST_SETTINGS, ProviderSettings.class, TestResult.class);
-    public static final Endpoint<Nothing, Providers> LIST =
-            new Endpoint<>(AdminOperation.PROVIDER_LIST, Nothing.class, Providers.class);
+    public static final Endpoint<Empty, Providers> LIST =
+            new Endpoint<>(AdminOperation.PROVIDER_LIST, Empty.class, Providers.class);
     public static final Endpoint<ProviderSettings, ActionResult> SET =
             new Endpoint<>(AdminOperation.PROVIDER_SET, ProviderSettings.class, ActionResult.class);
     public static final Endpoint<Removal, ActionResult> REMOVE =
@@ -44,20 +44,20 @@ public final class ProviderApi {
     public record GroupRoles(String group, List<String> roles) {}
 
     /** @param user the sign-in name of a person to look up in an LDAP directory */
-    public record TestRequest(@Nullable String user) implements OnRecord {}
+    public record TestRequest(@Nullable String user) implements AuditedRequest {}
 
     /**
      * @param words the result, in one or two sentences
      * @param groups those of the user, if the test was for one
      */
-    public record TestResult(boolean ok, String words, List<GroupRoles> groups) implements Verdict {
+    public record TestResult(boolean ok, String words, List<GroupRoles> groups) implements FailureReport {
         @Override
         public String failure() {
             return ok ? "" : words;
         }
     }
 
-    public record Removal(String provider) implements OnRecord {}
+    public record Removal(String provider) implements AuditedRequest {}
 
     private ProviderApi() {}
 }

@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.api.operator;
 
-import io.craton.hsm.ops.api.Digested;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.ShownAsDigest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +37,9 @@ public record ProviderSettings(
         @Nullable Integer clockSkewSeconds,
         @Nullable Integer keyAgeSeconds,
         @Nullable Integer outageMinutes,
-        @Digested @Nullable String authorities,
+        @ShownAsDigest @Nullable String authorities,
         @Nullable Pin secret)
-        implements OnRecord {
+        implements AuditedRequest {
     /** These settings for a provider and its secret. */
     public ProviderSettings of(String name, @Nullable Pin newSecret) {
         return new ProviderSettings(

@@ -1,16 +1,16 @@
 package io.craton.hsm.ops.api.operator;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that list the roles, and assign them to groups and operators. */
 public final class RoleApi {
-    public static final Endpoint<Nothing, RoleList> LIST =
-            new Endpoint<>(AdminOperation.ROLE_LIST, Nothing.class, RoleList.class);
+    public static final Endpoint<Empty, RoleList> LIST =
+            new Endpoint<>(AdminOperation.ROLE_LIST, Empty.class, RoleList.class);
     public static final Endpoint<Assignment, ActionResult> GRANT =
             new Endpoint<>(AdminOperation.ROLE_GRANT, Assignment.class, ActionResult.class);
     public static final Endpoint<Assignment, ActionResult> REVOKE =
@@ -27,7 +27,7 @@ public final class RoleApi {
             @Nullable String name,
             List<String> roles,
             @Nullable List<String> tokens)
-            implements OnRecord {}
+            implements AuditedRequest {}
 
     /** @param operations the IDs of the operations that need the permission */
     public record PermissionEntry(String meaning, List<String> roles, List<String> operations) {}

@@ -1,36 +1,35 @@
 package io.craton.hsm.ops.api.operator;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.FormEncoded;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.operator.SignInView.OperatorView;
 import java.util.List;
 
 /** The operations that sign an operator in and out. A sign-in can continue on any node. */
 public final class SignInApi {
-    public static final Endpoint<Nothing, ProvidersView> LIST_PROVIDERS =
-            new Endpoint<>(AdminOperation.SIGN_IN_LIST_PROVIDERS, Nothing.class, ProvidersView.class);
+    public static final Endpoint<Empty, ProvidersView> LIST_PROVIDERS =
+            new Endpoint<>(AdminOperation.SIGN_IN_LIST_PROVIDERS, Empty.class, ProvidersView.class);
     public static final Endpoint<PasswordRequest, SignInView> PASSWORD =
             new Endpoint<>(AdminOperation.SIGN_IN_PASSWORD, PasswordRequest.class, SignInView.class);
-    public static final Endpoint<Nothing, SignInView> CERTIFICATE =
-            new Endpoint<>(AdminOperation.SIGN_IN_CERTIFICATE, Nothing.class, SignInView.class);
+    public static final Endpoint<Empty, SignInView> CERTIFICATE =
+            new Endpoint<>(AdminOperation.SIGN_IN_CERTIFICATE, Empty.class, SignInView.class);
     public static final Endpoint<CodeRequest, SignInView> CODE =
             new Endpoint<>(AdminOperation.SIGN_IN_CODE, CodeRequest.class, SignInView.class);
     public static final Endpoint<EnrolmentRequest, EnrolmentView> ENROL =
             new Endpoint<>(AdminOperation.SIGN_IN_ENROL, EnrolmentRequest.class, EnrolmentView.class);
-    public static final Endpoint<Nothing, OperatorView> SHOW =
-            new Endpoint<>(AdminOperation.SIGN_IN_SHOW, Nothing.class, OperatorView.class);
-    public static final Endpoint<SignOutRequest, Done> END =
-            new Endpoint<>(AdminOperation.SIGN_IN_END, SignOutRequest.class, Done.class);
+    public static final Endpoint<Empty, OperatorView> SHOW =
+            new Endpoint<>(AdminOperation.SIGN_IN_SHOW, Empty.class, OperatorView.class);
+    public static final Endpoint<SignOutRequest, Empty> END =
+            new Endpoint<>(AdminOperation.SIGN_IN_END, SignOutRequest.class, Empty.class);
     public static final Endpoint<DeviceStart, DeviceStarted> START_DEVICE =
             new Endpoint<>(AdminOperation.SIGN_IN_START_DEVICE, DeviceStart.class, DeviceStarted.class);
     public static final Endpoint<DevicePoll, SignInView> POLL_DEVICE =
             new Endpoint<>(AdminOperation.SIGN_IN_POLL_DEVICE, DevicePoll.class, SignInView.class);
-    public static final Endpoint<BackChannelLogout, Done> BACK_CHANNEL_LOGOUT =
-            new Endpoint<>(AdminOperation.SIGN_IN_BACK_CHANNEL_LOGOUT, BackChannelLogout.class, Done.class);
+    public static final Endpoint<BackChannelLogout, Empty> BACK_CHANNEL_LOGOUT =
+            new Endpoint<>(AdminOperation.SIGN_IN_BACK_CHANNEL_LOGOUT, BackChannelLogout.class, Empty.class);
 
     /** @param provider a name from {@code GET /api/v1/providers} */
     public record PasswordRequest(String provider, String name, Pin password) {}

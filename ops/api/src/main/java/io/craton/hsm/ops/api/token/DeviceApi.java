@@ -1,32 +1,33 @@
 package io.craton.hsm.ops.api.token;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
-import io.craton.hsm.ops.api.Verdict;
+import io.craton.hsm.ops.api.FailureReport;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The operations on the devices that keep the keys of tokens. */
 public final class DeviceApi {
 
-    public static final Endpoint<Nothing, DeviceList> LIST =
-            new Endpoint<>(AdminOperation.DEVICE_LIST, Nothing.class, DeviceList.class);
+    public static final Endpoint<Empty, DeviceList> LIST =
+            new Endpoint<>(AdminOperation.DEVICE_LIST, Empty.class, DeviceList.class);
     public static final Endpoint<DeviceCheckRequest, DeviceChecked> CHECK =
             new Endpoint<>(AdminOperation.DEVICE_CHECK, DeviceCheckRequest.class, DeviceChecked.class);
-    public static final Endpoint<Nothing, ExistingKeys> KEYS =
-            new Endpoint<>(AdminOperation.DEVICE_KEYS, Nothing.class, ExistingKeys.class);
+    public static final Endpoint<Empty, ExistingKeys> KEYS =
+            new Endpoint<>(AdminOperation.DEVICE_KEYS, Empty.class, ExistingKeys.class);
     public static final Endpoint<AdoptRequest, Adopted> ADOPT =
             new Endpoint<>(AdminOperation.DEVICE_ADOPT, AdoptRequest.class, Adopted.class);
 
     public record DeviceList(List<DeviceView> devices) {}
 
     /** @param node by default one on which the device is up */
-    public record DeviceCheckRequest(@Nullable String node) implements OnRecord {}
+    public record DeviceCheckRequest(@Nullable String node) implements AuditedRequest {}
 
     /** @param passed false if a test has failed; a feature that the device does not offer is no failure */
-    public record DeviceChecked(String device, String node, boolean passed, List<DeviceTest> tests) implements Verdict {
+    public record DeviceChecked(String device, String node, boolean passed, List<DeviceTest> tests)
+            implements FailureReport {
         @Override
         public String failure() {
             return passed ? "" : "The device has failed a test on node " + node + ".";
@@ -50,7 +51,7 @@ public final class DeviceApi {
             @Nullable String label,
             @Nullable String id,
             @Nullable String name,
-            @Nullable String usage) implements OnRecord {}
+            @Nullable String usage) implements AuditedRequest {}
 
     /** @param key the handle of the private or secret key */
     public record Adopted(String key, String words) {}

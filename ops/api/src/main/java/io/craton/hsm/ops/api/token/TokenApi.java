@@ -4,12 +4,11 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.TokenPolicy;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.AuditedResponse;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
-import io.craton.hsm.ops.api.ResultOnRecord;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,38 +17,38 @@ import org.jspecify.annotations.Nullable;
 /** The operations on tokens and their PINs. All but {@link #LIST} and {@link #CREATE} have the path variable {@code token}. */
 public final class TokenApi {
 
-    public static final Endpoint<Nothing, Slots> LIST =
-            new Endpoint<>(AdminOperation.TOKEN_LIST, Nothing.class, Slots.class);
-    public static final Endpoint<Nothing, StatefulSigningView> STATEFUL_SIGNING =
-            new Endpoint<>(AdminOperation.TOKEN_STATEFUL_SIGNING_SHOW, Nothing.class, StatefulSigningView.class);
+    public static final Endpoint<Empty, Slots> LIST =
+            new Endpoint<>(AdminOperation.TOKEN_LIST, Empty.class, Slots.class);
+    public static final Endpoint<Empty, StatefulSigningView> STATEFUL_SIGNING =
+            new Endpoint<>(AdminOperation.TOKEN_STATEFUL_SIGNING_SHOW, Empty.class, StatefulSigningView.class);
     public static final Endpoint<StatefulSigningRequest, StatefulSigningView> SET_STATEFUL_SIGNING = new Endpoint<>(
             AdminOperation.TOKEN_STATEFUL_SIGNING_SET, StatefulSigningRequest.class, StatefulSigningView.class);
-    public static final Endpoint<Nothing, SlotView> SHOW =
-            new Endpoint<>(AdminOperation.TOKEN_SHOW, Nothing.class, SlotView.class);
+    public static final Endpoint<Empty, SlotView> SHOW =
+            new Endpoint<>(AdminOperation.TOKEN_SHOW, Empty.class, SlotView.class);
     public static final Endpoint<CreateRequest, TokenChanged> CREATE =
             new Endpoint<>(AdminOperation.TOKEN_CREATE, CreateRequest.class, TokenChanged.class);
-    public static final Endpoint<InitRequest, Done> INIT =
-            new Endpoint<>(AdminOperation.TOKEN_INIT, InitRequest.class, Done.class);
+    public static final Endpoint<InitRequest, Empty> INIT =
+            new Endpoint<>(AdminOperation.TOKEN_INIT, InitRequest.class, Empty.class);
     public static final Endpoint<ForceInitRequest, TokenChanged> FORCE_INIT =
             new Endpoint<>(AdminOperation.TOKEN_FORCE_INIT, ForceInitRequest.class, TokenChanged.class);
     public static final Endpoint<RenameRequest, TokenChanged> RENAME =
             new Endpoint<>(AdminOperation.TOKEN_RENAME, RenameRequest.class, TokenChanged.class);
     public static final Endpoint<PolicyRequest, TokenChanged> SET_POLICY =
             new Endpoint<>(AdminOperation.TOKEN_SET_POLICY, PolicyRequest.class, TokenChanged.class);
-    public static final Endpoint<BlankRequest, Done> DESTROY =
-            new Endpoint<>(AdminOperation.TOKEN_DESTROY, BlankRequest.class, Done.class);
-    public static final Endpoint<UserPinRequest, Done> RESET_PIN =
-            new Endpoint<>(AdminOperation.PIN_RESET, UserPinRequest.class, Done.class);
-    public static final Endpoint<SoPinRequest, Done> CHANGE_SO_PIN =
-            new Endpoint<>(AdminOperation.PIN_CHANGE_SO, SoPinRequest.class, Done.class);
+    public static final Endpoint<BlankRequest, Empty> DESTROY =
+            new Endpoint<>(AdminOperation.TOKEN_DESTROY, BlankRequest.class, Empty.class);
+    public static final Endpoint<UserPinRequest, Empty> RESET_PIN =
+            new Endpoint<>(AdminOperation.PIN_RESET, UserPinRequest.class, Empty.class);
+    public static final Endpoint<SoPinRequest, Empty> CHANGE_SO_PIN =
+            new Endpoint<>(AdminOperation.PIN_CHANGE_SO, SoPinRequest.class, Empty.class);
     public static final Endpoint<PinPolicyRequest, TokenChanged> SET_PIN_POLICY =
             new Endpoint<>(AdminOperation.PIN_SET_POLICY, PinPolicyRequest.class, TokenChanged.class);
-    public static final Endpoint<UnlockRequest, Done> UNLOCK_PIN =
-            new Endpoint<>(AdminOperation.PIN_UNLOCK, UnlockRequest.class, Done.class);
+    public static final Endpoint<UnlockRequest, Empty> UNLOCK_PIN =
+            new Endpoint<>(AdminOperation.PIN_UNLOCK, UnlockRequest.class, Empty.class);
 
     public record Slots(List<SlotView> slots) {}
 
-    public record InitRequest(String label, Pin soPin) implements OnRecord {}
+    public record InitRequest(String label, Pin soPin) implements AuditedRequest {}
 
     public record UserPinRequest(Pin soPin, Pin newPin) {}
 
@@ -70,16 +69,16 @@ public final class TokenApi {
             @Nullable Integer minPinLength,
             @Nullable String device,
             @Nullable Boolean unattended)
-            implements OnRecord {
+            implements AuditedRequest {
         public boolean wantsUnattended() {
             return !Boolean.FALSE.equals(unattended);
         }
     }
 
     /** @param serial the token's serial number, as a confirmation */
-    public record ForceInitRequest(String serial, Pin soPin, Pin userPin) implements OnRecord {}
+    public record ForceInitRequest(String serial, Pin soPin, Pin userPin) implements AuditedRequest {}
 
-    public record RenameRequest(String label) implements OnRecord {}
+    public record RenameRequest(String label) implements AuditedRequest {}
 
     /**
      * Changes only what it names.
@@ -91,7 +90,7 @@ public final class TokenApi {
     public record PolicyRequest(
             @Nullable String keyPolicy,
             @Nullable List<String> allow,
-            @Nullable List<String> forbid) implements OnRecord {
+            @Nullable List<String> forbid) implements AuditedRequest {
         /** @throws IllegalArgumentException with a message for the operator */
         public TokenPolicy.Change change() {
             TokenPolicy.Change change = new TokenPolicy.Change(
@@ -118,20 +117,20 @@ public final class TokenApi {
     }
 
     /** @param minPinLength in bytes */
-    public record PinPolicyRequest(Integer minPinLength) implements OnRecord {}
+    public record PinPolicyRequest(Integer minPinLength) implements AuditedRequest {}
 
     /** @param words the result, for people */
-    public record TokenChanged(int slot, String label, String words) implements ResultOnRecord {}
+    public record TokenChanged(int slot, String label, String words) implements AuditedResponse {}
 
     /** @param pin {@code user} or {@code security-officer} */
-    public record UnlockRequest(String pin) implements OnRecord {}
+    public record UnlockRequest(String pin) implements AuditedRequest {}
 
     /** @param serial the token's serial number, as a confirmation */
-    public record BlankRequest(String serial) implements OnRecord {}
+    public record BlankRequest(String serial) implements AuditedRequest {}
 
     /** @param acceptRisk must be true to turn it on; without it, the refusal states the risk */
     public record StatefulSigningRequest(
-            Boolean enabled, @Nullable Boolean acceptRisk) implements OnRecord {}
+            Boolean enabled, @Nullable Boolean acceptRisk) implements AuditedRequest {}
 
     public record StatefulSigningView(boolean enabled, String risk, String words) {}
 

@@ -1,14 +1,13 @@
 package io.craton.hsm.ops.api.token;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.AuditedResponse;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.NotAudited;
 import io.craton.hsm.ops.api.NotCached;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
-import io.craton.hsm.ops.api.ResultOnRecord;
-import io.craton.hsm.ops.api.Unrecorded;
 import io.craton.hsm.ops.api.backup.FilePart;
 import java.time.Instant;
 import java.util.List;
@@ -19,14 +18,14 @@ public final class TokenBackupApi {
     /** The longest body of a request that uploads a part of a file. */
     public static final int MAX_UPLOAD_BYTES = 2 << 20;
 
-    public static final Endpoint<Nothing, BackupProgress> PROGRESS =
-            new Endpoint<>(AdminOperation.TOKEN_BACKUP_PROGRESS, Nothing.class, BackupProgress.class);
+    public static final Endpoint<Empty, BackupProgress> PROGRESS =
+            new Endpoint<>(AdminOperation.TOKEN_BACKUP_PROGRESS, Empty.class, BackupProgress.class);
     public static final Endpoint<TokenBackupRequest, TokenBackup> BACKUP =
             new Endpoint<>(AdminOperation.TOKEN_BACKUP, TokenBackupRequest.class, TokenBackup.class);
     public static final Endpoint<FilePart.From, FilePart> DOWNLOAD =
             new Endpoint<>(AdminOperation.TOKEN_BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class);
-    public static final Endpoint<UploadRequest, Done> UPLOAD =
-            new Endpoint<>(AdminOperation.TOKEN_BACKUP_UPLOAD, UploadRequest.class, Done.class);
+    public static final Endpoint<UploadRequest, Empty> UPLOAD =
+            new Endpoint<>(AdminOperation.TOKEN_BACKUP_UPLOAD, UploadRequest.class, Empty.class);
     public static final Endpoint<TokenRestoreRequest, TokenRestored> RESTORE =
             new Endpoint<>(AdminOperation.TOKEN_RESTORE, TokenRestoreRequest.class, TokenRestored.class);
 
@@ -46,7 +45,7 @@ public final class TokenBackupApi {
             Pin userPin,
             @Nullable Pin passphrase,
             @Nullable Integer threshold,
-            @Nullable Integer shares) implements OnRecord {}
+            @Nullable Integer shares) implements AuditedRequest {}
 
     /**
      * @param digest the SHA-256 of the file, under which the caller can download it from this node for an hour
@@ -59,9 +58,9 @@ public final class TokenBackupApi {
             String serial,
             int objects,
             int omitted,
-            @Unrecorded List<String> shares,
+            @NotAudited List<String> shares,
             String words)
-            implements NotCached, ResultOnRecord {}
+            implements NotCached, AuditedResponse {}
 
     /** @param data base64 texts whose bytes follow each other; the API limits the length of each */
     public record UploadRequest(Long offset, List<String> data) {}
@@ -83,12 +82,12 @@ public final class TokenBackupApi {
             Pin soPin,
             Pin userPin,
             @Nullable Boolean dryRun)
-            implements OnRecord {}
+            implements AuditedRequest {}
 
     /** @param created when the backup was created, in the cluster {@code cluster} */
     public record TokenRestored(
             int slot, String label, String serial, int objects, String cluster, Instant created, String words)
-            implements ResultOnRecord {}
+            implements AuditedResponse {}
 
     private TokenBackupApi() {}
 }

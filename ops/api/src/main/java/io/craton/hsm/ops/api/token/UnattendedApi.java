@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.api.token;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
 
 /** The operations on unattended tokens, and on the PINs that applications have for them. Each has the path variable {@code slot}. */
@@ -16,13 +16,13 @@ public final class UnattendedApi {
     public static final Endpoint<ApplicationRequest, TokenApi.TokenChanged> REMOVE_PIN =
             new Endpoint<>(AdminOperation.PIN_REMOVE, ApplicationRequest.class, TokenApi.TokenChanged.class);
 
-    public record ModeRequest(Boolean unattended, Pin userPin) implements OnRecord {}
+    public record ModeRequest(Boolean unattended, Pin userPin) implements AuditedRequest {}
 
     /** @param application the name of a registered application */
-    public record NewPinRequest(String application, Pin userPin, Pin newPin) implements OnRecord {}
+    public record NewPinRequest(String application, Pin userPin, Pin newPin) implements AuditedRequest {}
 
     /** @param application the name of a registered application */
-    public record ApplicationRequest(String application) implements OnRecord {}
+    public record ApplicationRequest(String application) implements AuditedRequest {}
 
     private UnattendedApi() {}
 }

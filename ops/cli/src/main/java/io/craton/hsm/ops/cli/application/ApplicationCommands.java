@@ -3,7 +3,7 @@ package io.craton.hsm.ops.cli.application;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChanged;
@@ -303,7 +303,7 @@ public final class ApplicationCommands {
                 return "This ends all sessions of " + name + ", blocks its credentials and removes its " + grants
                         + (grants == 1 ? " grant." : " grants.") + " No key is destroyed.";
             });
-            Response<ApplicationChanged> reply = client().call(ApplicationApi.REVOKE, new Nothing(), name);
+            Response<ApplicationChanged> reply = client().call(ApplicationApi.REVOKE, new Empty(), name);
             changed(reply, "Application " + name + " revoked.");
             return Boolean.TRUE.equals(reply.value().sessionsClosed()) ? ExitCode.OK : ExitCode.UNAVAILABLE;
         }
@@ -322,7 +322,7 @@ public final class ApplicationCommands {
         public Integer call() throws CliException {
             confirmation.require(() -> "This unblocks the credentials of " + name + ".");
             return changed(
-                    client().call(ApplicationApi.DELETE, new Nothing(), name), "Application " + name + " deleted.");
+                    client().call(ApplicationApi.DELETE, new Empty(), name), "Application " + name + " deleted.");
         }
     }
 }

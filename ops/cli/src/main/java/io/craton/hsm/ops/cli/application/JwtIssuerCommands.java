@@ -2,7 +2,7 @@ package io.craton.hsm.ops.cli.application;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.CertificatesPem;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.application.JwtIssuerApi;
 import io.craton.hsm.ops.api.application.JwtIssuerApi.JwtIssuerRequest;
 import io.craton.hsm.ops.cli.command.Confirmation;
@@ -112,7 +112,7 @@ final class JwtIssuerCommands {
         public Integer call() throws CliException {
             confirmation.require(() -> "No node will accept the JWTs of " + name + ", or the sign-ins made with them.");
             return report(
-                    client().call(JwtIssuerApi.REMOVE, new Nothing(), name),
+                    client().call(JwtIssuerApi.REMOVE, new Empty(), name),
                     it -> "JWT issuer " + name + " removed. " + it.words());
         }
     }

@@ -5,8 +5,8 @@ import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.secret.RandomPin;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
@@ -212,7 +212,7 @@ final class OnboardCommand extends AdminCommand {
     private String certificate(AdminClient client, ClientProfile profile, Set<String> others)
             throws CliException, IOException, GeneralSecurityException {
         String cluster = Objects.requireNonNull(
-                client.callPatiently(SignInApi.SHOW, new Nothing()).cluster());
+                client.callPatiently(SignInApi.SHOW, new Empty()).cluster());
         NewCertificate.Written certificate = files.resumeOrWrite(cluster, name, profile, others);
         certificate.files().stream().map(files.directory()::relativize).forEach(it -> written.add(it.toString()));
         expiresAt = PemFiles.certificates(certificate.files().getFirst())

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cli.application;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.PageRequest;
 import io.craton.hsm.ops.api.application.SessionApi;
 import io.craton.hsm.ops.api.application.SessionApi.SessionPageRequest;
@@ -124,7 +124,7 @@ public final class SessionCommands {
         public Integer call() throws CliException {
             String where = token.describe(client());
             return report(
-                    client().call(SessionApi.CLOSE, new Nothing(), token.slot(client()), session),
+                    client().call(SessionApi.CLOSE, new Empty(), token.slot(client()), session),
                     it -> "Session " + session + (it.name().isEmpty() ? "" : " of " + it.name()) + " closed in " + where
                             + ".");
         }
@@ -151,7 +151,7 @@ public final class SessionCommands {
         public Integer call() throws CliException {
             String where = token.describe(client());
             return report(
-                    client().call(SessionApi.EVICT, new Nothing(), token.slot(client()), application),
+                    client().call(SessionApi.EVICT, new Empty(), token.slot(client()), application),
                     it -> "Application " + (it.name().isEmpty() ? application : it.name()) + " evicted from " + where
                             + " (" + it.processes() + (it.processes() == 1 ? " process)." : " processes)."));
         }

@@ -5,7 +5,7 @@ import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
 import io.craton.hsm.ops.api.application.ApplicationApi.GrantRequest;
@@ -50,8 +50,7 @@ final class ApplicationPlanner {
 
     Plan.Change revoke() {
         return subject.add(Plan.Action.remove, "revoke: this blocks its credentials and ends its sessions", () -> {
-            var revoked =
-                    client.call(ApplicationApi.REVOKE, new Nothing(), name).value();
+            var revoked = client.call(ApplicationApi.REVOKE, new Empty(), name).value();
             if (!Boolean.TRUE.equals(revoked.sessionsClosed())) {
                 throw new CliException(ExitCode.UNAVAILABLE, revoked.words());
             }

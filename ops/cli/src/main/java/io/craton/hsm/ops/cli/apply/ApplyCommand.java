@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cli.apply;
 
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationEntry;
 import io.craton.hsm.ops.api.backup.BackupApi;
@@ -281,7 +281,7 @@ public final class ApplyCommand extends AdminCommand {
     }
 
     private void compareBackups(AdminClient client, DesiredState.Backups wanted) throws CliException {
-        BackupApi.Schedule present = AdminClient.whileLimited(() -> client.call(BackupApi.LIST, new Nothing()))
+        BackupApi.Schedule present = AdminClient.whileLimited(() -> client.call(BackupApi.LIST, new Empty()))
                 .value()
                 .schedule();
         Differences schedule = new Differences();

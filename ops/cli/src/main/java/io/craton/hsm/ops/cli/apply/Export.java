@@ -9,7 +9,7 @@ import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.KeyCondition;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.admin.ApprovalPreset;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationEntry;
 import io.craton.hsm.ops.api.backup.BackupApi;
@@ -180,7 +180,7 @@ final class Export {
 
     private JsonNode backups() throws CliException {
         BackupApi.Schedule schedule =
-                client.call(BackupApi.LIST, new Nothing()).value().schedule();
+                client.call(BackupApi.LIST, new Empty()).value().schedule();
         return file.putObject("backups")
                 .put("every", new DesiredState.Period(schedule.intervalSeconds()).toString())
                 .put("offset", new DesiredState.Period(schedule.offsetSeconds()).toString())
@@ -204,7 +204,7 @@ final class Export {
 
     private JsonNode roles() throws CliException {
         List<RoleApi.Assignment> assignments =
-                client.call(RoleApi.LIST, new Nothing()).value().assignments();
+                client.call(RoleApi.LIST, new Empty()).value().assignments();
         ArrayNode all = file.putArray("roles");
         assignments.forEach(it -> all.add(Response.of(it).document()));
         return file;

@@ -6,8 +6,8 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.api.key.KeyEntry;
@@ -97,10 +97,10 @@ record KeyExport(AdminClient client, Tokens tokens, String token, Consumer<Strin
                 .put("bound", !details.mechanisms().isEmpty());
     }
 
-    private <R extends Record> R read(Endpoint<Nothing, R> endpoint, String name) throws CliException {
+    private <R extends Record> R read(Endpoint<Empty, R> endpoint, String name) throws CliException {
         return AdminClient.whileLimited(() -> client.call(
                         endpoint,
-                        new Nothing(),
+                        new Empty(),
                         tokens.target(token),
                         KeySelector.name(name).text()))
                 .value();

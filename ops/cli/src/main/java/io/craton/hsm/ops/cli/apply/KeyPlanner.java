@@ -7,8 +7,8 @@ import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.object.TagNotation;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
 import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.KeyApi;
@@ -279,7 +279,7 @@ final class KeyPlanner {
                         Plan.Action.remove,
                         "stop rotating every " + present.every(),
                         KeyApi.UNSCHEDULE_ROTATION,
-                        new Nothing());
+                        new Empty());
             }
             return;
         }
@@ -302,8 +302,8 @@ final class KeyPlanner {
         subject.add(action, description, () -> call(endpoint, request));
     }
 
-    private <R extends Record> R read(Endpoint<Nothing, R> endpoint) throws CliException {
-        return AdminClient.whileLimited(() -> call(endpoint, new Nothing()));
+    private <R extends Record> R read(Endpoint<Empty, R> endpoint) throws CliException {
+        return AdminClient.whileLimited(() -> call(endpoint, new Empty()));
     }
 
     private <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q request) throws CliException {

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cli.apply;
 
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.operator.RoleApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.program.CliException;
@@ -57,7 +57,7 @@ final class RolePlanner {
         this.client = client;
         this.tokens = tokens;
         this.plan = plan;
-        this.list = AdminClient.whileLimited(() -> client.call(RoleApi.LIST, new Nothing()))
+        this.list = AdminClient.whileLimited(() -> client.call(RoleApi.LIST, new Empty()))
                 .value();
         list.assignments()
                 .forEach(it -> add(present, Holder.of(it.provider(), it.group(), it.name()), it.roles(), it.tokens()));

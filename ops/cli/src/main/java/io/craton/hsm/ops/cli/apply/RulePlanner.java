@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.cli.apply;
 
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.operator.ApprovalRuleApi;
 import io.craton.hsm.ops.api.operator.ApprovalRuleApi.Rule;
 import io.craton.hsm.ops.api.operator.ApprovalRuleApi.RuleEntry;
@@ -55,7 +55,7 @@ final class RulePlanner {
     }
 
     static List<RuleEntry> read(AdminClient client) throws CliException {
-        return AdminClient.whileLimited(() -> client.call(ApprovalRuleApi.LIST, new Nothing()))
+        return AdminClient.whileLimited(() -> client.call(ApprovalRuleApi.LIST, new Empty()))
                 .value()
                 .rules();
     }

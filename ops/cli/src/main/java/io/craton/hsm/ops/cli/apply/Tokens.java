@@ -2,7 +2,7 @@ package io.craton.hsm.ops.cli.apply;
 
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.object.rules.TokenPolicy;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi;
@@ -42,7 +42,7 @@ final class Tokens {
     }
 
     private static List<SlotView> read(AdminClient client) throws CliException {
-        List<SlotView> slots = AdminClient.whileLimited(() -> client.call(TokenApi.LIST, new Nothing()))
+        List<SlotView> slots = AdminClient.whileLimited(() -> client.call(TokenApi.LIST, new Empty()))
                 .value()
                 .slots();
         if (!slots.stream().allMatch(SlotView::answers)) {

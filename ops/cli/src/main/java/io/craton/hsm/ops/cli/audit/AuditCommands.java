@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.cli.audit;
 
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.audit.AuditApi;
 import io.craton.hsm.ops.api.audit.AuditApi.LogStatus;
 import io.craton.hsm.ops.api.audit.AuditApi.TreeStatus;
@@ -85,7 +85,7 @@ public final class AuditCommands {
         public Integer call() throws CliException {
             confirmation.require(() -> "This ends the integrity checks of the current audit log of " + node + ".");
             return report(
-                    client().call(AuditApi.RENEW, new Nothing(), node),
+                    client().call(AuditApi.RENEW, new Empty(), node),
                     it -> it.changed()
                             ? "Node " + node + " may start a new audit log."
                             : "No audit log is known for node " + node + ".");

@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.cli.client;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.token.TokenBackupApi;
 import io.craton.hsm.ops.cli.client.ApiTransport.NoAnswerException;
 import io.craton.hsm.ops.cli.client.ApiTransport.Request;
@@ -82,8 +82,8 @@ public final class AdminClient {
     }
 
     /** Calls an operation that has neither fields nor path variables. */
-    public <R extends Record> Response<R> call(Endpoint<Nothing, R> endpoint) throws CliException {
-        return call(endpoint, new Nothing());
+    public <R extends Record> Response<R> call(Endpoint<Empty, R> endpoint) throws CliException {
+        return call(endpoint, new Empty());
     }
 
     /** As {@link #call}, for one of many requests in a row: waits while the node limits their rate. */
@@ -96,7 +96,7 @@ public final class AdminClient {
      * Reads from one node after another until a response is wanted, and stays with that node. A node that is cut off
      * cannot tell whether the others have a quorum. Returns the first response if none is wanted.
      */
-    public <R extends Record> Response<R> readPreferring(Endpoint<Nothing, R> endpoint, Predicate<R> isWanted)
+    public <R extends Record> Response<R> readPreferring(Endpoint<Empty, R> endpoint, Predicate<R> isWanted)
             throws CliException {
         Response<R> response = call(endpoint);
         if (isWanted.test(response.value())) {

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.ops.api.backup.BackupApi;
 import io.craton.hsm.ops.api.backup.BackupApi.BackupList;
@@ -120,7 +120,7 @@ public final class BackupCommands {
             return report(
                     request.equals(new BackupApi.ScheduleRequest(null, null, null, null))
                             ? Response.of(client().patient()
-                                    .call(BackupApi.LIST, new Nothing())
+                                    .call(BackupApi.LIST, new Empty())
                                     .value()
                                     .schedule())
                             : client().call(BackupApi.SET_SCHEDULE, request),
@@ -223,7 +223,7 @@ public final class BackupCommands {
             AdminClient client = client().patient();
             progress("Verifying...");
             return report(
-                    withProgress(() -> client.call(BackupApi.VERIFY, new Nothing(), name(client)), status(client)),
+                    withProgress(() -> client.call(BackupApi.VERIFY, new Empty(), name(client)), status(client)),
                     BackupApi.Verified::words);
         }
     }

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cli.cluster;
 
 import io.craton.hsm.core.shares.ShareSet;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.cluster.ClusterApi;
 import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
@@ -159,7 +159,7 @@ final class CeremonyRunCommand extends AdminCommand {
     private void awaitApproval(AdminClient client, String approval) throws CliException, InterruptedException {
         note("Other operators must run 'craton-admin approval approve " + approval + "'. Waiting...");
         while (true) {
-            ApprovalEntry.State state = client.callPatiently(ApprovalApi.SHOW, new Nothing(), approval)
+            ApprovalEntry.State state = client.callPatiently(ApprovalApi.SHOW, new Empty(), approval)
                     .state();
             if (state == ApprovalEntry.State.APPROVED) {
                 return;

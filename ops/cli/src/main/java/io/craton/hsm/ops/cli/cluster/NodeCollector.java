@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.cli.cluster;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.api.download.BundleArchive;
 import io.craton.hsm.ops.api.download.NodeBundle;
@@ -85,7 +85,7 @@ final class NodeCollector {
 
     private record Source(AdminClient client) implements NodeBundle.Source {
         @Override
-        public <R extends Record> R call(Endpoint<Nothing, R> endpoint) throws IOException {
+        public <R extends Record> R call(Endpoint<Empty, R> endpoint) throws IOException {
             return ask(() -> client.call(endpoint)).value();
         }
 

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cli.command;
 
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
@@ -51,7 +51,7 @@ public class TokenOption {
     public final SlotView view(AdminClient client) throws CliException {
         int selected = slot(client);
         if (known == null) {
-            known = client.call(TokenApi.SHOW, new Nothing(), selected).value();
+            known = client.call(TokenApi.SHOW, new Empty(), selected).value();
         }
         return known;
     }
@@ -60,7 +60,7 @@ public class TokenOption {
     public static SlotView find(AdminClient client, String label) throws CliException {
         List<SlotView> found = new ArrayList<>();
         boolean complete = true;
-        for (SlotView slot : client.call(TokenApi.LIST, new Nothing()).value().slots()) {
+        for (SlotView slot : client.call(TokenApi.LIST, new Empty()).value().slots()) {
             complete &= slot.answers();
             if (slot.hasToken() && slot.label().equals(label)) {
                 found.add(slot);

@@ -2,8 +2,8 @@ package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.formats.statement.AttestationKeys;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.AttestationApi;
 import io.craton.hsm.ops.api.key.Certificates;
 import io.craton.hsm.ops.api.key.KeyApi;
@@ -60,7 +60,7 @@ public final class AttestCommands {
     }
 
     private static Response<AttestationApi.Status> status(AdminClient client) throws CliException {
-        return client.call(AttestationApi.SHOW, new Nothing());
+        return client.call(AttestationApi.SHOW, new Empty());
     }
 
     @Command(

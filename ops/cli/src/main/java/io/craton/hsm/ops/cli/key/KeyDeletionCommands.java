@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.cli.key;
 
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.key.Deletion;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
@@ -125,7 +125,7 @@ final class KeyDeletionCommands {
     static final class Cancel extends SelectedKeyCommand.WithPin {
         @Override
         int run(SelectedKey key) throws CliException {
-            return report(key.call(KeyApi.CANCEL_DELETION, new Nothing()), KeyChanged::words);
+            return report(key.call(KeyApi.CANCEL_DELETION, new Empty()), KeyChanged::words);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.cli.key;
 
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
 import io.craton.hsm.ops.api.key.KeyLimitView;
@@ -37,7 +37,7 @@ final class KeyLimitCommands {
     static final class Show extends SelectedKeyCommand.OrPublic {
         @Override
         int run(SelectedKey key) throws CliException {
-            return show(key.call(KeyApi.SHOW_LIMITS, new Nothing()), it -> text(key, it));
+            return show(key.call(KeyApi.SHOW_LIMITS, new Empty()), it -> text(key, it));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cli.key;
 
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.AvailabilityView;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyEntry;
@@ -42,7 +42,7 @@ final class KeyStateCommands {
     /** @param entry present if the key was looked up */
     record Target(AdminClient client, int slot, String handle, Optional<KeyEntry> entry) {
         KeyStateView state() throws CliException {
-            return client.call(KeyApi.SHOW_STATE, new Nothing(), slot, handle).value();
+            return client.call(KeyApi.SHOW_STATE, new Empty(), slot, handle).value();
         }
 
         String finalWarning() throws CliException {

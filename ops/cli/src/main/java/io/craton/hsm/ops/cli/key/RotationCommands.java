@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.cli.key;
 
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Rotations;
 import io.craton.hsm.ops.api.key.VersionList;
@@ -47,7 +47,7 @@ final class RotationCommands {
      */
     static void confirm(AdminCommand command, Confirmation confirmation, SelectedKey key, String consequence)
             throws CliException {
-        String warning = key.call(KeyApi.VERSIONS, new Nothing()).value().rotationWarning();
+        String warning = key.call(KeyApi.VERSIONS, new Empty()).value().rotationWarning();
         if (warning != null) {
             command.warn(warning);
         }
@@ -147,7 +147,7 @@ final class RotationCommands {
     static final class Versions extends SelectedKeyCommand.WithPin {
         @Override
         int run(SelectedKey key) throws CliException {
-            return show(key.call(KeyApi.VERSIONS, new Nothing()), Versions::text);
+            return show(key.call(KeyApi.VERSIONS, new Empty()), Versions::text);
         }
 
         private static String text(VersionList found) {
@@ -251,7 +251,7 @@ final class RotationCommands {
     static final class RemoveSchedule extends SelectedKeyCommand.WithPin {
         @Override
         int run(SelectedKey key) throws CliException {
-            return report(key.call(KeyApi.UNSCHEDULE_ROTATION, new Nothing()), Rotations.Result::words);
+            return report(key.call(KeyApi.UNSCHEDULE_ROTATION, new Empty()), Rotations.Result::words);
         }
     }
 }

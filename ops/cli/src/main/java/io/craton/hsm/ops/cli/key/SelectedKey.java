@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.api.key.KeyEntry;
@@ -18,7 +18,7 @@ import io.craton.hsm.ops.program.CliException;
 record SelectedKey(AdminClient client, TokenTarget token, String handle, Response<KeyDetails> found) {
     /** @param selector the text of a {@code KeySelector} */
     static SelectedKey find(AdminClient client, TokenTarget token, String selector) throws CliException {
-        Response<KeyDetails> found = client.call(KeyApi.SHOW, new Nothing(), token, selector);
+        Response<KeyDetails> found = client.call(KeyApi.SHOW, new Empty(), token, selector);
         return new SelectedKey(client, token, found.value().key().key(), found);
     }
 

@@ -6,7 +6,7 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.formats.statement.StatementFormat;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Transfers;
@@ -247,8 +247,7 @@ public final class TransferCommands {
         @Override
         public Integer call() throws CliException {
             return login.within(client(), (client, token) -> {
-                Response<Transfers.TransportKeyList> keys =
-                        client.call(KeyApi.LIST_TRANSPORT_KEYS, new Nothing(), token);
+                Response<Transfers.TransportKeyList> keys = client.call(KeyApi.LIST_TRANSPORT_KEYS, new Empty(), token);
                 TextTable table = new TextTable("LABEL", "KIND", "HANDLE", "FINGERPRINT");
                 keys.value().own().forEach(it -> table.row(it.label(), "own", it.key(), it.fingerprint()));
                 keys.value().trusted().forEach(it -> table.row(it.label(), "trusted", it.key(), it.fingerprint()));

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.cli.key;
 
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Transfers;
@@ -116,6 +116,6 @@ final class TransferCopyCommand extends AdminCommand {
     }
 
     private static Transfers.TransportKeyList list(AdminClient client, TokenTarget token) throws CliException {
-        return client.call(KeyApi.LIST_TRANSPORT_KEYS, new Nothing(), token).value();
+        return client.call(KeyApi.LIST_TRANSPORT_KEYS, new Empty(), token).value();
     }
 }

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cli.operator;
 
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.operator.ApprovalApi;
 import io.craton.hsm.ops.api.operator.ApprovalEntry;
 import io.craton.hsm.ops.cli.client.Response;
@@ -67,8 +67,8 @@ public final class ApprovalCommands {
         @Parameters(paramLabel = "APPROVAL", description = "Request ID, as shown by 'approval list'.")
         private String approval = "";
 
-        final Response<ApprovalEntry> request(Endpoint<Nothing, ApprovalEntry> endpoint) throws CliException {
-            return client().call(endpoint, new Nothing(), approval);
+        final Response<ApprovalEntry> request(Endpoint<Empty, ApprovalEntry> endpoint) throws CliException {
+            return client().call(endpoint, new Empty(), approval);
         }
 
         /** Prints the details and the state of a request. */

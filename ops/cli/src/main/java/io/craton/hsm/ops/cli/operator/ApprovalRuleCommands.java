@@ -2,7 +2,7 @@ package io.craton.hsm.ops.cli.operator;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.ApprovalPreset;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.operator.ActionResult;
 import io.craton.hsm.ops.api.operator.ApprovalRuleApi;
 import io.craton.hsm.ops.api.operator.ApprovalRuleApi.RuleChange;
@@ -30,7 +30,7 @@ final class ApprovalRuleCommands {
 
         @Override
         public Integer call() throws CliException {
-            return show(client().call(ApprovalRuleApi.LIST, new Nothing()), Rules::table);
+            return show(client().call(ApprovalRuleApi.LIST, new Empty()), Rules::table);
         }
 
         private static String table(ApprovalRuleApi.Rules found) {

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.cli.token;
 
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.token.DeviceApi;
 import io.craton.hsm.ops.api.token.DeviceView;
 import io.craton.hsm.ops.cli.client.PlainText;
@@ -40,7 +40,7 @@ public final class DeviceCommands {
     static final class ListAll extends AdminCommand {
         @Override
         public Integer call() throws CliException {
-            return show(client().call(DeviceApi.LIST, new Nothing()), ListAll::text);
+            return show(client().call(DeviceApi.LIST, new Empty()), ListAll::text);
         }
 
         private static String text(DeviceApi.DeviceList list) {
@@ -111,7 +111,7 @@ public final class DeviceCommands {
         @Override
         public Integer call() throws CliException {
             return login.within(
-                    client(), (client, token) -> show(client.call(DeviceApi.KEYS, new Nothing(), token), Keys::text));
+                    client(), (client, token) -> show(client.call(DeviceApi.KEYS, new Empty(), token), Keys::text));
         }
 
         private static String text(DeviceApi.ExistingKeys found) {

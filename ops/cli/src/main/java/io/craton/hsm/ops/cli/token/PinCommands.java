@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cli.token;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.token.TokenApi;
@@ -55,7 +55,7 @@ public final class PinCommands {
 
         /** @param done the start of the success message */
         final <Q extends Record> int set(
-                Endpoint<Q, Done> endpoint, BiFunction<Pin, Pin, Q> request, String prompt, String done)
+                Endpoint<Q, Empty> endpoint, BiFunction<Pin, Pin, Q> request, String prompt, String done)
                 throws CliException {
             int slot = token.slot(client());
             try (Pin soPin = new Pin(SecretSource.read(soPinFile, "SO PIN", "--so-pin-file"));

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cli.token;
 
 import io.craton.hsm.core.limit.StatefulSigning;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.command.AdminCommand;
@@ -48,7 +48,7 @@ final class StatefulSigningCommand extends AdminCommand {
         }
         return report(
                 setting == null
-                        ? client.call(TokenApi.STATEFUL_SIGNING, new Nothing(), slot)
+                        ? client.call(TokenApi.STATEFUL_SIGNING, new Empty(), slot)
                         : client.call(
                                 TokenApi.SET_STATEFUL_SIGNING, new TokenApi.StatefulSigningRequest(isOn, isOn), slot),
                 it -> it.words() + (isOn ? " " + StatefulSigning.RISK : ""));

@@ -6,8 +6,8 @@ import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.formats.file.FileDigest;
 import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi;
@@ -49,7 +49,7 @@ final class TokenBackupCommands {
         AdminClient node = client.ofSameNode();
         return command.withProgress(() -> client.call(endpoint, request, slot), () -> {
             TokenBackupApi.BackupProgress now =
-                    node.call(TokenBackupApi.PROGRESS, new Nothing(), slot).value();
+                    node.call(TokenBackupApi.PROGRESS, new Empty(), slot).value();
             return "The node is " + now.step() + " objects: " + now.done() + " of " + now.objects();
         });
     }
@@ -231,7 +231,7 @@ final class TokenBackupCommands {
         }
 
         private static int firstEmptySlot(AdminClient client) throws CliException {
-            return client.call(TokenApi.LIST, new Nothing()).value().slots().stream()
+            return client.call(TokenApi.LIST, new Empty()).value().slots().stream()
                     .filter(it -> it.answers() && !it.hasToken())
                     .map(SlotView::slot)
                     .findFirst()

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cli.token;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi;
@@ -70,7 +70,7 @@ public final class TokenCommands {
 
         @Override
         public Integer call() throws CliException {
-            return show(client().call(TokenApi.LIST, new Nothing()), TokenText::table);
+            return show(client().call(TokenApi.LIST, new Empty()), TokenText::table);
         }
     }
 
@@ -92,7 +92,7 @@ public final class TokenCommands {
         }
 
         static SlotView existing(AdminClient client, int slot) throws CliException {
-            SlotView found = client.call(TokenApi.SHOW, new Nothing(), slot).value();
+            SlotView found = client.call(TokenApi.SHOW, new Empty(), slot).value();
             if (!found.hasToken()) {
                 throw new CliException(ExitCode.FAILED, "slot " + slot + " has no token");
             }
@@ -115,7 +115,7 @@ public final class TokenCommands {
     static final class Show extends OfToken {
         @Override
         int call(AdminClient client, int slot) throws CliException {
-            return show(client.call(TokenApi.SHOW, new Nothing(), slot), TokenText::details);
+            return show(client.call(TokenApi.SHOW, new Empty(), slot), TokenText::details);
         }
     }
 
@@ -179,7 +179,7 @@ public final class TokenCommands {
         @Override
         int call(AdminClient client, int slot) throws CliException {
             SlotView.Token token =
-                    client.call(TokenApi.SHOW, new Nothing(), slot).value().token();
+                    client.call(TokenApi.SHOW, new Empty(), slot).value().token();
             String revoked = token != null && pin.equals("user") ? TokenText.stillRevoked(token.applicationPins()) : "";
             String where = describe(client);
             return report(

@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.cli.token;
 
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi;
@@ -127,7 +127,7 @@ final class TokenCreateCommand extends AdminCommand {
         int chosen = slot != null
                 ? slot
                 : TokenOption.find(client, former != null ? former : label).slot();
-        SlotView found = client.call(TokenApi.SHOW, new Nothing(), chosen).value();
+        SlotView found = client.call(TokenApi.SHOW, new Empty(), chosen).value();
         if (!found.hasToken()) {
             return OptionalInt.empty();
         }

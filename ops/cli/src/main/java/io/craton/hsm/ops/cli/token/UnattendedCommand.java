@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.cli.token;
 
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.api.token.UnattendedApi;
@@ -49,7 +49,7 @@ final class UnattendedCommand extends AdminCommand {
         int slot = token.slot(client);
         confirmation.require(
                 () -> TokenText.holds(
-                                client.call(TokenApi.SHOW, new Nothing(), slot).value())
+                                client.call(TokenApi.SHOW, new Empty(), slot).value())
                         + (isOn
                                 ? " From now on, the cluster key with a disk or a backup opens its keys without a PIN."
                                 : " This removes the PINs of all applications, also revoked ones, and ends their logins."));

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.keyring.unseal;
 
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.audit.OperatorTrail;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.keyring.KeyProtection;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.shares.InvalidShareException;
@@ -10,7 +11,6 @@ import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.crypto.seal.KeyDevice;
 import io.craton.hsm.crypto.seal.OpenKeyFile;
 import io.craton.hsm.crypto.seal.ProtectedKeyFile;
-import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Offer;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.OfferedShare;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Reply;
@@ -86,7 +86,7 @@ public final class SealedNode implements AutoCloseable {
     public boolean refresh() {
         for (int number : pool.expire()) {
             LOG.warn("share {} has expired and was wiped; it must be submitted again", number);
-            trail.byItself(Act.of("ExpireShare", Act.detail("share", number)));
+            trail.byItself(AuditAction.of("ExpireShare", AuditAction.detail("share", number)));
         }
         try {
             Optional<ProtectedKeyFile> present = ProtectedKeyFile.read(keyFile);
@@ -139,7 +139,7 @@ public final class SealedNode implements AutoCloseable {
         opened = keys;
         pool.close();
         LOG.info("unsealed by {}", by);
-        trail.byItself(Act.of("UnsealNode", Act.detail("by", by)));
+        trail.byItself(AuditAction.of("UnsealNode", AuditAction.detail("by", by)));
         return Optional.of(keys);
     }
 
@@ -205,7 +205,8 @@ public final class SealedNode implements AutoCloseable {
             try {
                 if (pool.add(set.get(), offered.share(), offered.left())) {
                     LOG.info("received share {} from node {}", number, member);
-                    trail.byItself(Act.of("ReceiveShare", Act.detail("share", number), Act.detail("peer", member)));
+                    trail.byItself(AuditAction.of(
+                            "ReceiveShare", AuditAction.detail("share", number), AuditAction.detail("peer", member)));
                 }
             } catch (InvalidShareException e) {
                 LOG.warn("ignored a share from node {}: {}", member, e.getMessage());

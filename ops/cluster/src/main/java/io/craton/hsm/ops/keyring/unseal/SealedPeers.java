@@ -2,14 +2,14 @@ package io.craton.hsm.ops.keyring.unseal;
 
 import io.craton.hsm.actors.system.NodeAddress;
 import io.craton.hsm.actors.system.Roster;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.RenewableTls;
-import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Reply;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Request;
 import java.io.DataInputStream;
@@ -122,7 +122,7 @@ public final class SealedPeers {
             return sealed;
         }
         try (UnsealProtocol.Open request = new UnsealProtocol.Open(fileKey.get())) {
-            trail.byItself(Act.of("UnsealPeer", Act.detail("peer", node.name())));
+            trail.byItself(AuditAction.of("UnsealPeer", AuditAction.detail("peer", node.name())));
             LOG.info("unsealing node {}", node.name());
             return ask(node, request).orElse(sealed);
         }

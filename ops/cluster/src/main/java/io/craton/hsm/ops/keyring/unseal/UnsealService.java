@@ -1,8 +1,9 @@
 package io.craton.hsm.ops.keyring.unseal;
 
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.keyring.ProtectionMethod;
 import io.craton.hsm.core.secret.Secret;
@@ -13,7 +14,6 @@ import io.craton.hsm.core.tls.AddressBlock;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.crypto.seal.OpenKeyFile;
 import io.craton.hsm.crypto.seal.ProtectedKeyFile;
-import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Offer;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.OfferedShare;
 import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Reply;
@@ -163,7 +163,7 @@ public final class UnsealService {
     }
 
     private Result passphrase(ProtectedKeyFile of, Secret secret, Submission by) {
-        Act act = act(ProtectionMethod.PASSPHRASE);
+        AuditAction act = act(ProtectionMethod.PASSPHRASE);
         Optional<OpenKeyFile> opened = of.openWithPassphrase(secret);
         if (opened.isEmpty()) {
             return wrong(act, "the passphrase is incorrect", by);
@@ -186,12 +186,12 @@ public final class UnsealService {
     }
 
     private Result share(ProtectedKeyFile of, ShareSet set, Secret secret, Submission by) {
-        Act act = act(ProtectionMethod.SHARES);
+        AuditAction act = act(ProtectionMethod.SHARES);
         byte[] text = secret.withBytes(byte[]::clone);
         try (Share share = Share.parse(text)) {
             act = act.with(List.of(
-                    Act.detail("share", share.number()),
-                    Act.detail("set", share.set().toHex())));
+                    AuditAction.detail("share", share.number()),
+                    AuditAction.detail("set", share.set().toHex())));
             set.check(share);
             return record(act, by) ? distribute(of, set, share) : unaudited();
         } catch (InvalidShareException e) {
@@ -240,11 +240,11 @@ public final class UnsealService {
                 sealed);
     }
 
-    private static Act act(ProtectionMethod secret) {
-        return Act.of(AdminOperation.UNSEAL.id(), Act.detail("method", secret.word()));
+    private static AuditAction act(ProtectionMethod secret) {
+        return AuditAction.of(AdminOperation.UNSEAL.id(), AuditAction.detail("method", secret.word()));
     }
 
-    private boolean record(Act act, Submission by) {
+    private boolean record(AuditAction act, Submission by) {
         return trail.write(by.person(), act, AuditEntry.SUCCESS, by.request());
     }
 
@@ -252,7 +252,7 @@ public final class UnsealService {
         return new Refused(Reason.UNAVAILABLE, "this node cannot write its audit log; use another node");
     }
 
-    private Result wrong(Act act, String detail, Submission by) {
+    private Result wrong(AuditAction act, String detail, Submission by) {
         by.attempt().wrong();
         if (trail.refusedAnonymous(by.person().source(), act, Reason.WRONG_SECRET.name(), detail, by.request())) {
             LOG.warn("rejected an attempt to unseal from {}: {}", by.person().source(), detail);

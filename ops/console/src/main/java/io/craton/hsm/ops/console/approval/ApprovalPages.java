@@ -9,7 +9,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -38,7 +38,7 @@ public final class ApprovalPages implements Area {
         routes.change(Change.of("/approvals/{approval}/deny", AdminOperation.APPROVAL_DENY, "/approvals", ""));
     }
 
-    private Page approvals(SignedInRequest request, PageRequest parameters) {
+    private Page approvals(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.APPROVALS, "Approvals", CommandLines.APPROVALS);
         boolean closed = parameters.queryParam("show").filter("closed"::equals).isPresent();
         return writer.answered(api.get(request.caller(), AdminOperation.APPROVAL_LIST), frame, found -> {

@@ -5,7 +5,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.FormResult;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
@@ -40,7 +40,7 @@ final class Completion {
         this.routes = routes;
     }
 
-    FormResult complete(SignedInRequest request, PageRequest parameters) {
+    FormResult complete(SignedInRequest request, PageParameters parameters) {
         Reply reply = api.get(request.caller(), AdminOperation.APPROVAL_SHOW, parameters.path(), Map.of());
         if (!(reply instanceof Reply.Answered(JsonNode approval))) {
             return FormResult.of(reply, "", PATH);
@@ -93,6 +93,6 @@ final class Completion {
 
     private FormResult submit(String form, SignedInRequest request, Map<String, String> path) {
         return Objects.requireNonNull(routes.forms().get(form), form)
-                .handle(request, new PageRequest(path, Map.of(), false));
+                .handle(request, new PageParameters(path, Map.of(), false));
     }
 }

@@ -10,7 +10,7 @@ import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -46,7 +46,7 @@ public final class AdoptionPages implements Area {
         KeyForms.inToken(routes, ADOPT, (request, path) -> ADOPT.make(api, request, path));
     }
 
-    private Page page(SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token) {
+    private Page page(SignedInRequest request, PageParameters parameters, ConsoleSession.OpenToken token) {
         Reply reply = KeyReader.of(api, request, token).get(DeviceApi.KEYS, "", Map.of());
 
         String option = CommandLines.token(

@@ -11,7 +11,7 @@ import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -55,7 +55,7 @@ public final class AttestationPages implements Area {
         statement(routes, "usage-statement", KeyApi.USAGE_STATEMENT, "Usage statement");
     }
 
-    private Page page(SignedInRequest request, PageRequest parameters) {
+    private Page page(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.ATTESTATION, "Attestation", "craton-admin attest status");
         return writer.answered(
                 api.get(request.caller(), AttestationApi.SHOW.operation()),

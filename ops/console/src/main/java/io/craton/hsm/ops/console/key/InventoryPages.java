@@ -13,7 +13,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.InventoryTotals;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -61,7 +61,7 @@ public final class InventoryPages implements Area {
         routes.page("/inventory", this::inventory);
     }
 
-    private Page inventory(SignedInRequest request, PageRequest parameters) {
+    private Page inventory(SignedInRequest request, PageParameters parameters) {
         Map<String, String> filter = new TreeMap<>();
         parameters
                 .queryParam("policy")
@@ -164,7 +164,7 @@ public final class InventoryPages implements Area {
         return report;
     }
 
-    private static Listing<InventoryKey> listing(InventoryPage report, PageRequest parameters) {
+    private static Listing<InventoryKey> listing(InventoryPage report, PageParameters parameters) {
         Optional<String> finding = parameters.queryParam("finding");
         return Listing.of(
                 "/inventory",

@@ -15,7 +15,7 @@ import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.FormResult;
 import io.craton.hsm.ops.console.page.Frame;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -135,7 +135,7 @@ public final class KeyForms implements Area {
     }
 
     /** Keeps the PIN for the following pages, if the token accepts it. */
-    private FormResult open(SignedInRequest request, PageRequest parameters) {
+    private FormResult open(SignedInRequest request, PageParameters parameters) {
         String slot = parameters.pathParam("slot");
         ConsoleSession.OpenToken token = new ConsoleSession.OpenToken(slot, credential(request.form()));
         Reply reply = KeyReader.of(api, request, token).get(KeyApi.LIST_OBJECTS, "", Map.of("limit", "1"));
@@ -156,7 +156,7 @@ public final class KeyForms implements Area {
         }
     }
 
-    private FormResult close(SignedInRequest request, PageRequest parameters) {
+    private FormResult close(SignedInRequest request, PageParameters parameters) {
         request.session().closeToken();
         return new FormResult.Done(new Frame.Notice(true, "Token closed.", ""), "/keys");
     }

@@ -18,7 +18,7 @@ import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -74,7 +74,7 @@ public final class KeyPages implements Area {
                 (request, parameters) -> inToken(request, parameters, token -> key(request, parameters, token)));
     }
 
-    Page inToken(SignedInRequest request, PageRequest parameters, Function<ConsoleSession.OpenToken, Page> page) {
+    Page inToken(SignedInRequest request, PageParameters parameters, Function<ConsoleSession.OpenToken, Page> page) {
         String slot = parameters.pathParam("slot");
         return request.session()
                 .use(slot)
@@ -114,7 +114,7 @@ public final class KeyPages implements Area {
         });
     }
 
-    private Page list(SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token) {
+    private Page list(SignedInRequest request, PageParameters parameters, ConsoleSession.OpenToken token) {
         int page = parameters
                 .queryParam("page")
                 .filter(text -> text.matches("[1-9]\\d{0,5}"))
@@ -168,7 +168,7 @@ public final class KeyPages implements Area {
     }
 
     private static Listing<KeyEntry> listing(
-            ConsoleSession.OpenToken token, PageRequest parameters, KeyList found, int page) {
+            ConsoleSession.OpenToken token, PageParameters parameters, KeyList found, int page) {
         Map<String, String> kept = new HashMap<>(parameters.query());
         kept.remove("page");
         kept.remove("cursor");
@@ -184,7 +184,7 @@ public final class KeyPages implements Area {
     }
 
     /** Shows the key that a selector in the URL names. A name that several keys have leads to their list. */
-    private Page key(SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token) {
+    private Page key(SignedInRequest request, PageParameters parameters, ConsoleSession.OpenToken token) {
         KeyReader keys = KeyReader.of(api, request, token);
         String key = parameters.pathParam("key");
         if (!(selector(key).orElse(null) instanceof KeySelector.Named(String name))) {
@@ -203,7 +203,7 @@ public final class KeyPages implements Area {
             return key(request, parameters, token, NOT_FOUND);
         }
         request.session().setNotice(new Frame.Notice(false, "This name is ambiguous", "Choose one of these keys."));
-        return list(request, new PageRequest(parameters.path(), Map.of("label", name), false), token);
+        return list(request, new PageParameters(parameters.path(), Map.of("label", name), false), token);
     }
 
     static Optional<KeySelector> selector(String text) {
@@ -214,7 +214,7 @@ public final class KeyPages implements Area {
         }
     }
 
-    private Page key(SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token, Reply reply) {
+    private Page key(SignedInRequest request, PageParameters parameters, ConsoleSession.OpenToken token, Reply reply) {
         if (isNotFound(reply) && !token.loggedIn()) {
             request.session()
                     .setNotice(new Frame.Notice(
@@ -251,7 +251,8 @@ public final class KeyPages implements Area {
         }
     }
 
-    private static void putVersions(Map<String, Object> values, KeyReader keys, ShownKey key, PageRequest parameters) {
+    private static void putVersions(
+            Map<String, Object> values, KeyReader keys, ShownKey key, PageParameters parameters) {
         switch (keys.get(KeyApi.VERSIONS, key.entry().key(), Map.of())) {
             case Reply.Answered it -> {
                 VersionList found = Change.read(KeyApi.VERSIONS, it.value());

@@ -10,7 +10,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Query;
 import io.craton.hsm.ops.console.page.Routes;
@@ -45,7 +45,7 @@ public final class KeyUsagePages implements Area {
         routes.page(PATH, this::usage);
     }
 
-    public Page usage(SignedInRequest request, PageRequest parameters) {
+    public Page usage(SignedInRequest request, PageParameters parameters) {
         Map<String, String> query = new LinkedHashMap<>();
         List.of("label", "token", "slot", "handle")
                 .forEach(name -> parameters.queryParam(name).ifPresent(value -> query.put(name, value)));
@@ -68,12 +68,12 @@ public final class KeyUsagePages implements Area {
     }
 
     private Page page(
-            String template, Frame frame, Map<String, String> shown, PageRequest parameters, JsonNode report) {
+            String template, Frame frame, Map<String, String> shown, PageParameters parameters, JsonNode report) {
         Map<String, String> withoutCursor = new HashMap<>(parameters.query());
         withoutCursor.remove(CURSOR);
         Listing<JsonNode> uses = Listing.of(
                 PATH,
-                new PageRequest(parameters.path(), withoutCursor, false),
+                new PageParameters(parameters.path(), withoutCursor, false),
                 report.path("uses").valueStream().toList(),
                 Map.of("name", Listing.byText("name")),
                 "name",

@@ -12,7 +12,7 @@ import io.craton.hsm.ops.console.page.FormResult;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -54,7 +54,7 @@ public final class AuditIntegrityPages implements Area {
     }
 
     /** The results are loaded afterwards, because a node that is down delays them. */
-    private Page page(SignedInRequest request, PageRequest parameters) {
+    private Page page(SignedInRequest request, PageParameters parameters) {
         if (parameters.part()) {
             JsonNode results = api.get(request.caller(), AdminOperation.AUDIT_VERIFICATION_SHOW)
                     .answer()

@@ -14,7 +14,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -58,7 +58,7 @@ public final class BackupPages implements Area {
                 .with(schedule, schedule));
     }
 
-    private Page list(SignedInRequest request, PageRequest parameters) {
+    private Page list(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.BACKUPS, "Backups", "craton-admin backup list");
         return writer.answered(
                 api.get(request.caller(), AdminOperation.BACKUP_LIST),
@@ -83,12 +83,12 @@ public final class BackupPages implements Area {
         return FormResult.of(reply, done, PATH);
     }
 
-    private FormResult download(SignedInRequest request, PageRequest parameters) {
+    private FormResult download(SignedInRequest request, PageParameters parameters) {
         BackupParts.Source parts = parts(request, AdminOperation.BACKUP_DOWNLOAD, parameters);
         return new FormResult.Download(parameters.pathParam("backup"), out -> BackupParts.copy(parts, out), PATH);
     }
 
-    private FormResult backUpToken(SignedInRequest request, PageRequest parameters) {
+    private FormResult backUpToken(SignedInRequest request, PageParameters parameters) {
         Reply reply = TOKEN_BACKUP.ask(api, request, parameters.path());
         if (!(reply instanceof Reply.Answered(JsonNode backup))) {
             return TOKEN_BACKUP.result(reply, parameters.path());
@@ -97,7 +97,7 @@ public final class BackupPages implements Area {
         return new FormResult.Shown(writer.page("token-backup.jte", frame, Map.of("backup", backup)));
     }
 
-    private FormResult downloadToken(SignedInRequest request, PageRequest parameters) {
+    private FormResult downloadToken(SignedInRequest request, PageParameters parameters) {
         BackupParts.Source parts = parts(request, AdminOperation.TOKEN_BACKUP_DOWNLOAD, parameters);
         return new FormResult.Download(
                 request.form().text("label") + ".token",
@@ -110,7 +110,7 @@ public final class BackupPages implements Area {
                 "/slots");
     }
 
-    private BackupParts.Source parts(SignedInRequest request, AdminOperation operation, PageRequest parameters) {
+    private BackupParts.Source parts(SignedInRequest request, AdminOperation operation, PageParameters parameters) {
         return offset -> ApiJson.MAPPER.treeToValue(
                 Downloads.part(() -> api.ask(
                         request.caller(),

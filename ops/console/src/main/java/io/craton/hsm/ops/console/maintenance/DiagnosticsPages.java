@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.download.BundleArchive;
 import io.craton.hsm.ops.api.download.NodeBundle;
 import io.craton.hsm.ops.api.token.DeviceApi;
@@ -96,7 +96,7 @@ public final class DiagnosticsPages implements Area {
                     NodeBundle bundle = new NodeBundle(archive, node);
                     bundle.collect(new NodeBundle.Source() {
                         @Override
-                        public <R extends Record> R call(Endpoint<Nothing, R> endpoint) throws IOException {
+                        public <R extends Record> R call(Endpoint<Empty, R> endpoint) throws IOException {
                             return ApiJson.MAPPER.treeToValue(
                                     Downloads.part(() -> api.get(request.caller(), endpoint.operation())),
                                     endpoint.response());

@@ -49,8 +49,8 @@ public final class Downloads {
             return failure(download, "This node is busy with other downloads. Try again later.");
         }
         try {
-            Response.headers(context);
-            Response.attachment(context, download.fileName());
+            ResponseHeaders.headers(context);
+            ResponseHeaders.attachment(context, download.fileName());
             context.contentType("application/octet-stream");
             download.content().writeTo(context.res().getOutputStream());
             return Optional.empty();

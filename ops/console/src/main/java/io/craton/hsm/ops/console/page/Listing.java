@@ -24,7 +24,7 @@ public record Listing<T>(
     public static final List<Integer> SIZES = List.of(PAGE_SIZE, 50, 100);
 
     /** The size that the query parameter {@code size} has chosen. */
-    public static int size(PageRequest request, int byDefault) {
+    public static int size(PageParameters request, int byDefault) {
         String asked = request.queryParam("size").orElse("");
         return SIZES.stream()
                 .filter(size -> size.toString().equals(asked))
@@ -37,14 +37,18 @@ public record Listing<T>(
      * @param defaultSort used if the request names no known column; empty to keep the order of {@code all}
      */
     public static <T> Listing<T> of(
-            String path, PageRequest request, Iterable<T> all, Map<String, Comparator<T>> columns, String defaultSort) {
+            String path,
+            PageParameters request,
+            Iterable<T> all,
+            Map<String, Comparator<T>> columns,
+            String defaultSort) {
         return of(path, request, all, columns, defaultSort, PAGE_SIZE);
     }
 
     /** A list of rows that need more room than usual. */
     public static <T> Listing<T> of(
             String path,
-            PageRequest request,
+            PageParameters request,
             Iterable<T> all,
             Map<String, Comparator<T>> columns,
             String defaultSort,

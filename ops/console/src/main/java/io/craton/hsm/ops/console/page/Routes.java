@@ -9,13 +9,13 @@ import java.util.Map;
 public final class Routes {
     @FunctionalInterface
     public interface Renderer {
-        Page render(SignedInRequest request, PageRequest parameters);
+        Page render(SignedInRequest request, PageParameters parameters);
     }
 
     /** Runs after the form's token and origin have been checked. */
     @FunctionalInterface
     public interface FormHandler {
-        FormResult handle(SignedInRequest request, PageRequest parameters);
+        FormResult handle(SignedInRequest request, PageParameters parameters);
     }
 
     private final RouteCaller api;

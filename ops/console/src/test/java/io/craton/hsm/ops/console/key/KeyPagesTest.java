@@ -31,7 +31,7 @@ import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.FormResult;
-import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
@@ -182,7 +182,7 @@ class KeyPagesTest {
         new InventoryPages(keys.api, new PageWriter(keys.node(), "test", Assets.load()), 1).addTo(small);
         Function<Map<String, String>, String> page =
                 query -> Objects.requireNonNull(small.pages().get("/inventory"))
-                        .render(request, new PageRequest(Map.of(), query, false))
+                        .render(request, new PageParameters(Map.of(), query, false))
                         .html();
         assertThat(page.apply(Map.of()))
                 .contains("Incomplete", "Check all keys", "Next part")
@@ -565,14 +565,14 @@ class KeyPagesTest {
 
     private String page(String path, String key, Map<String, String> query) {
         return Objects.requireNonNull(routes.pages().get(path))
-                .render(request, new PageRequest(parameters("0", key), query, false))
+                .render(request, new PageParameters(parameters("0", key), query, false))
                 .html();
     }
 
     private FormResult post(String path, String slot, String key, String fields) {
         try (Form form = Form.read(fields.getBytes(StandardCharsets.UTF_8)).orElseThrow()) {
             return Objects.requireNonNull(routes.forms().get(path))
-                    .handle(request.with(form), new PageRequest(parameters(slot, key), Map.of(), false));
+                    .handle(request.with(form), new PageParameters(parameters(slot, key), Map.of(), false));
         }
     }
 

@@ -63,7 +63,8 @@ class CommandLinesTest {
         Set<String> lines = new HashSet<>();
         routes.pages().values().stream()
                 .map(page -> page.render(
-                        request(), new PageRequest(Map.of("slot", "1", "key", "42", "name", "web"), Map.of(), false)))
+                        request(),
+                        new PageParameters(Map.of("slot", "1", "key", "42", "name", "web"), Map.of(), false)))
                 .filter(page -> page.html().contains("<main"))
                 .forEach(page -> lines.add(taken(page)));
         lines.add(taken(writer.notFound(request())));
@@ -76,7 +77,7 @@ class CommandLinesTest {
     @Test
     void urlContentIsNotInsertedIntoCommands() {
         Routes.Renderer page = Objects.requireNonNull(routes.pages().get("/sessions"));
-        assertThat(taken(page.render(request(), new PageRequest(Map.of(), Map.of("slot", "0; rm -rf /"), false))))
+        assertThat(taken(page.render(request(), new PageParameters(Map.of(), Map.of("slot", "0; rm -rf /"), false))))
                 .isEqualTo("craton-admin session applications --slot 0");
     }
 

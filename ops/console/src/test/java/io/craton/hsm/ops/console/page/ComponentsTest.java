@@ -71,7 +71,7 @@ class ComponentsTest {
     private static Listing<Integer> numbers(int count, Map<String, String> query) {
         return Listing.of(
                 "/n",
-                new PageRequest(Map.of(), query, false),
+                new PageParameters(Map.of(), query, false),
                 IntStream.range(0, count).boxed().toList(),
                 Map.of("n", Comparator.<Integer>naturalOrder()),
                 "n");

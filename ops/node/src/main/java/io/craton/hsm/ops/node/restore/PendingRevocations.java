@@ -18,7 +18,7 @@ import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
-import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -148,7 +148,8 @@ public record PendingRevocations(
                 repeatPatiently(each.getKey(), each.getValue());
             }
             if (!trail.writeAsNode(
-                    Act.of("RepeatRevocations", Act.detail("count", pending.size())), AuditEntry.SUCCESS)) {
+                    AuditAction.of("RepeatRevocations", AuditAction.detail("count", pending.size())),
+                    AuditEntry.SUCCESS)) {
                 throw new IOException("the audit log cannot be written");
             }
             Files.delete(file);

@@ -1,14 +1,14 @@
 package io.craton.hsm.ops.node.restore;
 
-import static io.craton.hsm.core.audit.Act.detail;
+import static io.craton.hsm.core.audit.AuditAction.detail;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.Credential;
-import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.audit.Step;
@@ -36,18 +36,18 @@ class LaterChangesTest {
     private final StringBuilder log = new StringBuilder();
     private ChainHead head = ChainHead.before("n1");
 
-    private void record(int minutes, String result, String operation, Act.Detail... details) {
-        record(minutes, result, Act.of(operation, details), List.of());
+    private void record(int minutes, String result, String operation, AuditAction.Detail... details) {
+        record(minutes, result, AuditAction.of(operation, details), List.of());
     }
 
-    private void record(int minutes, String result, Act act, List<Step> steps) {
+    private void record(int minutes, String result, AuditAction act, List<Step> steps) {
         ChainHead.Added added = head.add(new AuditEntry(
                 BACKUP.plusSeconds(60L * minutes), new Actor.Person("certificate:sam", ""), act, result, "", steps));
         head = added.head();
         log.append(new String(added.line(), StandardCharsets.UTF_8)).append('\n');
     }
 
-    private void done(int minutes, String operation, Act.Detail... details) {
+    private void done(int minutes, String operation, AuditAction.Detail... details) {
         record(minutes, AuditEntry.SUCCESS, operation, details);
     }
 
@@ -96,10 +96,10 @@ class LaterChangesTest {
 
     @Test
     void repeatsTheStepsThatSucceededAlsoIfTheirRequestFailed() throws IOException {
-        Act first = Act.of("DestroyObject", detail("slot", 1), detail("object", new ObjectHandle(10)));
-        Act second = Act.of("DestroyObject", detail("slot", 1), detail("object", new ObjectHandle(12)));
+        AuditAction first = AuditAction.of("DestroyObject", detail("slot", 1), detail("object", new ObjectHandle(10)));
+        AuditAction second = AuditAction.of("DestroyObject", detail("slot", 1), detail("object", new ObjectHandle(12)));
         List<Step> steps = List.of(new Step(first, AuditEntry.SUCCESS, 1), new Step(second, "ACTION_PROHIBITED", 1));
-        record(1, "ACTION_PROHIBITED", Act.of("key.destroy", detail("slot", 1)), steps);
+        record(1, "ACTION_PROHIBITED", AuditAction.of("key.destroy", detail("slot", 1)), steps);
 
         LaterChanges changes = read(log.toString());
 
@@ -117,14 +117,14 @@ class LaterChangesTest {
                 "SetKeyState",
                 detail("state", "compromised"),
                 detail("slot", 1),
-                detail("objects", new Act.Handles(keys)));
+                detail("objects", new AuditAction.Handles(keys)));
 
         assertThat(pending(read(log.toString()))).hasSameSizeAs(keys);
     }
 
     @Test
     void repeatsTheRemovalOfCredentialsAndSecondFactors() throws IOException {
-        Act.Detail web = detail("name", "web");
+        AuditAction.Detail web = detail("name", "web");
         done(-2, "break-glass.rotate");
         done(-1, "operator.reset-second-factor", detail("provider", "ldap"), detail("name", "ann"));
         done(
@@ -144,7 +144,7 @@ class LaterChangesTest {
 
     @Test
     void repeatsTheLossOfAnInterfaceUnlessItWasGivenBack() throws IOException {
-        Act.Detail web = detail("name", "web");
+        AuditAction.Detail web = detail("name", "web");
         done(1, "application.set", web, detail("interfaces", List.of("pkcs11")));
         done(2, "application.set", web, detail("interfaces", List.of("native", "vault", "aws-xks", "azure", "kmip")));
         done(3, "application.set", web, detail("description", "Shop"));
@@ -158,7 +158,7 @@ class LaterChangesTest {
 
     @Test
     void doesNotReviveThePinsOfApplicationsOrAnUnattendedToken() throws IOException {
-        Act.Detail slot = detail("slot", "1");
+        AuditAction.Detail slot = detail("slot", "1");
         done(-3, "token.set-unattended", slot, detail("unattended", false));
         done(-2, "token.set-unattended", slot, detail("unattended", true));
         done(-2, "pin.revoke", slot, detail("application", "kept"));
@@ -180,7 +180,7 @@ class LaterChangesTest {
 
     @Test
     void doesNotReviveAWeakerPolicyOfAToken() throws IOException {
-        Act.Detail slot = detail("slot", "1");
+        AuditAction.Detail slot = detail("slot", "1");
         done(1, "token.set-policy", slot, detail("keyPolicy", "strict"), detail("forbid", "[sha1-signing, weak-rsa]"));
         done(2, "token.set-policy", slot, detail("allow", "[weak-rsa]"));
 

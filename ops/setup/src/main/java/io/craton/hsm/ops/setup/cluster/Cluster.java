@@ -3,8 +3,8 @@ package io.craton.hsm.ops.setup.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.craton.hsm.core.tls.PemFiles;
-import io.craton.hsm.ops.setup.files.Access;
 import io.craton.hsm.ops.setup.files.DirectoryLock;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.pki.Authority;
@@ -146,10 +146,10 @@ public final class Cluster implements AutoCloseable {
     void store(String node, Map<NodeFile, byte[]> files) {
         Path directory = layout.nodeDirectory(node);
         if (!Files.isDirectory(directory)) {
-            SafeFiles.directory(directory, Access.PRIVATE);
+            SafeFiles.directory(directory, FileAccess.PRIVATE);
         }
         if (files.containsKey(NodeFile.CLUSTER_KEY)) {
-            SafeFiles.directory(directory.resolve("key"), Access.PRIVATE);
+            SafeFiles.directory(directory.resolve("key"), FileAccess.PRIVATE);
         }
         new EnumMap<>(files)
                 .forEach((file, content) ->

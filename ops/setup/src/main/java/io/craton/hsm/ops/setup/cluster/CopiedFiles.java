@@ -3,8 +3,8 @@ package io.craton.hsm.ops.setup.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.craton.hsm.core.tls.PemFiles;
-import io.craton.hsm.ops.setup.files.Access;
 import io.craton.hsm.ops.setup.files.DirectoryLock;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.pki.Purpose;
@@ -29,7 +29,7 @@ public record CopiedFiles(Path directory) {
         checkKey();
         Map<NodeFile, byte[]> files = read(EnumSet.allOf(NodeFile.class));
         files.put(NodeFile.CONFIGURATION, conf.text().getBytes(UTF_8));
-        SafeFiles.directory(installation.configuration(), Access.PUBLIC);
+        SafeFiles.directory(installation.configuration(), FileAccess.PUBLIC);
         try (DirectoryLock _ = DirectoryLock.take(installation.configuration())) {
             installation.install(files, founding);
         }

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.setup.cluster;
 
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.pki.Authority;
 import io.craton.hsm.ops.setup.pki.Purpose;
@@ -32,7 +32,7 @@ public record Home(Path directory) implements Layout {
 
     @Override
     public Authority authority(Purpose purpose, InstantSource clock) {
-        return new Authority(purpose, directory(purpose), directory(purpose), Access.PRIVATE, clock);
+        return new Authority(purpose, directory(purpose), directory(purpose), FileAccess.PRIVATE, clock);
     }
 
     @Override
@@ -49,7 +49,7 @@ public record Home(Path directory) implements Layout {
     }
 
     @Override
-    public Access access(NodeFile file, Path nodeDirectory) {
-        return file.isSecret() ? Access.PRIVATE : Access.PUBLIC;
+    public FileAccess access(NodeFile file, Path nodeDirectory) {
+        return file.isSecret() ? FileAccess.PRIVATE : FileAccess.PUBLIC;
     }
 }

@@ -2,7 +2,7 @@ package io.craton.hsm.ops.setup.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.pki.Authority;
@@ -129,23 +129,23 @@ public record Installation(
                 && !MessageDigest.isEqual(SafeFiles.readUntrusted(key), files.get(NodeFile.CLUSTER_KEY))) {
             throw new SetupException(key + " contains another cluster key; move it away to set up a new node here");
         }
-        Access service = new Access(false, user);
-        SafeFiles.directory(configuration, Access.PUBLIC);
+        FileAccess service = new FileAccess(false, user);
+        SafeFiles.directory(configuration, FileAccess.PUBLIC);
         SafeFiles.directory(configuration.resolve("key"), service);
         SafeFiles.directory(dataDirectory, service);
         if (founding) {
-            FoundingMarker.write(dataDirectory, service);
+            BootstrapFile.write(dataDirectory, service);
         } else {
-            FoundingMarker.delete(dataDirectory, service);
+            BootstrapFile.delete(dataDirectory, service);
         }
         if (!Files.isDirectory(sockets)) {
             // systemd creates it when the service starts, but "node --check" needs it before that.
-            SafeFiles.directory(sockets, new Access(true, user));
+            SafeFiles.directory(sockets, new FileAccess(true, user));
         }
         Path client = clientConf();
         if (!Files.exists(client)) {
             String socket = conf.path("gateway.socket", configuration).toString();
-            SafeFiles.write(client, ClientFiles.gateways(List.of(socket)), Access.PUBLIC);
+            SafeFiles.write(client, ClientFiles.gateways(List.of(socket)), FileAccess.PUBLIC);
         }
         for (NodeFile file : NodeFile.values()) {
             if (file != NodeFile.CLUSTER_KEY || files.containsKey(file)) {
@@ -170,7 +170,7 @@ public record Installation(
 
     @Override
     public Authority authority(Purpose purpose, InstantSource clock) {
-        return new Authority(purpose, directory(purpose), configuration, Access.PUBLIC, clock);
+        return new Authority(purpose, directory(purpose), configuration, FileAccess.PUBLIC, clock);
     }
 
     @Override
@@ -193,7 +193,9 @@ public record Installation(
     }
 
     @Override
-    public Access access(NodeFile file, Path nodeDirectory) {
-        return file.isSecret() ? new Access(false, nodeDirectory.equals(configuration) ? user : null) : Access.PUBLIC;
+    public FileAccess access(NodeFile file, Path nodeDirectory) {
+        return file.isSecret()
+                ? new FileAccess(false, nodeDirectory.equals(configuration) ? user : null)
+                : FileAccess.PUBLIC;
     }
 }

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.setup.cluster;
 
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.pki.Authority;
 import io.craton.hsm.ops.setup.pki.Purpose;
 import java.nio.file.Path;
@@ -29,5 +29,5 @@ public sealed interface Layout permits Home, Installation {
     }
 
     /** The access to a file in a {@link #nodeDirectory}. */
-    Access access(NodeFile file, Path nodeDirectory);
+    FileAccess access(NodeFile file, Path nodeDirectory);
 }

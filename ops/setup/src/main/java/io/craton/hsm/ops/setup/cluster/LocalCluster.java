@@ -2,7 +2,7 @@ package io.craton.hsm.ops.setup.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.pki.Authority;
@@ -80,8 +80,8 @@ public record LocalCluster(Home home, Path module) {
                     ? Node.demo(nextName(), new Ports(LocalPorts.freeBlock(members)))
                     : new Node(nextName(), host, Ports.STANDARD);
             if (local) {
-                SafeFiles.directory(home.nodeDirectory(node.name()), Access.PRIVATE);
-                SafeFiles.write(marker(node.name()), "", Access.PRIVATE);
+                SafeFiles.directory(home.nodeDirectory(node.name()), FileAccess.PRIVATE);
+                SafeFiles.write(marker(node.name()), "", FileAccess.PRIVATE);
             }
             NewNodes.add(cluster, node);
             return node.member();
@@ -113,7 +113,7 @@ public record LocalCluster(Home home, Path module) {
         try (Cluster cluster = Cluster.open(home)) {
             cluster.node(name);
             Authority authority = cluster.authority(Purpose.NODES);
-            NodeCertificates certificates = new NodeCertificates(cluster);
+            NodeCertificateRenewal certificates = new NodeCertificateRenewal(cluster);
             if (Files.exists(authority.keyFile())) {
                 certificates.revokeAll(name);
             } else {
@@ -136,7 +136,7 @@ public record LocalCluster(Home home, Path module) {
     }
 
     private void write(String file, String text) {
-        SafeFiles.write(home.directory().resolve(file), text, Access.PRIVATE);
+        SafeFiles.write(home.directory().resolve(file), text, FileAccess.PRIVATE);
     }
 
     private String socket(String node) {

@@ -3,7 +3,7 @@ package io.craton.hsm.ops.setup.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.craton.hsm.crypto.seal.StorageCrypto;
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.pki.Pem;
@@ -46,8 +46,8 @@ public final class NewCluster {
             throw new SetupException("a cluster's name must have 1 to 32 lower-case letters, digits and hyphens");
         }
         installation.requireUnused();
-        SafeFiles.directory(installation.configuration(), Access.PUBLIC);
-        SafeFiles.directory(installation.secrets(), Access.PRIVATE);
+        SafeFiles.directory(installation.configuration(), FileAccess.PUBLIC);
+        SafeFiles.directory(installation.secrets(), FileAccess.PRIVATE);
         try (Cluster cluster = new Cluster(installation, InstantSource.system())) {
             installation.requireUnused();
             createAuthorities(cluster, cluster.listEnd());
@@ -95,7 +95,7 @@ public final class NewCluster {
             // No password, because the key file next to it has none either.
             operators.exportPkcs12("demo", new char[0]);
             String breakGlass = operators.createBreakGlassPassword();
-            SafeFiles.write(home.directory().resolve("cluster.key"), random(KEY_BYTES), Access.PRIVATE);
+            SafeFiles.write(home.directory().resolve("cluster.key"), random(KEY_BYTES), FileAccess.PRIVATE);
             int first = LocalPorts.freeBlock(List.of());
             List<Node> nodes = IntStream.range(0, size)
                     .mapToObj(i -> Node.demo("n" + (i + 1), new Ports(first + i * Ports.COUNT)))
@@ -103,9 +103,9 @@ public final class NewCluster {
             List<Member> members = nodes.stream().map(Node::member).toList();
             for (Node node : nodes) {
                 Path data = home.nodeDirectory(node.name()).resolve("data");
-                SafeFiles.directory(home.nodeDirectory(node.name()), Access.PRIVATE);
-                SafeFiles.directory(data, Access.PRIVATE);
-                FoundingMarker.write(data, Access.PRIVATE);
+                SafeFiles.directory(home.nodeDirectory(node.name()), FileAccess.PRIVATE);
+                SafeFiles.directory(data, FileAccess.PRIVATE);
+                BootstrapFile.write(data, FileAccess.PRIVATE);
                 NewNodes.inPlace(
                         cluster, node, NodeConf.demo(name, members, node).withBreakGlass(breakGlass), Lifetimes.DEMO);
             }
@@ -119,12 +119,12 @@ public final class NewCluster {
             return false;
         }
         requireEmpty(home, begun);
-        SafeFiles.directory(home.directory(), Access.PRIVATE);
+        SafeFiles.directory(home.directory(), FileAccess.PRIVATE);
         try (Cluster cluster = new Cluster(home, InstantSource.system())) {
             if (Files.exists(home.nameFile())) {
                 return false;
             }
-            SafeFiles.write(begun, name + "\n", Access.PRIVATE);
+            SafeFiles.write(begun, name + "\n", FileAccess.PRIVATE);
             generated(home).forEach(SafeFiles::delete);
             content.accept(cluster);
             SafeFiles.move(begun, home.nameFile());

@@ -2,7 +2,7 @@ package io.craton.hsm.ops.setup.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.pki.Pem;
 import java.nio.file.Files;
@@ -47,8 +47,8 @@ public final class NewNodes {
         KeyPair keys = Pem.newKeyPair();
         X509Certificate certificate = cluster.issueNode(node.name(), node.certified(), keys.getPublic(), lifetime);
         Path directory = cluster.layout().nodeDirectory(node.name());
-        SafeFiles.directory(directory, Access.PRIVATE);
-        SafeFiles.directory(directory.resolve("log"), Access.PRIVATE);
+        SafeFiles.directory(directory, FileAccess.PRIVATE);
+        SafeFiles.directory(directory.resolve("log"), FileAccess.PRIVATE);
         cluster.store(
                 node.name(),
                 Map.of(

@@ -2,7 +2,7 @@ package io.craton.hsm.ops.setup.cluster;
 
 import io.craton.hsm.core.secret.BreakGlassPassword;
 import io.craton.hsm.core.tls.PemFiles;
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.pki.Authority;
@@ -69,8 +69,8 @@ public final class Operators {
     String createBreakGlassPassword() {
         Path file = breakGlassFile(cluster.layout());
         try (BreakGlassPassword password = new BreakGlassPassword(ProfileOption.random())) {
-            SafeFiles.write(file, password.reveal(), Access.PRIVATE);
-            SafeFiles.write(file.resolveSibling("break-glass.verifier"), password.verifierText(), Access.PRIVATE);
+            SafeFiles.write(file, password.reveal(), FileAccess.PRIVATE);
+            SafeFiles.write(file.resolveSibling("break-glass.verifier"), password.verifierText(), FileAccess.PRIVATE);
             return password.verifierText();
         }
     }
@@ -81,8 +81,8 @@ public final class Operators {
         KeyPair keys = Pem.newKeyPair();
         X509Certificate certificate = authority.issue(operator, List.of(), keys.getPublic(), lifetime);
         SafeFiles.delete(pkcs12File(operator.name()));
-        SafeFiles.write(keyFile(operator.name()), Pem.of(keys.getPrivate()), Access.PRIVATE);
-        SafeFiles.write(certificateFile(operator.name()), Pem.of(certificate), Access.PRIVATE);
+        SafeFiles.write(keyFile(operator.name()), Pem.of(keys.getPrivate()), FileAccess.PRIVATE);
+        SafeFiles.write(certificateFile(operator.name()), Pem.of(certificate), FileAccess.PRIVATE);
         return certificate;
     }
 
@@ -108,7 +108,7 @@ public final class Operators {
         } catch (GeneralSecurityException | IOException e) {
             throw new SetupException("cannot create " + pkcs12File(name) + ": " + e.getMessage(), e);
         }
-        SafeFiles.write(pkcs12File(name), encoded.toByteArray(), Access.PRIVATE);
+        SafeFiles.write(pkcs12File(name), encoded.toByteArray(), FileAccess.PRIVATE);
     }
 
     /** The groups in the operator's latest certificate, unless it was revoked. */

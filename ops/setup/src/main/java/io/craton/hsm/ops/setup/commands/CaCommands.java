@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.setup.commands;
 
 import io.craton.hsm.ops.setup.cluster.Cluster;
-import io.craton.hsm.ops.setup.cluster.NodeCertificates;
+import io.craton.hsm.ops.setup.cluster.NodeCertificateRenewal;
 import io.craton.hsm.ops.setup.cluster.OperatorAuthority;
 import java.security.cert.X509Certificate;
 import picocli.CommandLine.Command;
@@ -51,7 +51,7 @@ public final class CaCommands {
                 print(added(
                         operators
                                 ? new OperatorAuthority(cluster).add()
-                                : new NodeCertificates(cluster).addAuthority()));
+                                : new NodeCertificateRenewal(cluster).addAuthority()));
                 printDelivery(cluster);
                 print(
                         operators
@@ -77,7 +77,7 @@ public final class CaCommands {
                 print(dropped(
                         operators
                                 ? new OperatorAuthority(cluster).drop(force)
-                                : new NodeCertificates(cluster).dropAuthority()));
+                                : new NodeCertificateRenewal(cluster).dropAuthority()));
                 printDelivery(cluster);
             }
         }

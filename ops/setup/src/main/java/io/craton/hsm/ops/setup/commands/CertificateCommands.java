@@ -3,7 +3,7 @@ package io.craton.hsm.ops.setup.commands;
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.cluster.Home;
 import io.craton.hsm.ops.setup.cluster.Node;
-import io.craton.hsm.ops.setup.cluster.NodeCertificates;
+import io.craton.hsm.ops.setup.cluster.NodeCertificateRenewal;
 import io.craton.hsm.ops.setup.cluster.NodeFile;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.pki.Purpose;
@@ -108,7 +108,7 @@ public final class CertificateCommands {
         }
 
         private void renew(Cluster cluster, List<String> names, Duration lifetime) {
-            new NodeCertificates(cluster).renew(names, lifetime, addedHosts);
+            new NodeCertificateRenewal(cluster).renew(names, lifetime, addedHosts);
             for (String name : names) {
                 X509Certificate renewed = cluster.certificateOf(name);
                 print("Renewed " + NodeFile.CERTIFICATE.in(cluster.layout().nodeDirectory(name))
@@ -125,7 +125,7 @@ public final class CertificateCommands {
                         + " 'ca drop' one by one, and copy the files to the nodes after each step"
                         + " (see docs/operate/cluster.md)");
             }
-            NodeCertificates certificates = new NodeCertificates(cluster);
+            NodeCertificateRenewal certificates = new NodeCertificateRenewal(cluster);
             print(CaCommands.added(certificates.addAuthority()));
             Thread.sleep(RELOAD);
             renew(cluster, names, lifetime);
@@ -152,10 +152,10 @@ public final class CertificateCommands {
             checkName(name, "a node");
             try (Cluster cluster = open()) {
                 if (removed || !cluster.layout().nodes().contains(name)) {
-                    new NodeCertificates(cluster).revokeAll(name);
+                    new NodeCertificateRenewal(cluster).revokeAll(name);
                     print("Revoked all certificates of " + name + ".");
                 } else {
-                    new NodeCertificates(cluster).revokeEarlier(name);
+                    new NodeCertificateRenewal(cluster).revokeEarlier(name);
                     print("Revoked all earlier certificates of " + name + ". The current one in "
                             + NodeFile.CERTIFICATE.in(cluster.layout().nodeDirectory(name))
                             + " stays valid; --removed revokes it too.");

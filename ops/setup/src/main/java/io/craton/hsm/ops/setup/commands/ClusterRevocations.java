@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.setup.commands;
 
 import io.craton.hsm.core.tls.PemFiles;
-import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.operator.CertificateApi;
 import io.craton.hsm.ops.api.operator.CertificateApi.RevocationEntry;
 import io.craton.hsm.ops.cli.client.OperatorClient;
@@ -38,8 +38,7 @@ record ClusterRevocations(Operators files, List<RevocationEntry> revocations) {
                         new OperatorClient(url, authorities, files.certificateFile(name), files.keyFile(name));
                 try {
                     return Optional.of(new ClusterRevocations(
-                            files,
-                            client.call(CertificateApi.LIST, new Nothing()).revocations()));
+                            files, client.call(CertificateApi.LIST, new Empty()).revocations()));
                 } catch (CliException e) {
                     if (e.exitCode() == ExitCode.UNAVAILABLE) {
                         break; // this node is down; otherwise the operator was refused

@@ -50,7 +50,7 @@ public final class DirectoryLock implements AutoCloseable {
         FileChannel channel = FileChannel.open(
                 file,
                 Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(Access.PRIVATE.ofFile()));
+                PosixFilePermissions.asFileAttribute(FileAccess.PRIVATE.ofFile()));
         try {
             long start = System.nanoTime();
             while (channel.tryLock() == null) {

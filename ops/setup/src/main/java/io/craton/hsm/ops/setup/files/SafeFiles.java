@@ -56,12 +56,12 @@ public final class SafeFiles {
         return new String(read(file), UTF_8);
     }
 
-    public static void write(Path file, String text, Access access) {
+    public static void write(Path file, String text, FileAccess access) {
         write(file, text.getBytes(UTF_8), access);
     }
 
     /** Creates or replaces a file. Only one process at a time may write the same file. */
-    public static void write(Path file, byte[] content, Access access) {
+    public static void write(Path file, byte[] content, FileAccess access) {
         try {
             AtomicFiles.replace(
                     file,
@@ -83,11 +83,11 @@ public final class SafeFiles {
     }
 
     /** Creates a directory, or sets the access to an existing one. Missing parents are public. */
-    public static void directory(Path directory, Access access) {
+    public static void directory(Path directory, FileAccess access) {
         try {
             if (!Files.isDirectory(directory)) {
                 if (!Files.isDirectory(parent(directory))) {
-                    directory(parent(directory), Access.PUBLIC);
+                    directory(parent(directory), FileAccess.PUBLIC);
                 }
                 Files.createDirectory(directory, PosixFilePermissions.asFileAttribute(access.ofDirectory()));
                 AtomicFiles.syncParent(directory);
@@ -125,7 +125,7 @@ public final class SafeFiles {
     }
 
     /** Root writes into directories of the service user, who could replace an entry with a link at any time. */
-    private static void apply(Path path, Access access, Set<PosixFilePermission> permissions) throws IOException {
+    private static void apply(Path path, FileAccess access, Set<PosixFilePermission> permissions) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(path, PosixFileAttributeView.class, NOFOLLOW_LINKS);
         if (Files.isSymbolicLink(path)) {
             return;

@@ -2,8 +2,8 @@ package io.craton.hsm.ops.setup.guided;
 
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.secret.RandomPin;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationEntry;
@@ -15,10 +15,10 @@ import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.ProfileOption;
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
-import io.craton.hsm.ops.setup.join.AdminApi;
+import io.craton.hsm.ops.setup.join.LocalOperator;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +35,7 @@ final class FirstToken {
     /** Deriving keys from PINs can time out on a busy machine. Fewer than the attempts after which a PIN is refused. */
     private static final int MAX_TIMEOUTS = 3;
 
-    /** See {@link AdminApi#call}. */
+    /** See {@link LocalOperator#call}. */
     interface Api {
         <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q request, Object... pathValues);
     }
@@ -45,7 +45,7 @@ final class FirstToken {
     private int timeouts;
 
     FirstToken(Installation installation) {
-        this(installation.configuration().resolve("pins"), new AdminApi(installation, "security-officer")::call);
+        this(installation.configuration().resolve("pins"), new LocalOperator(installation, "security-officer")::call);
     }
 
     FirstToken(Path directory, Api api) {
@@ -76,11 +76,11 @@ final class FirstToken {
     }
 
     private Optional<String> attempt(String label) {
-        if (api.call(ClusterApi.SHOW, new Nothing()).level() == 0) {
+        if (api.call(ClusterApi.SHOW, new Empty()).level() == 0) {
             // A new cluster sets the highest level by itself, within seconds.
             return Optional.of("the cluster has not enabled its features yet");
         }
-        SlotView.Token token = api.call(TokenApi.SHOW, new Nothing(), SLOT).token();
+        SlotView.Token token = api.call(TokenApi.SHOW, new Empty(), SLOT).token();
         if (token == null) {
             return Optional.of("the token in slot 0 does not answer");
         }
@@ -134,8 +134,8 @@ final class FirstToken {
 
     private Pin pin(Path file) {
         if (!Files.exists(file)) {
-            SafeFiles.directory(directory, Access.PRIVATE);
-            SafeFiles.write(file, RandomPin.generate(ProfileOption.random()), Access.PRIVATE);
+            SafeFiles.directory(directory, FileAccess.PRIVATE);
+            SafeFiles.write(file, RandomPin.generate(ProfileOption.random()), FileAccess.PRIVATE);
         }
         return new Pin(SafeFiles.readText(file).strip().toCharArray());
     }

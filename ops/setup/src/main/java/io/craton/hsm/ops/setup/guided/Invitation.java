@@ -2,11 +2,11 @@ package io.craton.hsm.ops.setup.guided;
 
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.files.SetupException;
-import io.craton.hsm.ops.setup.join.AdminApi;
 import io.craton.hsm.ops.setup.join.JoinClient;
 import io.craton.hsm.ops.setup.join.JoinServer;
 import io.craton.hsm.ops.setup.join.JoinToken;
 import io.craton.hsm.ops.setup.join.JoinTokens;
+import io.craton.hsm.ops.setup.join.LocalOperator;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,7 +30,7 @@ record Invitation(String host, JoinToken token, Duration lifetime) {
     private static final int MAX_STARTS = 2;
 
     static JoinTokens tokens(Installation installation) {
-        return new JoinTokens(installation, AdminApi.asClusterAdmin(installation), InstantSource.system());
+        return new JoinTokens(installation, LocalOperator.asClusterAdmin(installation), InstantSource.system());
     }
 
     static InetSocketAddress listenAddress(Installation installation) {

@@ -5,8 +5,8 @@ import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.Member;
 import io.craton.hsm.ops.setup.cluster.Node;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
-import io.craton.hsm.ops.setup.files.Access;
 import io.craton.hsm.ops.setup.files.DirectoryLock;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.join.JoinServer;
@@ -75,7 +75,7 @@ public final class JoinCommand extends GuidedCommand {
         installation.conf().ifPresent(conf -> requireUnfinished(installation, conf));
         JoinToken parsed = JoinToken.parse(readToken());
         InetAddress address = Addresses.resolve(inviter);
-        SafeFiles.directory(installation.configuration(), Access.PUBLIC);
+        SafeFiles.directory(installation.configuration(), FileAccess.PUBLIC);
         try (DirectoryLock _ = DirectoryLock.take(installation.configuration())) {
             Optional<NodeConf> present = installation.conf();
             if (present.isEmpty() || !Joiner.isUnfinished(installation)) {

@@ -3,9 +3,9 @@ package io.craton.hsm.ops.setup.guided;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.setup.cluster.Installation;
-import io.craton.hsm.ops.setup.join.AdminApi;
 import io.craton.hsm.ops.setup.join.JoinServer;
 import io.craton.hsm.ops.setup.join.JoinTokens;
+import io.craton.hsm.ops.setup.join.LocalOperator;
 import io.craton.hsm.ops.setup.join.TokenRecord;
 import io.craton.hsm.ops.setup.join.TokenRecord.Claim;
 import java.net.InetSocketAddress;
@@ -123,7 +123,11 @@ public final class JoinTokenCommands {
         int run(Installation installation) throws InterruptedException {
             InetSocketAddress address = Invitation.listenAddress(installation);
             try (JoinServer server = new JoinServer(
-                    installation, address, AdminApi.asClusterAdmin(installation), InstantSource.system(), this::log)) {
+                    installation,
+                    address,
+                    LocalOperator.asClusterAdmin(installation),
+                    InstantSource.system(),
+                    this::log)) {
                 log("listening on " + address.getHostString() + ":" + server.port());
                 server.run();
             }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
 import io.craton.hsm.ops.setup.cluster.NodeFile;
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.nio.file.Files;
@@ -50,11 +50,11 @@ record KeyCredential(Installation installation, boolean isNewCluster) implements
         // The listener passes the key on to the machines that join.
         for (String unit : List.of(Systemd.NODE_UNIT, Systemd.LISTENER_UNIT)) {
             Path directory = Path.of("/etc/systemd/system", unit + ".d");
-            SafeFiles.directory(directory, Access.PUBLIC);
+            SafeFiles.directory(directory, FileAccess.PUBLIC);
             SafeFiles.write(
                     directory.resolve("cluster-key.conf"),
                     "[Service]\nLoadCredentialEncrypted=" + NAME + ":" + file(installation) + "\n",
-                    Access.PUBLIC);
+                    FileAccess.PUBLIC);
         }
         Systemd.run("systemctl", "daemon-reload");
         NodeConf conf = NodeConf.parse(new String(Objects.requireNonNull(rest.get(NodeFile.CONFIGURATION)), UTF_8));
@@ -66,7 +66,9 @@ record KeyCredential(Installation installation, boolean isNewCluster) implements
         Path file = file(installation);
         if (!Files.exists(file)) {
             SafeFiles.write(
-                    file, Systemd.pipe(key, "systemd-creds", "encrypt", "--name=" + NAME, "-", "-"), Access.PRIVATE);
+                    file,
+                    Systemd.pipe(key, "systemd-creds", "encrypt", "--name=" + NAME, "-", "-"),
+                    FileAccess.PRIVATE);
         }
         byte[] stored = Systemd.pipe(new byte[0], "systemd-creds", "decrypt", "--name=" + NAME, file.toString(), "-");
         if (!isNewCluster && !MessageDigest.isEqual(stored, key)) {

@@ -10,10 +10,10 @@ import io.craton.hsm.ops.program.SecretSource;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
 import io.craton.hsm.ops.setup.cluster.NodeFile;
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
-import io.craton.hsm.ops.setup.join.AdminApi;
+import io.craton.hsm.ops.setup.join.LocalOperator;
 import java.io.Console;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +75,7 @@ final class KeyProtectionChoice {
     UnaryOperator<Map<NodeFile, byte[]>> choose(Installation installation) {
         Optional<ProtectionMethod> method = named(word).or(KeyProtectionChoice::ask);
         SafeFiles.write(
-                pending(installation), method.map(ProtectionMethod::word).orElse(""), Access.PRIVATE);
+                pending(installation), method.map(ProtectionMethod::word).orElse(""), FileAccess.PRIVATE);
         return method.equals(Optional.of(ProtectionMethod.FILE))
                 ? KeyProtectionChoice::acceptingPlainFile
                 : UnaryOperator.identity();
@@ -120,7 +120,7 @@ final class KeyProtectionChoice {
             progress.accept("The cluster key is in a plain file, which raises an alert. Protect it with"
                     + " \"craton-admin cluster key protect\" (see docs/operate/cluster-key-protection.md).");
         } else if (method.get() != ProtectionMethod.FILE) {
-            AdminApi api = new AdminApi(installation, "security-officer");
+            LocalOperator api = new LocalOperator(installation, "security-officer");
             // Replacing a protection needs approval, so a passphrase that is entered now would not take effect.
             if (api.read(ClusterKeyApi.PROTECTION_SHOW).method().equals(ProtectionMethod.FILE.word())) {
                 protect(api, method.get());
@@ -139,7 +139,7 @@ final class KeyProtectionChoice {
         SafeFiles.delete(pending);
     }
 
-    private void protect(AdminApi api, ProtectionMethod method) {
+    private void protect(LocalOperator api, ProtectionMethod method) {
         try (Pin passphrase = new Pin(
                 SecretSource.readNew(passphraseFile, "Passphrase (at least 16 characters)", "--passphrase-file"))) {
             api.call(ClusterKeyApi.PROTECT, new ClusterKeyApi.ProtectRequest(method.word(), passphrase, null, null));

@@ -4,7 +4,7 @@ import io.craton.hsm.ops.api.status.NodeReport;
 import io.craton.hsm.ops.api.status.StatusClient;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.NodeFile;
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.IOException;
@@ -59,7 +59,7 @@ final class LocalNode {
     }
 
     private void explainStart() {
-        SafeFiles.directory(installation.sockets(), new Access(true, installation.user()));
+        SafeFiles.directory(installation.sockets(), new FileAccess(true, installation.user()));
         progress.accept(
                 """
                 systemd is not running, so start the node yourself. As root, run this command, which switches to the user %s:

@@ -16,11 +16,11 @@ import io.craton.hsm.ops.setup.cluster.NodeConf;
 import io.craton.hsm.ops.setup.cluster.Operators;
 import io.craton.hsm.ops.setup.cluster.Ports;
 import io.craton.hsm.ops.setup.cluster.ProfileOption;
-import io.craton.hsm.ops.setup.files.Access;
 import io.craton.hsm.ops.setup.files.DirectoryLock;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
-import io.craton.hsm.ops.setup.join.AdminApi;
+import io.craton.hsm.ops.setup.join.LocalOperator;
 import io.craton.hsm.ops.setup.pki.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +80,7 @@ public final class SetupCommand extends GuidedCommand {
 
     @Override
     int run(Installation installation) throws InterruptedException {
-        SafeFiles.directory(installation.configuration(), Access.PUBLIC);
+        SafeFiles.directory(installation.configuration(), FileAccess.PUBLIC);
         try (DirectoryLock _ = DirectoryLock.take(installation.configuration())) {
             Optional<NodeConf> present = installation.conf();
             present.ifPresent(this::requireSame);
@@ -133,7 +133,7 @@ public final class SetupCommand extends GuidedCommand {
                 : protection.choose(installation);
         Node node = new Node(options.name().orElse("n1"), host, Ports.STANDARD);
         progress("Creating the keys, certificates and configuration of " + node.name() + " at " + host + "...");
-        SafeFiles.write(unfinished(installation), label == null ? "first" : label, Access.PRIVATE);
+        SafeFiles.write(unfinished(installation), label == null ? "first" : label, FileAccess.PRIVATE);
         NewCluster.onThisMachine(installation, cluster == null ? NewCluster.randomName() : cluster, node, adjustment);
     }
 
@@ -145,8 +145,9 @@ public final class SetupCommand extends GuidedCommand {
         String chosen = label == null ? SafeFiles.readText(unfinished(installation)) : label;
         retry.until(Retry.REMOTE, () -> token.initialise(chosen));
         protection.apply(installation, retry, this::progress);
-        saveProfile(Profiles.DEFAULT, AdminApi.asClusterAdmin(installation));
-        Operators.FIRST.forEach(operator -> saveProfile(operator.name(), new AdminApi(installation, operator.name())));
+        saveProfile(Profiles.DEFAULT, LocalOperator.asClusterAdmin(installation));
+        Operators.FIRST.forEach(
+                operator -> saveProfile(operator.name(), new LocalOperator(installation, operator.name())));
         introduceOperators(installation);
         NodeConf conf = installation.conf().orElseThrow();
         print(Summary.ofSetup(installation, conf, token));
@@ -159,7 +160,7 @@ public final class SetupCommand extends GuidedCommand {
     private void introduceOperators(Installation installation) {
         for (Subject operator : Operators.FIRST) {
             try {
-                var _ = new AdminApi(installation, operator.name()).read(SignInApi.SHOW);
+                var _ = new LocalOperator(installation, operator.name()).read(SignInApi.SHOW);
             } catch (SetupException e) {
                 progress("No alert watches the certificate of " + operator.name() + " until it is used: "
                         + e.getMessage());
@@ -167,7 +168,7 @@ public final class SetupCommand extends GuidedCommand {
         }
     }
 
-    private void saveProfile(String name, AdminApi api) {
+    private void saveProfile(String name, LocalOperator api) {
         Profiles profiles = new Profiles(ConnectionSettings.defaultFile(System.getenv()));
         String advice = " To use this cluster, see \"craton-admin login --help\".";
         try {

@@ -4,7 +4,7 @@ import io.craton.hsm.core.Sha256;
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.Node;
-import io.craton.hsm.ops.setup.cluster.NodeCertificates;
+import io.craton.hsm.ops.setup.cluster.NodeCertificateRenewal;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.join.TokenRecord.Claim;
 import io.craton.hsm.ops.setup.join.TokenRecord.State;
@@ -102,7 +102,7 @@ public final class JoinTokens {
         if (authority.records().stream().noneMatch(each -> each.subject().name().equals(claim.name()))) {
             return Optional.empty();
         }
-        new NodeCertificates(cluster).revokeAll(claim.name());
+        new NodeCertificateRenewal(cluster).revokeAll(claim.name());
         return Optional.of(claim);
     }
 }

@@ -7,7 +7,7 @@ import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
 import io.craton.hsm.ops.setup.cluster.NodeFile;
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.pki.Pem;
@@ -50,12 +50,12 @@ public final class Joiner {
         if (!Files.exists(keyFile(installation))) {
             KeyPair created = Pem.newKeyPair();
             Base64.Encoder base64 = Base64.getEncoder();
-            SafeFiles.directory(installation.configuration(), Access.PUBLIC);
+            SafeFiles.directory(installation.configuration(), FileAccess.PUBLIC);
             SafeFiles.write(
                     keyFile(installation),
                     base64.encodeToString(created.getPublic().getEncoded()) + "\n"
                             + base64.encodeToString(created.getPrivate().getEncoded()) + "\n",
-                    Access.PRIVATE);
+                    FileAccess.PRIVATE);
         }
         this.keys = readKeys(keyFile(installation));
     }

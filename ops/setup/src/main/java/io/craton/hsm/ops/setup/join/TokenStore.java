@@ -3,7 +3,7 @@ package io.craton.hsm.ops.setup.join;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.cluster.Installation;
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.IOException;
@@ -51,9 +51,9 @@ final class TokenStore {
     }
 
     TokenRecord save(TokenRecord token) {
-        SafeFiles.directory(directory, Access.PRIVATE);
+        SafeFiles.directory(directory, FileAccess.PRIVATE);
         try {
-            SafeFiles.write(file(token.id()), JSON.writeValueAsBytes(token), Access.PRIVATE);
+            SafeFiles.write(file(token.id()), JSON.writeValueAsBytes(token), FileAccess.PRIVATE);
             return token;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.setup.kubernetes;
 
-import io.craton.hsm.ops.setup.cluster.FoundingMarker;
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.cluster.BootstrapFile;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.nio.file.Files;
@@ -85,8 +85,8 @@ record Bootstrap(Path dataDirectory, Supplier<SortedMap<String, State>> peers) {
         }
         List<String> unknown = having(others, State.UNKNOWN);
         if (unknown.isEmpty()) {
-            SafeFiles.directory(dataDirectory, Access.PRIVATE);
-            FoundingMarker.write(dataDirectory, Access.PRIVATE);
+            SafeFiles.directory(dataDirectory, FileAccess.PRIVATE);
+            BootstrapFile.write(dataDirectory, FileAccess.PRIVATE);
         }
         return unknown;
     }

@@ -2,7 +2,7 @@ package io.craton.hsm.ops.setup.kubernetes;
 
 import io.craton.hsm.ops.setup.cluster.Member;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.kubernetes.Bootstrap.State;
@@ -60,7 +60,7 @@ public final class PodCommand {
                     source.resolve(LIBRARY) + " does not exist; run this command in the container image");
         }
         for (String name : List.of(LIBRARY + ".hmac", LIBRARY)) {
-            SafeFiles.write(directory.resolve(name), SafeFiles.read(source.resolve(name)), Access.PUBLIC);
+            SafeFiles.write(directory.resolve(name), SafeFiles.read(source.resolve(name)), FileAccess.PUBLIC);
         }
         say("Installed " + directory.resolve(LIBRARY) + ".");
     }

@@ -3,7 +3,7 @@ package io.craton.hsm.ops.setup.kubernetes;
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.cluster.Layout;
 import io.craton.hsm.ops.setup.cluster.NodeFile;
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.pki.Authority;
 import io.craton.hsm.ops.setup.pki.Purpose;
@@ -45,11 +45,12 @@ public record SecretManifests(Layout layout) {
 
     /** Writes the certificates again each time, and the cluster key only together with their first version. */
     public void write(Cluster cluster, Release release) {
-        SafeFiles.directory(directory(), Access.PRIVATE);
+        SafeFiles.directory(directory(), FileAccess.PRIVATE);
         if (!exist()) {
             Path key = NodeFile.CLUSTER_KEY.in(
                     layout.nodeDirectory(cluster.model().self().name()));
-            SafeFiles.write(clusterKey(), secret(release, "cluster-key", Map.of("cluster.key", key)), Access.PRIVATE);
+            SafeFiles.write(
+                    clusterKey(), secret(release, "cluster-key", Map.of("cluster.key", key)), FileAccess.PRIVATE);
         }
         Map<String, Path> trust = new TreeMap<>();
         for (Purpose purpose : Purpose.values()) {
@@ -63,7 +64,7 @@ public record SecretManifests(Layout layout) {
             nodes.put(node + ".key", NodeFile.PRIVATE_KEY.in(layout.nodeDirectory(node)));
         }
         SafeFiles.write(
-                certificates(), secret(release, "trust", trust) + secret(release, "nodes", nodes), Access.PRIVATE);
+                certificates(), secret(release, "trust", trust) + secret(release, "nodes", nodes), FileAccess.PRIVATE);
     }
 
     private static String secret(Release release, String suffix, Map<String, Path> files) {

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.setup.pki;
 
 import io.craton.hsm.core.tls.PemFiles;
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.ByteArrayOutputStream;
@@ -37,14 +37,14 @@ public final class Authority {
     private final Purpose purpose;
     private final Path directory;
     private final Path published;
-    private final Access publishedAccess;
+    private final FileAccess publishedAccess;
     private final InstantSource clock;
 
     /**
      * @param directory for the keys and records
      * @param published the directory for the files that nodes read: {@code STEM.pem} and {@code STEM.crl}
      */
-    public Authority(Purpose purpose, Path directory, Path published, Access publishedAccess, InstantSource clock) {
+    public Authority(Purpose purpose, Path directory, Path published, FileAccess publishedAccess, InstantSource clock) {
         this.purpose = purpose;
         this.directory = directory;
         this.published = published;
@@ -67,7 +67,7 @@ public final class Authority {
     /** Creates the CA with an empty revocation list that is valid until {@code listEnd}, unless it exists. */
     public void create(Instant listEnd) {
         if (!Files.exists(certificateFile())) {
-            SafeFiles.directory(directory, Access.PRIVATE);
+            SafeFiles.directory(directory, FileAccess.PRIVATE);
             if (!records().isEmpty()) {
                 throw new SetupException(
                         certificateFile() + " is missing, but the CA in " + directory + " is in use; restore the file");
@@ -77,11 +77,11 @@ public final class Authority {
         writeRevocationList(listEnd);
     }
 
-    private void generate(String suffix, Path keyFile, Path certificateFile, Access access) {
+    private void generate(String suffix, Path keyFile, Path certificateFile, FileAccess access) {
         KeyPair keys = Pem.newKeyPair();
         String name = "Craton HSM " + purpose.title() + " CA" + suffix;
         X509Certificate certificate = Signer.selfSigned(name, keys, now(), now().plus(LIFETIME));
-        SafeFiles.write(keyFile, Pem.of(keys.getPrivate()), Access.PRIVATE);
+        SafeFiles.write(keyFile, Pem.of(keys.getPrivate()), FileAccess.PRIVATE);
         SafeFiles.write(certificateFile, Pem.of(certificate), access);
     }
 
@@ -136,7 +136,7 @@ public final class Authority {
 
     private void save(List<Issued> records) {
         String lines = records.stream().map(each -> each.line() + "\n").collect(Collectors.joining());
-        SafeFiles.write(directory.resolve("index.txt"), lines, Access.PRIVATE);
+        SafeFiles.write(directory.resolve("index.txt"), lines, FileAccess.PRIVATE);
     }
 
     /**
@@ -168,7 +168,7 @@ public final class Authority {
             throw new SetupException(counter + " is damaged; restore the file");
         }
         BigInteger number = new BigInteger(text, 16);
-        SafeFiles.write(counter, Issued.hex(number.add(BigInteger.ONE)) + "\n", Access.PRIVATE);
+        SafeFiles.write(counter, Issued.hex(number.add(BigInteger.ONE)) + "\n", FileAccess.PRIVATE);
         List<Issued> records = records();
         ByteArrayOutputStream lists = new ByteArrayOutputStream();
         signers.forEach(signer -> lists.writeBytes(signer.revocationList(records, number, now(), end)));
@@ -186,8 +186,8 @@ public final class Authority {
     public X509Certificate addSuccessor(Instant listEnd) {
         Signer current = signers().getFirst();
         if (successor().isEmpty()) {
-            SafeFiles.write(nextStart(), records().size() + "\n", Access.PRIVATE);
-            generate(" " + now(), nextKey(), nextCertificate(), Access.PRIVATE);
+            SafeFiles.write(nextStart(), records().size() + "\n", FileAccess.PRIVATE);
+            generate(" " + now(), nextKey(), nextCertificate(), FileAccess.PRIVATE);
         }
         X509Certificate next = successor().orElseThrow();
         writeRevocationList(List.of(current, signer(next, nextKey())), listEnd);

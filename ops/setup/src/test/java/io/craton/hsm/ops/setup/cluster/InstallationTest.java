@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Shell;
 import io.craton.hsm.ops.config.NodeConfiguration;
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.pki.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -148,11 +148,11 @@ class InstallationTest {
         UserPrincipal stranger =
                 directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("54321");
 
-        assertThatThrownBy(() -> FoundingMarker.write(data, new Access(false, stranger)))
+        assertThatThrownBy(() -> BootstrapFile.write(data, new FileAccess(false, stranger)))
                 .hasMessageContaining("does not belong to the user");
         assertThat(elsewhere).isEmptyDirectory();
 
-        FoundingMarker.write(data, new Access(false, Files.getOwner(elsewhere)));
+        BootstrapFile.write(data, new FileAccess(false, Files.getOwner(elsewhere)));
         assertThat(elsewhere.resolve("raft/founding")).exists();
     }
 
@@ -179,8 +179,8 @@ class InstallationTest {
         assertThat(copy.update(second)).doesNotContain(NodeFile.CERTIFICATE);
 
         try (Cluster cluster = Cluster.open(first)) {
-            new NodeCertificates(cluster).renew(List.of("n1", "n2"), Lifetimes.NODE);
-            new NodeCertificates(cluster).revokeEarlier("n2");
+            new NodeCertificateRenewal(cluster).renew(List.of("n1", "n2"), Lifetimes.NODE);
+            new NodeCertificateRenewal(cluster).revokeEarlier("n2");
             assertThat(cluster.nodes().stream().flatMap(node -> node.gatewayUrl().stream()))
                     .containsExactly("tls://a.example.org:7106", "tls://192.0.2.12:7206");
         }
@@ -192,7 +192,7 @@ class InstallationTest {
                 .contains(OK);
 
         try (Cluster cluster = Cluster.open(first)) {
-            new NodeCertificates(cluster).revokeAll("n2");
+            new NodeCertificateRenewal(cluster).revokeAll("n2");
         }
         assertThat(verify(file(first, "ca"), file(second, "node.pem"))).contains(REVOKED);
         assertThat(first.nodes()).containsExactly("n1");

@@ -9,7 +9,7 @@ import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.NewCluster;
 import io.craton.hsm.ops.setup.cluster.Node;
 import io.craton.hsm.ops.setup.cluster.Ports;
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class KeyProtectionChoiceTest {
     private boolean alertsAfterSetupWith(String... arguments) throws ConfigurationException {
         Installation machine =
                 new Installation(directory.resolve("etc"), directory.resolve("data"), directory.resolve("run"), null);
-        SafeFiles.directory(machine.configuration(), Access.PUBLIC);
+        SafeFiles.directory(machine.configuration(), FileAccess.PUBLIC);
         KeyProtectionChoice choice = CommandLine.populateCommand(new KeyProtectionChoice(), arguments);
         NewCluster.onThisMachine(machine, "prod", new Node("n1", "127.0.0.1", Ports.STANDARD), choice.choose(machine));
         return NodeConfiguration.load(machine.configuration().resolve("node.conf"))

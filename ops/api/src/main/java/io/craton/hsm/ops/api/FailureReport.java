@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.api;
 
 /** A response that reports a test or several items. If they have failed, its audit record shows a failure. */
-public interface Verdict {
+public interface FailureReport {
     /** What has failed, for the audit log. Empty if nothing has. */
     String failure();
 }

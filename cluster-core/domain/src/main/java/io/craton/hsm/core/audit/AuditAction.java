@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * @param name the PKCS#11 name if there is one, for example {@code Sign}
  * @param approved whether it is an approved service if it succeeds (FIPS 140-3 IG 2.4.C)
  */
-public record Act(String name, List<Detail> details, boolean approved) {
+public record AuditAction(String name, List<Detail> details, boolean approved) {
     /**
      * @param value a number, a boolean, a handle, or any object with a meaningful {@code toString}, which is called
      *     only when the record is written
@@ -51,26 +51,26 @@ public record Act(String name, List<Detail> details, boolean approved) {
         }
     }
 
-    public Act {
+    public AuditAction {
         details = List.copyOf(details);
     }
 
     /** An operation that is not an approved service. */
-    public static Act of(String name, Detail... details) {
-        return new Act(name, List.of(details), false);
+    public static AuditAction of(String name, Detail... details) {
+        return new AuditAction(name, List.of(details), false);
     }
 
     public static Detail detail(String name, Object value) {
         return new Detail(name, value);
     }
 
-    public Act with(List<Detail> more) {
+    public AuditAction with(List<Detail> more) {
         if (more.isEmpty()) {
             return this;
         }
         List<Detail> all = new ArrayList<>(details);
         all.addAll(more);
-        return new Act(name, all, approved);
+        return new AuditAction(name, all, approved);
     }
 
     public Optional<Object> value(String detailName) {
@@ -80,8 +80,8 @@ public record Act(String name, List<Detail> details, boolean approved) {
                 .map(Detail::value);
     }
 
-    public Act asApproved(boolean isApproved) {
-        return new Act(name, details, isApproved);
+    public AuditAction asApproved(boolean isApproved) {
+        return new AuditAction(name, details, isApproved);
     }
 
     /** Writes the member {@code operation} of a record or a step. */

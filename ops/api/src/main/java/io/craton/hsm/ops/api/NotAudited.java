@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a long text field, such as PEM certificates. Approvers and the audit log see only its SHA-256 digest. */
+/** Marks a field of a {@link AuditedResponse} that is left out of the audit log, for example a secret. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
-public @interface Digested {}
+public @interface NotAudited {}

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
  * @param part whether only a fragment is requested, as htmx does for the next entries of a list and for search as you
  *     type
  */
-public record PageRequest(Map<String, String> path, Map<String, String> query, boolean part) {
+public record PageParameters(Map<String, String> path, Map<String, String> query, boolean part) {
     /** The query parameter of a page that follows the audit log. */
     public static final String FOLLOW = "follow";
 
-    public static PageRequest of(Context context) {
-        return new PageRequest(
+    public static PageParameters of(Context context) {
+        return new PageParameters(
                 context.pathParamMap(),
                 context.queryParamMap().entrySet().stream()
                         .filter(entry -> !entry.getValue().isEmpty())

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * Describes a change of an application for its approvers. An approval that gives access is tied to who gets it and to
  * what: it does not apply to a later application of the same name, or to a later token in the same slot.
  */
-final class RegistryWords {
-    private RegistryWords() {}
+final class RegistryWording {
+    private RegistryWording() {}
 
     /** @param command one that {@code registry} accepts */
     static ChangeSummary of(

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owner null for the user who runs this program
  */
-public record Access(boolean everybody, @Nullable UserPrincipal owner) {
-    public static final Access PUBLIC = new Access(true, null);
-    public static final Access PRIVATE = new Access(false, null);
+public record FileAccess(boolean everybody, @Nullable UserPrincipal owner) {
+    public static final FileAccess PUBLIC = new FileAccess(true, null);
+    public static final FileAccess PRIVATE = new FileAccess(false, null);
 
     Set<PosixFilePermission> ofFile() {
         return PosixFilePermissions.fromString(everybody ? "rw-r--r--" : "rw-------");

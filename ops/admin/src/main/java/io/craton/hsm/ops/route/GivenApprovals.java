@@ -10,8 +10,8 @@ import java.util.function.Supplier;
  *
  * @param approved what the approvers were told; empty if there were none
  */
-public record Clearance(int approvals, Optional<ChangeSummary> approved) {
-    static final Clearance NONE = new Clearance(0, Optional.empty());
+public record GivenApprovals(int approvals, Optional<ChangeSummary> approved) {
+    static final GivenApprovals NONE = new GivenApprovals(0, Optional.empty());
 
     /** The refusal of a change that its clearance does not cover. */
     public static final String OVERTAKEN =

@@ -2,7 +2,7 @@ package io.craton.hsm.ops.setup.cluster;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.IOException;
@@ -21,18 +21,18 @@ import java.util.Set;
  * (docs/internals/replication.md). Root changes it in a directory of the service user, who could replace any part of the
  * path with a link at any time. The directories are therefore opened, checked, and used through their descriptors.
  */
-public final class FoundingMarker {
+public final class BootstrapFile {
     private static final Path RAFT = Path.of("raft");
     private static final Path MARKER = Path.of("founding");
     private static final Path DRAFT = Path.of("founding.new");
 
-    private FoundingMarker() {}
+    private BootstrapFile() {}
 
     /** @param access names the owner of the directory {@code data} */
-    public static void write(Path data, Access access) {
+    public static void write(Path data, FileAccess access) {
         try (SecureDirectoryStream<Path> parent = open(data, access)) {
             if (!Files.exists(data.resolve(RAFT), NOFOLLOW_LINKS)) {
-                SafeFiles.directory(data.resolve(RAFT), Access.PRIVATE);
+                SafeFiles.directory(data.resolve(RAFT), FileAccess.PRIVATE);
             }
             try (SecureDirectoryStream<Path> raft = parent.newDirectoryStream(RAFT, NOFOLLOW_LINKS)) {
                 deleteIfExists(raft, DRAFT);
@@ -54,7 +54,7 @@ public final class FoundingMarker {
         }
     }
 
-    static void delete(Path data, Access access) {
+    static void delete(Path data, FileAccess access) {
         if (!Files.exists(data.resolve(RAFT).resolve(MARKER), NOFOLLOW_LINKS)) {
             return;
         }
@@ -69,7 +69,7 @@ public final class FoundingMarker {
 
     /** It may be a link to another disk. Where the service user can write anyway, root gives that user nothing. */
     @SuppressWarnings("StreamResourceLeak") // The caller closes it.
-    private static SecureDirectoryStream<Path> open(Path data, Access access) throws IOException {
+    private static SecureDirectoryStream<Path> open(Path data, FileAccess access) throws IOException {
         var directory = (SecureDirectoryStream<Path>) Files.newDirectoryStream(data);
         try {
             PosixFileAttributeView view = directory.getFileAttributeView(PosixFileAttributeView.class);

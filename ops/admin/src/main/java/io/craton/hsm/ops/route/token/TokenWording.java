@@ -17,22 +17,22 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Describes changes of a token for approvers. The approval is valid only for the token that is in the slot now. */
-public record TokenWords(int slot, SlotView.Token token) {
+public record TokenWording(int slot, SlotView.Token token) {
     /** Keeps a description within the size limit of a request. */
     private static final int MAX_NAMES = 5;
 
     /** The token, or the empty slot, that the call names. */
-    public static TokenWords of(NodeAccess node, ApiCall<?> call) {
+    public static TokenWording of(NodeAccess node, ApiCall<?> call) {
         return of(node, Parameters.slot(call), call);
     }
 
-    public static TokenWords of(NodeAccess node, SlotId slot, ApiCall<?> call) {
-        return new TokenWords(slot.value(), new SlotReader(node).token(slot, call));
+    public static TokenWording of(NodeAccess node, SlotId slot, ApiCall<?> call) {
+        return new TokenWording(slot.value(), new SlotReader(node).token(slot, call));
     }
 
     /** As {@link #of(NodeAccess, ApiCall)}, but refuses an empty slot. */
-    static TokenWords existing(NodeAccess node, ApiCall<?> call) {
-        TokenWords found = of(node, call);
+    static TokenWording existing(NodeAccess node, ApiCall<?> call) {
+        TokenWording found = of(node, call);
         if (!found.token.initialized()) {
             throw Refusal.of(Fault.TOKEN_NOT_INITIALIZED, "Slot " + found.slot + " has no token.");
         }
@@ -40,11 +40,11 @@ public record TokenWords(int slot, SlotView.Token token) {
     }
 
     /** For a route whose path names a token. */
-    public static ChangeSummary describe(NodeAccess node, ApiCall<?> call, Function<TokenWords, String> words) {
+    public static ChangeSummary describe(NodeAccess node, ApiCall<?> call, Function<TokenWording, String> words) {
         return of(node, call).summary(words);
     }
 
-    public ChangeSummary summary(Function<TokenWords, String> words) {
+    public ChangeSummary summary(Function<TokenWording, String> words) {
         return ChangeSummary.of(words.apply(this)).basedOn(serial());
     }
 

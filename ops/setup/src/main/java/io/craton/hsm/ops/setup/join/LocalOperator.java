@@ -4,8 +4,8 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.cluster.ClusterApi;
 import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
 import io.craton.hsm.ops.api.cluster.ClusterView;
@@ -29,18 +29,18 @@ import java.util.List;
 import java.util.Map;
 
 /** The administration API of this machine's node, used as one of the operators that {@code setup} creates. */
-public final class AdminApi implements RunningCluster {
+public final class LocalOperator implements RunningCluster {
     private final Installation installation;
     private final String operator;
 
-    public AdminApi(Installation installation, String operator) {
+    public LocalOperator(Installation installation, String operator) {
         this.installation = installation;
         this.operator = operator;
     }
 
     /** As the operator who may add nodes. */
-    public static AdminApi asClusterAdmin(Installation installation) {
-        return new AdminApi(installation, "cluster-admin");
+    public static LocalOperator asClusterAdmin(Installation installation) {
+        return new LocalOperator(installation, "cluster-admin");
     }
 
     /** Reads the files again, because they may have been renewed. */
@@ -78,8 +78,8 @@ public final class AdminApi implements RunningCluster {
         }
     }
 
-    public <R extends Record> R read(Endpoint<Nothing, R> endpoint) {
-        return call(endpoint, new Nothing());
+    public <R extends Record> R read(Endpoint<Empty, R> endpoint) {
+        return call(endpoint, new Empty());
     }
 
     @Override
@@ -122,7 +122,7 @@ public final class AdminApi implements RunningCluster {
                 .filter(it -> it.operation().equals(AdminOperation.NODE_ADD.id())
                         && it.fields().equals(fields))
                 .max(Comparator.comparing(ApprovalEntry::askedAt))
-                .map(AdminApi::outcome)
+                .map(LocalOperator::outcome)
                 .orElseGet(() -> requestApproval(node));
     }
 

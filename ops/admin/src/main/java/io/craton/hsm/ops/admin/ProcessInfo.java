@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Facts about this JVM and its operating system. Only the listed facts are read: the environment, other system properties
  * and JVM options with free text can contain secrets.
  */
-public final class ProcessFacts {
+public final class ProcessInfo {
     private static final List<String> PROPERTIES = List.of(
             "java.vendor", "java.runtime.version", "java.vm.name", "java.vm.info", "os.name", "os.version", "os.arch");
 
@@ -46,7 +46,7 @@ public final class ProcessFacts {
         }
     }
 
-    private ProcessFacts() {}
+    private ProcessInfo() {}
 
     public static String describe(Path dataDirectory) {
         StringBuilder text = new StringBuilder(section("JVM", jvm()))

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a field of a {@link ResultOnRecord} that is left out of the audit log, for example a secret. */
+/** Marks a long text field, such as PEM certificates. Approvers and the audit log see only its SHA-256 digest. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
-public @interface Unrecorded {}
+public @interface ShownAsDigest {}

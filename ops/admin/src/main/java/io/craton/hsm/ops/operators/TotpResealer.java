@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reseals TOTP secrets from a former cluster key under the active one. Thread-safe. */
-public final class FormerTotpSeals {
+public final class TotpResealer {
     private final Sealer sealer;
 
-    public FormerTotpSeals(ClusterKey key) {
+    public TotpResealer(ClusterKey key) {
         this.sealer = key.sealer(Purpose.OPERATOR);
     }
 

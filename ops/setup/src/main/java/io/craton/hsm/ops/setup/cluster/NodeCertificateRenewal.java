@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.setup.cluster;
 
-import io.craton.hsm.ops.setup.files.Access;
+import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.pki.Authority;
@@ -19,12 +19,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Renews and revokes the certificates of nodes, and replaces their CA. Running nodes reload the changed files. */
-public final class NodeCertificates {
+public final class NodeCertificateRenewal {
     private final Cluster cluster;
     private final Layout layout;
     private final Authority authority;
 
-    public NodeCertificates(Cluster cluster) {
+    public NodeCertificateRenewal(Cluster cluster) {
         this.cluster = cluster;
         this.layout = cluster.layout();
         this.authority = cluster.authority(Purpose.NODES);
@@ -94,7 +94,7 @@ public final class NodeCertificates {
     void forget(String node) {
         Path directory = layout.nodeDirectory(node);
         if (layout.nodes().contains(node) && directory.startsWith(layout.secrets())) {
-            SafeFiles.directory(layout.removed(), Access.PRIVATE);
+            SafeFiles.directory(layout.removed(), FileAccess.PRIVATE);
             Path target = layout.removed().resolve(node);
             for (int i = 2; Files.exists(target); i++) {
                 target = layout.removed().resolve(node + "." + i);

@@ -1,17 +1,17 @@
 package io.craton.hsm.ops.console.page;
 
-import io.craton.hsm.ops.console.page.Frame.Notice;
 import io.craton.hsm.listener.SecurityHeaders;
+import io.craton.hsm.ops.console.page.Frame.Notice;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** Writes the console's HTTP responses, always with the security headers. */
-public final class Response {
+public final class ResponseHeaders {
     public static final String SIGN_IN = "/sign-in";
 
-    private Response() {}
+    private ResponseHeaders() {}
 
     public static void headers(Context context) {
         SecurityHeaders.OF_PAGES.forEach(context::header);
@@ -81,7 +81,7 @@ public final class Response {
 
     /** htmx navigates to another page only on an {@code HX-Redirect} header. */
     public static void toSignIn(Context context) {
-        if (PageRequest.isPart(context)) {
+        if (PageParameters.isPart(context)) {
             headers(context);
             context.header("HX-Redirect", SIGN_IN).status(200);
         } else {

@@ -1,0 +1,4 @@
+package io.craton.hsm.ops.api;
+
+/** A request or response without fields. */
+public record Empty() {}

@@ -1,4 +1,0 @@
-package io.craton.hsm.ops.api;
-
-/** A request without fields. */
-public record Nothing() {}

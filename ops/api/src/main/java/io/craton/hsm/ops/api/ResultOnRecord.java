@@ -1,4 +1,0 @@
-package io.craton.hsm.ops.api;
-
-/** Marks a response whose fields are written to the audit log. Secret fields must be {@link Unrecorded}. */
-public interface ResultOnRecord {}
