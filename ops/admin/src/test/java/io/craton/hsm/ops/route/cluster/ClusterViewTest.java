@@ -60,7 +60,7 @@ class ClusterViewTest {
 
         assertThat(view.failureTolerance().words()).isEqualTo("no further node may fail");
         assertThat(view.nodes().get(1).recovering()).isTrue();
-        assertThat(view.nodes().get(1).groups().getFirst().role()).isEqualTo("recovering");
+        assertThat(view.nodes().get(1).groups().getFirst().role()).isEqualTo(ClusterView.ReplicaRole.RECOVERING);
         assertThat(view.nodes().get(2).recovering()).isFalse();
     }
 

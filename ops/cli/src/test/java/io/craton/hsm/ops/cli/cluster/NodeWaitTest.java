@@ -3,10 +3,11 @@ package io.craton.hsm.ops.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.craton.hsm.core.admin.NodeCondition;
+import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.cli.cluster.NodeWait.StatusSource;
-import io.craton.hsm.ops.cli.command.PartialJson;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.time.Duration;
@@ -66,8 +67,8 @@ class NodeWaitTest {
         new NodeWait("n1", condition, timeout, Duration.ZERO).await(source, progress::add);
     }
 
-    private static StatusSource status(boolean serving) {
-        ClusterView status = PartialJson.read(ClusterView.class, ONE_NODE.formatted(serving));
+    private static StatusSource status(boolean serving) throws JsonProcessingException {
+        ClusterView status = ApiJson.MAPPER.readValue(ONE_NODE.formatted(serving), ClusterView.class);
         return () -> status;
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The last step of {@code join}, on a machine whose node has received data from a leader in an earlier attempt. */
 class RepeatedJoinTest {
     private static final String STATUS = """
-            {"serving": %s, "state": "waiting", "groups": [{"group": "meta", "leader": "n1", "appliedIndex": 7}]}""";
+            {"serving": %s, "state": "waiting", "groupsLed": [], "groups": [{"group": "meta", "leader": "n1", "appliedIndex": 7}]}""";
 
     private JoinFixture cluster;
     private JoinToken token;
