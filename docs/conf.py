@@ -1,4 +1,6 @@
 """Sphinx's configuration for bin/docs. The pages stay plain Markdown: the navigation is derived from docs/README.md."""
+import html
+import json
 import os
 import re
 from pathlib import Path
@@ -59,7 +61,60 @@ def drop_imports(app, failure):
         sheet.write_text(re.sub(r"@import [^;]*/javascript/[^;]*;", "", sheet.read_text()))
 
 
+def prose(owner):
+    """The description of a part of an OpenAPI document, as HTML."""
+    return re.sub(r"`([^`]*)`", r"<code>\1</code>", html.escape(owner.get("description", ""))).replace("\n", " ")
+
+
+def type_of(schema):
+    if "$ref" in schema:
+        name = schema["$ref"].split("/")[-1]
+        return f'<a href="#schema-{name}">{name}</a>'
+    if "items" in schema:
+        return "list of " + type_of(schema["items"])
+    if schema.get("additionalProperties"):
+        return "map of " + type_of(schema["additionalProperties"])
+    return " | ".join(schema.get("enum", [])) or schema.get("format") or schema.get("type", "any")
+
+
+def details(summary, owner, rows, anchor=""):
+    """An entry that unfolds. A row is a name, a schema, whether it is required, and the owner of its description."""
+    items = "".join(
+        f"<li><code>{name}</code> ({type_of(schema)}{', required' * required}) {prose(described)}</li>"
+        for name, schema, required, described in rows)
+    text = f'<p id="{anchor}">' if anchor else "<p>"
+    return f"<details><summary>{summary}</summary>{text}{prose(owner)}</p><ul>{items}</ul></details>\n"
+
+
+def operation_details(document, method, path, operation):
+    shared = document["components"].get("parameters", {})
+    parameters = [shared.get(each.get("$ref", "").split("/")[-1], each) for each in operation.get("parameters", [])]
+    rows = [(f"{each['name']} in the {each['in']}", each["schema"], each.get("required", False), each) for each in parameters]
+    for name, message in {"body": operation.get("requestBody", {}), **operation["responses"]}.items():
+        rows += [(name, body["schema"], False, message) for body in message.get("content", {}).values()]
+    return details(f"<code>{operation['operationId']}</code> {html.escape(operation['summary'])}",
+                   {"description": f"`{method.upper()} {path}`. {operation.get('description', '')}"}, rows)
+
+
+def api_reference(file):
+    """The routes and schemas of an OpenAPI document, for a page that has the line <!-- openapi: FILE -->."""
+    document, text = json.loads(file.read_text()), "## All operations\n"
+    for tag in document["tags"]:
+        text += f"\n**{tag['name']}**\n\n" + "".join(
+            operation_details(document, method, path, operation)
+            for path, methods in document["paths"].items()
+            for method, operation in methods.items() if tag["name"] in operation["tags"])
+    text += "\n## All schemas\n\n"
+    for name, schema in document["components"]["schemas"].items():
+        required = schema.get("required", [])
+        rows = [(field, each, field in required, each) for field, each in schema.get("properties", {}).items()]
+        text += details(f"<code>{name}</code> {type_of(schema)}", schema, rows, "schema-" + name)
+    return text
+
+
 def prepare(app, name, source):
+    page = REPOSITORY / name
+    source[0] = re.sub(r"(?m)^<!-- openapi: (\S+) -->$", lambda line: api_reference(page.with_name(line[1])), source[0])
     text, charts = re.subn(r"(?ms)^```mermaid\n(.*?)^```$", r'<pre class="mermaid">\n\1</pre>', source[0])
     if charts:
         text += f'\n<script src="{"../" * name.count("/")}_static/mermaid.min.js"></script>\n'

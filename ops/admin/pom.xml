@@ -55,6 +55,21 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${project.basedir}/../../docs/reference</directory>
+        <includes>
+          <include>admin-api.openapi.json</include>
+        </includes>
+        <targetPath>io/craton/hsm/ops/rest</targetPath>
+      </resource>
+    </resources>
+  </build>
+
   <profiles>
     <profile>
       <!-- A build without tests (bin/craton) makes no jar of them. -->

@@ -4,11 +4,11 @@
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="OUT" class="ch.qos.logback.core.ConsoleAppender">
     <encoder class="ch.qos.logback.core.encoder.LayoutWrappingEncoder">
-      <layout class="io.craton.hsm.ops.node.LogLayout"/>
+      <layout class="io.craton.hsm.ops.node.logging.LogLayout"/>
       <charset>UTF-8</charset>
     </encoder>
   </appender>
-  <appender name="RECENT" class="io.craton.hsm.ops.node.RecentLogAppender"/>
+  <appender name="RECENT" class="io.craton.hsm.ops.node.logging.RecentLogAppender"/>
   <logger name="io.craton" level="INFO"/>
   <!-- It warns at every attempt to reach a peer that is down; the status of the groups tells what matters of it. -->
   <logger name="org.apache.ratis.grpc.server" level="ERROR"/>

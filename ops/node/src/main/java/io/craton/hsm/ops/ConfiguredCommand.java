@@ -2,8 +2,8 @@ package io.craton.hsm.ops;
 
 import io.craton.hsm.ops.config.ConfigurationException;
 import io.craton.hsm.ops.config.NodeConfiguration;
-import io.craton.hsm.ops.node.LogLayout;
 import io.craton.hsm.ops.node.NodeStartException;
+import io.craton.hsm.ops.node.logging.LogLayout;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -12,6 +12,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -51,7 +52,7 @@ class ArchitectureTest {
 
     /** What turns the requests of applications and operators into calls. */
     private static final String[] ADAPTERS = Stream.of(
-                    "ops.route", "ops.rest", "ops.jmx", "ops.console", "kms", "gateway", "keys")
+                    "ops.route", "ops.rest", "ops.jmx", "ops.console", "kms", "kmip", "gateway", "keys")
             .map(each -> ROOT + each + "..")
             .toArray(String[]::new);
 
@@ -91,22 +92,24 @@ class ArchitectureTest {
         }
     }
 
-    private static final Module CORE = new Module("cluster-core", "core..");
+    private static final Module CORE = new Module("cluster-core/domain", "core..");
     private static final Module RAFT = new Module("raft", "raft..", CORE);
 
     private static final Module CRYPTOKI = new Module("crypto-backend/cryptoki", "cryptoki..", CORE);
     private static final Module CRYPTO = new Module("crypto-backend/module", "crypto..", CRYPTOKI);
     private static final Module AUTH = new Module("auth", "auth..", CORE);
     private static final Module FORMATS = new Module("cluster-core/formats", "formats..", CORE);
-    private static final Module API = new Module("ops/api", "ops.api..", CORE);
-    private static final Module LISTENER = new Module("cluster-core/listener", "ops.listener..", CORE);
+    private static final Module API = new Module("ops/api", "ops.api..", FORMATS);
+    private static final Module LISTENER = new Module("cluster-core/listener", "listener..", CORE);
     private static final Module ACTORS = new Module("token-actors/cluster", "actors..", CRYPTO);
     private static final Module KEYS = new Module("token-actors/keys", "keys..", CRYPTO, FORMATS);
     private static final Module GATEWAY = new Module("pkcs11-gateway/server", "gateway..", AUTH);
     private static final Module KMS = new Module("pkcs11-gateway/kms", "kms..", AUTH, KEYS, LISTENER);
+    private static final Module KMIP = new Module("pkcs11-gateway/kmip", "kmip..", KMS);
     private static final Module KUBERNETES = new Module("pkcs11-gateway/kubernetes", "kubernetes.. kms.rpc.v1", CORE);
-    private static final Module AUDIT = new Module("token-actors/audit", "ops.audit..", ACTORS, AUTH, FORMATS);
-    private static final Module CLI = new Module("ops/cli", "ops.cli.. ops.program..", CRYPTO, CRYPTOKI, FORMATS, API);
+    private static final Module AUDIT = new Module("token-actors/audit", "audit..", ACTORS, AUTH, FORMATS);
+    private static final Module PROGRAM = new Module("ops/program", "ops.program..", CORE);
+    private static final Module CLI = new Module("ops/cli", "ops.cli..", PROGRAM, CRYPTO, API);
     private static final Module CLUSTER = new Module(
             "ops/cluster",
             "ops.config.. ops.members.. ops.keyring.. ops.backup.. ops.upgrade.. ops.applications.. ops.devices..",
@@ -122,10 +125,10 @@ class ArchitectureTest {
             API,
             LISTENER);
     private static final Module CONSOLE = new Module("ops/console", "ops.console..", ADMIN);
-    private static final Module CERTIFICATION = new Module("ops/certification", "ops.cert..", CLI, CLUSTER);
+    private static final Module CERTIFICATION = new Module("ops/certification", "ops.cert..", PROGRAM, CLUSTER);
     private static final Module SETUP = new Module("ops/setup", "ops.setup..", CLI);
     private static final Module NODE =
-            new Module("ops/node", "ops ops.node.. ops.status.. ops.hardening..", GATEWAY, KMS, CLI, CONSOLE);
+            new Module("ops/node", "ops ops.node.. ops.status.. ops.hardening..", GATEWAY, KMIP, PROGRAM, CONSOLE);
 
     static List<Module> modules() {
         return List.of(
@@ -141,6 +144,8 @@ class ArchitectureTest {
                 KEYS,
                 GATEWAY,
                 KMS,
+                KMIP,
+                PROGRAM,
                 KUBERNETES,
                 AUDIT,
                 CLI,
@@ -166,7 +171,7 @@ class ArchitectureTest {
     void letsTheKeyRoutesAndTheKmsAdaptersReachTokensOnlyThroughTheKeyService() {
         noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + "ops.route.key..", ROOT + "kms..")
+                .resideInAnyPackage(ROOT + "ops.route.key..", ROOT + "kms..", ROOT + "kmip..")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(".*\\.(HsmRequest|KeyRequest|Template|AttributeType)(\\$.*)?")
@@ -197,12 +202,17 @@ class ArchitectureTest {
     @ParameterizedTest
     @MethodSource("modules")
     void enforcesModuleDependencies(Module module) {
-        noClasses()
-                .that(resideInAnyPackage(module.ownPackages()))
-                .should()
-                .dependOnClassesThat(
-                        resideInAPackage("io.craton.hsm..").and(not(resideInAnyPackage(module.visiblePackages()))))
-                .check(classes);
+        var visible = resideInAnyPackage(module.visiblePackages());
+        Map<String, Dependency> byPackage = new TreeMap<>();
+        classes.that(resideInAnyPackage(module.ownPackages()))
+                .forEach(it -> it.getDirectDependenciesFromSelf()
+                        .forEach(dependency -> byPackage.putIfAbsent(
+                                dependency.getTargetClass().getPackageName(), dependency)));
+
+        assertThat(byPackage.values())
+                .isNotEmpty()
+                .filteredOn(it -> it.getTargetClass().getPackageName().startsWith(ROOT))
+                .allMatch(it -> visible.test(it.getTargetClass()));
     }
 
     @Test
@@ -304,7 +314,7 @@ class ArchitectureTest {
                         not(
                                 nameMatching(
                                         ROOT
-                                                + "(raft.workaround.PrivateMember|actors.wire.Record(Part|Shape)|ops.http.ApiJson|ops.route.RequestText)(\\$.*)?")))
+                                                + "(raft.workaround.PrivateMember|actors.wire.Record(Part|Shape)|ops.http.RequestJson|ops.route.RequestText)(\\$.*)?")))
                 .should()
                 .accessTargetWhere(describe(
                         "it opens a private member",
@@ -484,7 +494,8 @@ class ArchitectureTest {
     @Test
     void comparesBytesInConstantTimeWhereSecretsAre() {
         noClasses()
-                .that(resideInAnyPackage(ROOT + "crypto..", ROOT + "keys.file..", ROOT + "auth..", ROOT + "kms.."))
+                .that(resideInAnyPackage(
+                        ROOT + "crypto..", ROOT + "keys.file..", ROOT + "auth..", ROOT + "kms..", ROOT + "kmip.."))
                 .and()
                 .haveSimpleNameNotEndingWith("Answers")
                 .should()
@@ -562,7 +573,8 @@ class ArchitectureTest {
                                                 + "|AccessPolicy\\.unrestricted\\(.*|Grant\\.everything\\(.*)")))
                 .check(classes);
         noClasses()
-                .that(resideInAnyPackage(ROOT + "gateway..", ROOT + "auth..", ROOT + "ops.console..", ROOT + "kms.."))
+                .that(resideInAnyPackage(
+                        ROOT + "gateway..", ROOT + "auth..", ROOT + "ops.console..", ROOT + "kms..", ROOT + "kmip.."))
                 .should()
                 .accessField(Principal.class, "NODE")
                 .orShould()

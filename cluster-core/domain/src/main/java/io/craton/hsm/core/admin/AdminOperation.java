@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Every operation of the administration API. REST routes, the OpenAPI document, approval settings, audit events, the
- * console, the command line and {@code docs/reference/operations.md} are derived from this table.
+ * console and the command line are derived from this table.
  *
  * <p>IDs appear in configuration files and audit logs, so they must not change. In a title,
  * "this node" is the node that receives the request.

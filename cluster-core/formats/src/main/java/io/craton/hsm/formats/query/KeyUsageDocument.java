@@ -35,11 +35,11 @@ public record KeyUsageDocument(
         List<KeyUser> uses,
         List<LogCoverage> nodes,
         @Nullable String next) {
-    /** See {@link KeyHistory}. */
+    /** A key that matches, with all labels that it had. */
     public record UsedKey(int slot, String token, String handle, String id, List<String> labels, boolean destroyed) {}
 
     /**
-     * See {@link UseCount}.
+     * How often one application or operator performed one operation.
      *
      * @param kind {@code application} or {@code operator}
      */

@@ -1,4 +1,4 @@
-/** The table of all routes, and its OpenAPI document. */
+/** The table of all routes. */
 @NullMarked
 package io.craton.hsm.ops.rest;
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An error response (RFC 9457, {@code application/problem+json}).
  *
- * @param type ends in the name of its {@link ProblemKind}, in lower case with hyphens
+ * @param type a URN that ends in the kind of problem, such as {@code not-allowed}
  * @param instance the request ID as a URN; the node's log has the same ID
  * @param fault the token's PKCS#11 return value without its prefix
  * @param reason names the cause for programs, such as {@code name-taken}, if the type and the fault have several

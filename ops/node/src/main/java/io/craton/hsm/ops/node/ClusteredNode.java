@@ -28,6 +28,7 @@ import io.craton.hsm.ops.members.MemberKeyService;
 import io.craton.hsm.ops.members.MemberKeysFile;
 import io.craton.hsm.ops.members.PendingMembers;
 import io.craton.hsm.ops.monitor.AlertMonitor;
+import io.craton.hsm.ops.node.leader.LeadershipHandOver;
 import io.craton.hsm.ops.node.restore.PendingRevocations;
 import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.ops.route.LocalServices;

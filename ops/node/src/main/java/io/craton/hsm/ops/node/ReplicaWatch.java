@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.node.leader.LeadershipHandOver;
 import io.craton.hsm.raft.StorageStatus;
 import io.craton.hsm.raft.replica.RaftNode;
 import java.util.concurrent.CompletableFuture;

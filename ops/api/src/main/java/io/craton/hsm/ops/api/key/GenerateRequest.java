@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.key;
 
-import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *     ml-dsa-87} or {@code rsa-2048}
  * @param label the name of the key, which no other key of the token may have
  * @param id hexadecimal; default: random
- * @param usage {@link KeyPurpose}s, separated by commas; the default depends on the type
+ * @param usage {@code sign}, {@code encrypt}, {@code wrap}, {@code derive} or {@code encapsulate}, or several with
+ *     commas; the default depends on the type
  * @param extractable whether the key may be wrapped and transferred; default false
  * @param validFrom the first day of use in UTC, as YYYY-MM-DD
  * @param validUntil the last day of use

@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param search part of the label, ignoring case, or a whole ID in hexadecimal
  * @param label the whole label, which is found at once in a token of any size
- * @param kind one of {@link KeyEntry#KINDS}
+ * @param kind for example {@code key-pair}, {@code secret-key} or {@code certificate}
  * @param usage for example {@code sign}
- * @param state one of {@link AvailabilityView#WORDS}
+ * @param state a level of availability, or one of its obstacles
  * @param unusedDays only keys without a recorded use in this number of days
  * @param tags only keys with all these tags: {@code NAME=VALUE} or {@code NAME}, separated by commas
  * @param sort a column, with a leading minus for descending order; default {@code label}. A large token, and a
- *     search by {@code label}, have only the order {@value #OLDEST_FIRST}.
+ *     search by {@code label}, have only the order {@code handle}.
  */
 public record KeySearch(
         @Nullable String search,

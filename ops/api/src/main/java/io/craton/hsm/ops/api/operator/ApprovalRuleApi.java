@@ -18,7 +18,7 @@ public final class ApprovalRuleApi {
             new Endpoint<>(AdminOperation.APPROVAL_RULE_SET, RuleChange.class, ActionResult.class);
 
     /**
-     * @param effect the label of an {@link Effect}
+     * @param effect what a change can cause, such as {@code destruction}
      * @param token a label; absent for the whole cluster
      * @param approvers 0 removes the rule
      */

@@ -84,7 +84,7 @@ public final class TokenApi {
      * Changes only what it names.
      *
      * @param keyPolicy {@code strict} or {@code compatible}
-     * @param allow the words of {@link Exemption}s
+     * @param allow exemptions from the policy, such as {@code weak-rsa}
      * @param forbid the same
      */
     public record PolicyRequest(

@@ -290,6 +290,27 @@ class AdminApiIT {
         }
     }
 
+    @Test
+    void followsTheAuditLogWithoutGapsOrRepetitions() throws IOException {
+        String follow = "/api/v1/audit/following?operation=key.generate&token=" + cluster.token();
+        long start = api.get("/api/v1/audit/records?limit=1")
+                .at("/records/0/sequence")
+                .asLong();
+        String pin = Files.readString(cluster.pinFile()).strip();
+        for (String label : List.of("followed-1", "followed-2")) {
+            assertDone(api.post(
+                    "/api/v1/tokens/" + cluster.token() + "/keys",
+                    "{\"type\":\"aes\",\"label\":\"" + label + "\"}",
+                    PIN,
+                    pin));
+            Reply page = api.get(follow + "&after=" + start);
+
+            assertThat(page.at("/records")).singleElement().asString().contains(label);
+            start = page.at("/after").asLong();
+        }
+        assertThat(api.get(follow + "&after=" + Long.MAX_VALUE).status()).isEqualTo(409);
+    }
+
     private static void assertDone(Reply reply) {
         assertThat(reply.status()).as(reply.body()).isEqualTo(200);
     }

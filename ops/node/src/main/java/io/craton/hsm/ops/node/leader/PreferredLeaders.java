@@ -1,4 +1,4 @@
-package io.craton.hsm.ops.node;
+package io.craton.hsm.ops.node.leader;
 
 import io.craton.hsm.raft.GroupId;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.craton.hsm.ops.node;
+package io.craton.hsm.ops.node.leader;
 
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * preferred leader. A transfer takes tens of milliseconds, much less than an election. It is best effort with a
  * timeout; if it fails, the current leader stays or an election follows. Thread-safe.
  */
-final class LeadershipHandOver {
+public final class LeadershipHandOver {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipHandOver.class);
 
     /** Timeout for one transfer attempt. All groups are transferred in parallel. */
@@ -57,7 +57,7 @@ final class LeadershipHandOver {
      * @param nodes the last known status of the nodes; empty if unknown
      * @param draining whether this node is draining
      */
-    LeadershipHandOver(
+    public LeadershipHandOver(
             RaftNode raft,
             Supplier<HealthTracker.Verdict> health,
             Supplier<List<NodeAnswer>> nodes,
@@ -69,12 +69,12 @@ final class LeadershipHandOver {
     }
 
     /** Completes when {@code toNode} is the leader, or fails. */
-    CompletionStage<Void> transfer(GroupId group, String toNode, Duration deadline) {
+    public CompletionStage<Void> transfer(GroupId group, String toNode, Duration deadline) {
         return raft.transferLeadership(group, toNode, deadline);
     }
 
     /** Transfers all groups that this node leads to other nodes. Blocks for a few seconds at most. */
-    void all() {
+    public void all() {
         Set<String> excluded = excluded();
         List<GroupId> led = led();
         for (int attempt = 0; attempt < MAX_ATTEMPTS && !led.isEmpty(); attempt++) {
@@ -105,7 +105,7 @@ final class LeadershipHandOver {
     }
 
     /** Begins to transfer all groups that this node leads to a better connected node. Does not block. */
-    void allTo(String successor) {
+    public void allTo(String successor) {
         List<GroupId> led = led();
         long now = System.nanoTime();
         if (led.isEmpty() || now - nextSuccessionNanos < 0 || excluded().contains(successor)) {
@@ -156,7 +156,7 @@ final class LeadershipHandOver {
     }
 
     /** Starts a transfer to a group's preferred leader if one is due. Called every second; does not block. */
-    void rebalance() {
+    public void rebalance() {
         Set<GroupId> wanted = new HashSet<>();
         if (!draining.getAsBoolean()) {
             List<NodeDescription> described = describedNodes();

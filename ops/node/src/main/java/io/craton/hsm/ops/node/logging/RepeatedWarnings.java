@@ -1,4 +1,4 @@
-package io.craton.hsm.ops.node;
+package io.craton.hsm.ops.node.logging;
 
 import java.util.LinkedHashMap;
 import java.util.OptionalInt;

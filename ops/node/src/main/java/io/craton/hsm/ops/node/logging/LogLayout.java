@@ -1,4 +1,4 @@
-package io.craton.hsm.ops.node;
+package io.craton.hsm.ops.node.logging;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.pattern.TargetLengthBasedClassNameAbbreviator;

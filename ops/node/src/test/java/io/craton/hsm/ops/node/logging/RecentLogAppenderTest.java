@@ -1,4 +1,4 @@
-package io.craton.hsm.ops.node;
+package io.craton.hsm.ops.node.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

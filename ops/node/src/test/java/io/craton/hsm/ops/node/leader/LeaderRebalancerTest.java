@@ -1,4 +1,4 @@
-package io.craton.hsm.ops.node;
+package io.craton.hsm.ops.node.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

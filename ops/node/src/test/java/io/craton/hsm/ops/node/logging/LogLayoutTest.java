@@ -1,4 +1,4 @@
-package io.craton.hsm.ops.node;
+package io.craton.hsm.ops.node.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,7 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.ops.config.LogFormat;
-import io.craton.hsm.ops.node.LogLayout.Style;
+import io.craton.hsm.ops.node.logging.LogLayout.Style;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.NotLeaderException;
 import java.io.IOException;
