@@ -20,23 +20,27 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-/** A local copy of one node's audit log. The files are append-only, so only new bytes are fetched. Nothing is added unless the node's log still has the end
- * of the copy: the copy may be the only evidence of records that the node has lost.
+/**
+ * A local copy of one node's audit log. The files are append-only, so only new bytes are fetched. Nothing is added unless
+ * the node's log still has the end of the copy: the copy may be the only evidence of records that the node has lost.
+ *
+ * <p>Only {@link #copyTree} extends the tree. A later one could refer to records that were written after their node's
+ * log was copied, and these would appear to be missing.
  */
 public final class AuditCopy {
     private static final int MAX_LISTINGS = 5;
 
-    private static final Predicate<String> TREE =
+    static final Predicate<String> TREE =
             Pattern.compile("tree-\\d+\\.jsonl(\\.gz)?").asMatchPredicate();
-    private static final Predicate<String> RECORDS =
+    static final Predicate<String> RECORDS =
             Pattern.compile("\\d+\\.jsonl(\\.gz)?").asMatchPredicate();
 
     private final AdminClient client;
@@ -55,7 +59,7 @@ public final class AuditCopy {
     public static AuditCopy copyTree(AdminClient client, Path parent) throws CliException, IOException {
         LogFiles all = client.call(AuditApi.LIST_FILES, new FilesRequest(null)).value();
         AuditCopy copy = of(client, all.node(), parent);
-        copy.fetchCurrent(all, RECORDS.negate());
+        copy.fetchCurrent(all, List.of(RECORDS, TREE), RECORDS.negate());
         return copy;
     }
 
@@ -84,15 +88,18 @@ public final class AuditCopy {
     }
 
     void copyRecords() throws CliException, IOException {
-        fetchCurrent(list(), RECORDS);
+        fetchCurrent(list(), List.of(RECORDS), RECORDS);
     }
 
     /** Lists the files again if the node has compressed or deleted one since it was listed. */
-    private void fetchCurrent(LogFiles listed, Predicate<String> filter) throws CliException, IOException {
+    private void fetchCurrent(LogFiles listed, List<Predicate<String>> compared, Predicate<String> filter)
+            throws CliException, IOException {
         LogFiles all = listed;
         for (int attempt = 1; ; attempt++) {
             try {
-                requireContinuation(all);
+                for (Predicate<String> kind : compared) {
+                    requireContinuation(all, kind);
+                }
                 fetch(all, filter);
                 return;
             } catch (CliException e) {
@@ -117,7 +124,7 @@ public final class AuditCopy {
                 .filter(RECORDS)
                 .sorted(Comparator.reverseOrder())
                 .toList();
-        requireContinuation(all);
+        requireContinuation(all, RECORDS);
         // An earlier copy must be continued without a gap.
         Optional<String> oldestCopy = AuditFiles.in(List.of(directory)).stream()
                 .map(file -> file.getFileName().toString())
@@ -141,8 +148,8 @@ public final class AuditCopy {
         return all.keyUses();
     }
 
-    private void requireContinuation(LogFiles all) throws CliException, IOException {
-        bytes += requireContinuation(directory, sizes(all), this::read);
+    private void requireContinuation(LogFiles all, Predicate<String> kind) throws CliException, IOException {
+        bytes += requireContinuation(directory, kind, sizes(all), this::read);
     }
 
     /** The listed files, in the order of the list. */
@@ -167,29 +174,24 @@ public final class AuditCopy {
     }
 
     /**
-     * Compares the newest records and the newest part of the tree with the node's, before anything else is written.
+     * Compares the newest file of the records or of the tree with the node's, and extends it.
      *
      * @param listed the sizes of the node's files
      * @return the number of bytes that were copied for this
      */
-    static long requireContinuation(Path directory, Map<String, Long> listed, CopiedFile.Source source)
+    static long requireContinuation(
+            Path directory, Predicate<String> kind, Map<String, Long> listed, CopiedFile.Source source)
             throws CliException, IOException {
-        long copied = 0;
-        for (Predicate<String> kind : List.of(RECORDS, TREE)) {
-            Optional<Path> newest = AuditFiles.in(List.of(directory)).stream()
-                    .filter(file -> kind.test(file.getFileName().toString())
-                            && file.toFile().length() > 0)
-                    .max(Comparator.naturalOrder());
-            if (newest.isPresent()) {
-                copied += CopiedFile.compare(
-                        newest.get(),
-                        listed.entrySet().stream()
-                                .filter(it -> kind.test(it.getKey()))
-                                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
-                        source);
-            }
+        Optional<Path> newest = AuditFiles.in(List.of(directory)).stream()
+                .filter(file -> kind.test(file.getFileName().toString())
+                        && file.toFile().length() > 0)
+                .max(Comparator.naturalOrder());
+        if (newest.isEmpty()) {
+            return 0;
         }
-        return copied;
+        Map<String, Long> ofKind = new HashMap<>(listed);
+        ofKind.keySet().removeIf(kind.negate());
+        return CopiedFile.compare(newest.get(), ofKind, source);
     }
 
     private LogFiles list() throws CliException {

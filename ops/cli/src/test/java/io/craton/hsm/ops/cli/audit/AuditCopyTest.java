@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.GZIPOutputStream;
@@ -45,7 +46,9 @@ class AuditCopyTest {
     private void export() throws CliException, IOException {
         Map<String, Long> listed = new TreeMap<>();
         node.forEach((name, content) -> listed.put(name, (long) content.length));
-        var _ = AuditCopy.requireContinuation(directory, listed, this::part);
+        for (var kind : List.of(AuditCopy.RECORDS, AuditCopy.TREE)) {
+            var _ = AuditCopy.requireContinuation(directory, kind, listed, this::part);
+        }
         for (Map.Entry<String, Long> file : listed.entrySet()) {
             var _ = CopiedFile.update(directory.resolve(file.getKey()), file.getValue(), this::part);
         }
