@@ -53,7 +53,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications use the same keys through PKCS#11, KMIP and every protocol of the KMS listener, on different nodes. */
 @Tag("cluster")
-@Tag("full")
 @Timeout(400)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
