@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.admin.NewToken;
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.Roles;
+import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -17,6 +20,7 @@ import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
@@ -44,6 +48,7 @@ import io.craton.hsm.ops.route.key.KeyRoutes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -223,6 +228,21 @@ class TokenManagementTest {
         assertThat(token().userPin().locked()).isFalse();
         assertThat(token().userPin().words()).isEqualTo("5 failed attempts, 5 left; locked for certificate:anne");
         assertThat(token().soPin().words()).isEqualTo("set");
+    }
+
+    /** Whatever interrupts a deletion, the next token in the slot must not inherit the team. */
+    @Test
+    void keepsATokenUntilTheRolesInItAreRemoved() {
+        OperatorSettings blank = OperatorSettings.BLANK;
+        fixture.with(blank.withRoles(
+                blank.group("certificate", "ou=shop"), Roles.of(Set.of(Role.CRYPTO_OFFICER), SlotSet.of(FIRST))));
+
+        assertRefused(delete(), 503, null);
+        assertThat(token().initialized()).isTrue();
+
+        fixture.with(blank);
+        value(delete(), Empty.class);
+        assertThat(token().initialized()).isFalse();
     }
 
     private RouteResult<?> create(String label, @Nullable Integer minPinLength) {
