@@ -8,7 +8,7 @@ import io.craton.hsm.core.codec.proto.SessionEventProto;
 import io.craton.hsm.core.codec.proto.SessionObjectChangedProto;
 import io.craton.hsm.core.codec.proto.SessionObjectDestroyedProto;
 import io.craton.hsm.core.codec.proto.SessionObjectsCreatedProto;
-import io.craton.hsm.core.codec.proto.SessionSealedAgainProto;
+import io.craton.hsm.core.codec.proto.SessionResealedProto;
 import io.craton.hsm.core.codec.proto.SessionTakenOverProto;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.session.SessionEvent;
@@ -61,7 +61,7 @@ public final class SessionEventCodec {
                 proto.setPrivateObjectsDestroyed(PrivateObjectsDestroyedProto.getDefaultInstance());
             case SessionEvent.Ended() -> proto.setEnded(SessionEndedProto.getDefaultInstance());
             case SessionEvent.Resealed(List<StoredObject> objects) ->
-                proto.setSealedAgain(SessionSealedAgainProto.newBuilder()
+                proto.setResealed(SessionResealedProto.newBuilder()
                         .addAllObjects(
                                 objects.stream().map(SharedRecords::write).toList()));
             case SessionEvent.ChangesMerged it -> proto.setChangesMerged(toProto(it));
@@ -96,10 +96,10 @@ public final class SessionEventCodec {
                 Check.known(proto.getEnded());
                 yield new SessionEvent.Ended();
             }
-            case SEALED_AGAIN -> {
-                Check.known(proto.getSealedAgain());
+            case RESEALED -> {
+                Check.known(proto.getResealed());
                 yield new SessionEvent.Resealed(
-                        SharedRecords.readAll(proto.getSealedAgain().getObjectsList()));
+                        SharedRecords.readAll(proto.getResealed().getObjectsList()));
             }
             case CHANGES_MERGED -> event(proto.getChangesMerged());
             case EVENT_NOT_SET -> throw new CorruptRecordException("session event without a type");

@@ -27,7 +27,7 @@ import io.craton.hsm.core.codec.proto.TokenInitializedProto;
 import io.craton.hsm.core.codec.proto.TokenObjectChangedProto;
 import io.craton.hsm.core.codec.proto.TokenObjectDestroyedProto;
 import io.craton.hsm.core.codec.proto.TokenObjectsCreatedProto;
-import io.craton.hsm.core.codec.proto.TokenSealedAgainProto;
+import io.craton.hsm.core.codec.proto.TokenResealedProto;
 import io.craton.hsm.core.codec.proto.TokenSessionClosedProto;
 import io.craton.hsm.core.codec.proto.TokenSessionEvictedProto;
 import io.craton.hsm.core.codec.proto.TokenSessionOpenedProto;
@@ -132,7 +132,7 @@ public final class TokenEventCodec {
             case TokenEvent.AttributesChanged it -> proto.setAttributesChanged(RotationRecords.write(it));
             case TokenEvent.KeyStatesChanged it -> proto.setKeyStatesChanged(KeyStateRecords.write(it));
             case TokenEvent.UsesReported it -> proto.setUsesReported(UsageRecords.write(it.report()));
-            case TokenEvent.Resealed it -> proto.setSealedAgain(proto(it));
+            case TokenEvent.Resealed it -> proto.setResealed(proto(it));
             case TokenEvent.LimitsChanged it -> proto.setLimitsChanged(LimitRecords.write(it.change()));
             case TokenEvent.EncryptionsReserved it ->
                 proto.setEncryptionsReserved(EncryptionsReservedProto.newBuilder()
@@ -208,8 +208,8 @@ public final class TokenEventCodec {
                 .addAllObjects(it.objects().stream().map(SharedRecords::write).toList());
     }
 
-    private static TokenSealedAgainProto.Builder proto(TokenEvent.Resealed it) {
-        TokenSealedAgainProto.Builder proto = TokenSealedAgainProto.newBuilder()
+    private static TokenResealedProto.Builder proto(TokenEvent.Resealed it) {
+        TokenResealedProto.Builder proto = TokenResealedProto.newBuilder()
                 .addAllObjects(it.objects().stream().map(SharedRecords::write).toList());
         it.loginKey().ifPresent(key -> proto.setLoginKey(key.toByteString()));
         it.unattendedKey().ifPresent(key -> proto.setUnattendedKey(key.toByteString()));
@@ -257,7 +257,7 @@ public final class TokenEventCodec {
             case HOLD_CHANGED -> KeyStateRecords.read(proto.getHoldChanged());
             case KEY_STATES_CHANGED -> KeyStateRecords.read(proto.getKeyStatesChanged());
             case USES_REPORTED -> UsageRecords.read(proto.getUsesReported());
-            case SEALED_AGAIN -> event(proto.getSealedAgain());
+            case RESEALED -> event(proto.getResealed());
             case LIMITS_CHANGED -> new TokenEvent.LimitsChanged(LimitRecords.read(proto.getLimitsChanged()));
             case ENCRYPTIONS_RESERVED -> event(proto.getEncryptionsReserved());
             case EVENT_NOT_SET -> throw new CorruptRecordException("token event without a type");
@@ -409,7 +409,7 @@ public final class TokenEventCodec {
         return new TokenEvent.ObjectDestroyed(read(it.getCause()), SharedRecords.objectHandle(it.getObject()));
     }
 
-    private static TokenEvent event(TokenSealedAgainProto it) {
+    private static TokenEvent event(TokenResealedProto it) {
         Check.known(it);
         return new TokenEvent.Resealed(
                 SharedRecords.readAll(it.getObjectsList()),
