@@ -47,7 +47,8 @@ public record TestModule(SoftHsm store, Path module) {
                 "-DDIRECTORY=\"" + store.directory() + '"',
                 "-o",
                 module.toString(),
-                Repository.resolve("cluster-core/domain/src/test/native/test_module.c").toString());
+                Repository.resolve("cluster-core/domain/src/test/native/test_module.c")
+                        .toString());
         return new TestModule(store, module);
     }
 

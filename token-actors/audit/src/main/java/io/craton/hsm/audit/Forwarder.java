@@ -1,9 +1,9 @@
 package io.craton.hsm.audit;
 
+import io.craton.hsm.audit.Destination.Connection;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.formats.log.AuditLogException;
 import io.craton.hsm.formats.log.LogReader;
-import io.craton.hsm.audit.Destination.Connection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

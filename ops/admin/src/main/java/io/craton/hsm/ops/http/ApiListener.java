@@ -1,16 +1,16 @@
 package io.craton.hsm.ops.http;
 
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.core.token.TokenLimits;
-import io.craton.hsm.ops.api.token.TokenBackupApi;
-import io.craton.hsm.ops.api.token.TokenHeaders;
-import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.listener.ClientEndPoint;
 import io.craton.hsm.listener.HttpsServer;
 import io.craton.hsm.listener.ListenerSettings;
 import io.craton.hsm.listener.SecurityHeaders;
+import io.craton.hsm.ops.api.token.TokenBackupApi;
+import io.craton.hsm.ops.api.token.TokenHeaders;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.TokenCredential;
 import io.javalin.config.JavalinConfig;

@@ -3,11 +3,11 @@ package io.craton.hsm.ops.jmx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
-import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.ops.http.CallerGate;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;

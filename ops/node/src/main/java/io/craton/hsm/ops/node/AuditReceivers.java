@@ -1,9 +1,5 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.core.audit.Checkpoint;
-import io.craton.hsm.core.tls.PemFiles;
-import io.craton.hsm.core.tls.TlsFilesException;
-import io.craton.hsm.core.tls.TrustedTls;
 import io.craton.hsm.audit.AuditLog;
 import io.craton.hsm.audit.CheckpointFile;
 import io.craton.hsm.audit.CheckpointPublisher;
@@ -12,6 +8,10 @@ import io.craton.hsm.audit.Destination;
 import io.craton.hsm.audit.Forwarder;
 import io.craton.hsm.audit.OtlpCollector;
 import io.craton.hsm.audit.SyslogCollector;
+import io.craton.hsm.core.audit.Checkpoint;
+import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.core.tls.TrustedTls;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeConfiguration.HttpReceiver;
 import java.io.IOException;

@@ -22,7 +22,8 @@ final class OlderBuild {
         Result.of("dpkg-deb", "--raw-extract", original.toString(), root.toString())
                 .succeeds();
         Path installation = root.resolve("usr/lib/craton-hsm");
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(installation.resolve("lib"), "cluster-core-domain-*.jar")) {
+        try (DirectoryStream<Path> jars =
+                Files.newDirectoryStream(installation.resolve("lib"), "cluster-core-domain-*.jar")) {
             lowerLevel(jars.iterator().next());
         }
         // The start-up cache of the unchanged jars does not fit.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.Authentication;
@@ -12,7 +13,6 @@ import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.KmsResponse;
 import io.craton.hsm.kms.restriction.KeyClient.Interface;
-import io.craton.hsm.audit.MemoryTrail;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.craton.hsm.formats.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.audit.AuditCluster;
+import io.craton.hsm.formats.file.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package io.craton.hsm.formats.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.audit.AuditCluster;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.audit.CompactRange;
 import io.craton.hsm.core.codec.CorruptRecordException;
-import io.craton.hsm.audit.AuditCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -44,8 +44,8 @@ public final class ComponentList {
 
     /** The package URL of each provider, as recorded by the build. A provider added later has none. */
     private static Attributes origins(Path repository) throws IOException {
-        try (JarFile jar =
-                new JarFile(BuildRecord.ownJar(repository, "lib/crypto-backend-module").toFile())) {
+        try (JarFile jar = new JarFile(
+                BuildRecord.ownJar(repository, "lib/crypto-backend-module").toFile())) {
             return jar.getManifest().getMainAttributes();
         }
     }

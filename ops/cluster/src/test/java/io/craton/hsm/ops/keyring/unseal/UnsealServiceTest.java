@@ -3,6 +3,8 @@ package io.craton.hsm.ops.keyring.unseal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.system.NodeAddress;
+import io.craton.hsm.audit.AuditTrail;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.core.FreePorts;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.keyring.KeyLock;
@@ -23,8 +25,6 @@ import io.craton.hsm.crypto.seal.KeyLocks;
 import io.craton.hsm.crypto.seal.PinWrap;
 import io.craton.hsm.crypto.seal.ProtectedKeyFile;
 import io.craton.hsm.formats.file.PrivateFile;
-import io.craton.hsm.audit.AuditTrail;
-import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.keyring.unseal.UnsealService.Accepted;
 import io.craton.hsm.ops.keyring.unseal.UnsealService.Reason;
 import io.craton.hsm.ops.keyring.unseal.UnsealService.Refused;
