@@ -135,16 +135,11 @@ public class FakeNode implements NodeAccess, LocalServices.Status {
 
     /** Replaces the settings by some that have only these rules, and that the cluster has not stored. */
     public final FakeNode with(ApprovalRules rules) {
-        return with(OperatorSettings.BLANK.with(rules));
-    }
-
-    /** The node cannot change these settings. */
-    public final FakeNode with(OperatorSettings fixed) {
         Path data = configuration.node().dataDirectory();
         try {
             Files.createDirectories(data);
             Path copy = data.resolve("operator-settings");
-            new CheckedFile(copy).write(OperatorSettingsCodec.encode(fixed));
+            new CheckedFile(copy).write(OperatorSettingsCodec.encode(OperatorSettings.BLANK.with(rules)));
             return with(new OperatorSettingsService(configuration, KEY, new MemoryTrail().operators()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

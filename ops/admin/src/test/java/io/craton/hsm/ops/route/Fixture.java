@@ -49,7 +49,9 @@ public final class Fixture extends FakeNode implements AutoCloseable {
     /** The role of that operator. */
     public Role role = Role.CRYPTO_OFFICER;
 
-    private final OperatorSettingsService.Following following = settings.follow(new MemorySettings());
+    public final MemorySettings store = new MemorySettings();
+
+    private final OperatorSettingsService.Following following = settings.follow(store);
 
     public Fixture() {
         adminService = admin;

@@ -11,6 +11,7 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.Roles;
 import io.craton.hsm.auth.settings.OperatorSettings;
+import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -233,16 +234,18 @@ class TokenManagementTest {
     /** Whatever interrupts a deletion, the next token in the slot must not inherit the team. */
     @Test
     void keepsATokenUntilTheRolesInItAreRemoved() {
-        OperatorSettings blank = OperatorSettings.BLANK;
-        fixture.with(blank.withRoles(
-                blank.group("certificate", "ou=shop"), Roles.of(Set.of(Role.CRYPTO_OFFICER), SlotSet.of(FIRST))));
+        Assignee team = OperatorSettings.BLANK.group("certificate", "ou=shop");
+        fixture.settings.change(it -> it.withRoles(team, Roles.of(Set.of(Role.CRYPTO_OFFICER), SlotSet.of(FIRST))));
+        fixture.store.beforeCommit = () -> {
+            throw new OperatorStateUnavailableException("the leader has died", new IllegalStateException());
+        };
 
         assertRefused(delete(), 503, null);
         assertThat(token().initialized()).isTrue();
 
-        fixture.with(blank);
         value(delete(), Empty.class);
         assertThat(token().initialized()).isFalse();
+        assertThat(fixture.store.latest().rolesOf(team).isEmpty()).isTrue();
     }
 
     private RouteResult<?> create(String label, @Nullable Integer minPinLength) {
