@@ -83,7 +83,7 @@ train_kms() {
     url=$(kms_url n1)
     as_operator "$(admin_urls)" token unattended on --yes --token slot1 --pin-file "$home/user.pin" </dev/null &&
         create_demo_credential slot1 api-token demo.token </dev/null &&
-        as_operator "$(admin_urls)" application access-key create demo </dev/null >"$home/demo.access-key" || return 0
+        as_operator "$(admin_urls)" application credential create --access-key demo </dev/null >"$home/demo.access-key" || return 0
     for request in {v1/transit/encrypt/training,kms/v1/tokens/slot1/keys/training/encrypt}' {"plaintext":"aGVsbG8="}' \
         'keys/training/encrypt?api-version=7.6 {"alg":"A256GCM","value":"aGVsbG8"}'; do
         curl "${options[@]}" -H @<(echo "Authorization: Bearer $(<"$home/demo.token")") -H "Content-Type: application/json" \

@@ -240,7 +240,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "An API token or access key expires soon or has expired: {{ $labels.subject }}"
-          description: "Run 'craton-admin application api-token create' or 'access-key create', and deploy the new one."
+          description: "Run 'craton-admin application credential create', and deploy the new one."
           runbook: docs/operate/alerts/credential-expiring.md
       - alert: CratonKeyCertificateExpiring
         expr: craton:alert_start_timestamp_seconds:min{id="key-certificate-expiring"}

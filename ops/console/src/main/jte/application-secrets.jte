@@ -27,7 +27,7 @@
             <th scope="row"><code>${id}</code></th>
             <td>@template.ui.badge(text = state, tone = state.equals("valid") ? "good" : state.equals("expiring") ? "warn" : "bad")</td>
             <td data-label="Expires">@template.ui.time(frame = frame, at = entry.path("expiresAt").asText())</td>
-            <td class="do">@if(editable && frame.may(AdminOperation.APPLICATION_SET))@template.ui.confirm(frame = frame, label = "Revoke", about = kind.noun() + " " + id, action = path + "/revoke", fields = Map.of("id", id), cli = ApplicationLinks.command(kind.command() + " revoke", name) + " " + id, loss = "No node accepts this " + kind.noun() + " any more, or any sign-ins made with it. The other credentials of " + name + " stay valid.")@endif</td>
+            <td class="do">@if(editable && frame.may(AdminOperation.APPLICATION_SET))@template.ui.confirm(frame = frame, label = "Revoke", about = kind.noun() + " " + id, action = path + "/revoke", fields = Map.of("id", id), cli = ApplicationLinks.command("credential revoke", name) + " " + id, loss = "No node accepts this " + kind.noun() + " any more, or any sign-ins made with it. The other credentials of " + name + " stay valid.")@endif</td>
           </tr>
         @endfor
       </tbody>
@@ -37,7 +37,7 @@
     @if(entries.valueStream().filter(it -> !it.path("state").asText().equals("expired")).count() >= Credential.Generated.MAX_VALID)
       <p class="muted small">An application can have ${Credential.Generated.MAX_VALID} valid ${kind.noun()}s. Revoke one to create another.</p>
     @else
-      <div class="row">@template.ui.dialog(frame = frame, label = "Create " + kind.noun(), submit = "Create", action = path, cli = ApplicationLinks.command(kind.command() + " create", name) + " --days N", content = @`
+      <div class="row">@template.ui.dialog(frame = frame, label = "Create " + kind.noun(), submit = "Create", action = path, cli = ApplicationLinks.command(kind.creationCommand(), name) + " --days N", content = @`
         <p>The ${kind.noun()} has all grants of ${name}. It is shown only once.</p>
         @template.ui.field(label = "Days until expiry", name = "days", type = "number", value = "90", required = true)
       `)</div>

@@ -20,7 +20,7 @@
     <h2>From @template.ui.time(frame = frame, at = report.path("since").asText()) to @template.ui.time(frame = frame, at = report.path("until").asText())</h2>
     @template.audit-gaps(gaps = FoundRecords.gaps(report))
     @for(JsonNode warning : report.path("warnings"))
-      <p>@template.ui.badge(text = "warning", tone = "warn") <strong>${warning.asText()}</strong></p>
+      <p>@template.ui.badge(text = "warning", tone = "warn") <strong>${warning.path("words").asText()}</strong></p>
     @endfor
     @if(report.path("truncated").asBoolean())
       <p>@template.ui.badge(text = "incomplete", tone = "warn") There are too many keys or users to list. Select a shorter period.</p>

@@ -14,7 +14,7 @@
         @template.ui.dialog(frame = frame, label = "Create attestation", action = shown.forms() + "/attest", cli = "craton-admin key attest" + shown.selection() + " --nonce NONCE", content = @`
           @template.ui.field(label = "Nonce (optional)", name = "nonce", pattern = "[!-~]{8,256}", hint = nonce)
         `)
-        @template.ui.dialog(frame = frame, label = "Create usage statement", action = shown.forms() + "/usage-statement", cli = "craton-admin key usage-statement" + shown.selection() + " --nonce NONCE", content = @`
+        @template.ui.dialog(frame = frame, label = "Create usage statement", action = shown.forms() + "/usage-statement", cli = "craton-admin key attest --with-usage" + shown.selection() + " --nonce NONCE", content = @`
           @template.ui.field(label = "Nonce (optional)", name = "nonce", pattern = "[!-~]{8,256}", hint = nonce)
         `)
       </div>

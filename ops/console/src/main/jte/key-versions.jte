@@ -14,7 +14,7 @@
 !{var schedule = versions.schedule();}
 !{String keys = shown.list() + "/";}
 !{String target = current == null ? shown.forms() : keys + current.key();}
-!{var warning = @`@if(versions.rotationWarning() != null)<p class="loss">${versions.rotationWarning()}</p>@endif`;}
+!{var warning = @`@if(versions.rotationWarning() != null)<p class="loss">${versions.rotationWarning().words()}</p>@endif`;}
 !{String period = "[0-9]+[dhms]|0";}
 !{String overlap = schedule == null ? "7d" : schedule.overlap();}
 !{String overlapHint = "How long the previous version stays active, such as 12h or 7d. Afterwards it can only verify, decrypt and unwrap.";}

@@ -39,7 +39,7 @@
   @template.ui.cli(command = "craton-admin operator certificate renew")
 </details>
 <h2 id="clients">Operators and applications</h2>
-<p class="muted small">The 100 that expire first. A certificate of a CA is listed once it has been used. For all, run <code>craton-admin cluster client-certificates</code>.</p>
+<p class="muted small">The 100 that expire first. A certificate of a CA is listed once it has been used. For all, run <code>craton-admin cluster certificates --clients</code>.</p>
 <table class="stack" aria-labelledby="clients">
   <thead><tr><th scope="col">Holder</th><th scope="col">State</th><th scope="col">Expires</th><th scope="col" class="wide-only">Serial number</th></tr></thead>
   <tbody>

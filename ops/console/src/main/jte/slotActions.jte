@@ -40,7 +40,7 @@
       @template.ui.field(label = "Current SO PIN", name = "soPin", type = "password", required = true)
       @template.ui.field(label = "New SO PIN", name = "newPin", type = "password", required = true, hint = minimum)
     `)
-    @template.ui.dialog(frame = frame, label = "Set minimum PIN length", submit = "Save", action = path + "/pin-policy", cli = row.cli("pin policy") + " --min-pin-length BYTES", content = @`
+    @template.ui.dialog(frame = frame, label = "Set minimum PIN length", submit = "Save", action = path + "/pin-policy", cli = row.cli("token policy") + " --min-pin-length BYTES", content = @`
       @template.ui.field(label = "Minimum length", name = "minPinLength", type = "number", value = String.valueOf(row.token().minPinLength()), required = true, hint = "6 to 64 bytes. The current PINs stay valid.")
     `)
     @if(row.token().unattended())

@@ -50,7 +50,9 @@ admin {
     break-glass-verifier = {{ toJson . }}
     {{- end }}
   }
-  console { enabled = {{ .Values.console.enabled }}, port = 7104 }
+  {{- if .Values.console.enabled }}
+  console.port = 7104
+  {{- end }}
   health.port = 7108
 }
 {{- with .Values.extraConfig }}

@@ -20,9 +20,6 @@ class SourceRulesTest {
     private static final Set<String> READ_FOREIGN_MESSAGES =
             Set.of("Disk.java", "LogLayout.java", "NodeStartException.java", "RatisServer.java");
 
-    /** Listed in docs/known-issues.md. */
-    private static final Set<String> READ_THE_ADMIN_API = Set.of("KeyPlanner.java");
-
     private static final Pattern COMPARED_MESSAGE =
             Pattern.compile("(getMessage|detail)\\(\\)\\)?\\s*\\.(equals|contains|startsWith|endsWith|matches)\\("
                     + "|\\.reason\\(\\)\\s*\\.(equals\\([A-Z_\"]+[^.]*\\)|startsWith\\(|endsWith\\(|contains\\()"
@@ -40,8 +37,34 @@ class SourceRulesTest {
     @Test
     void branchesOnNoMessageOfItsOwn() throws IOException {
         assertThat(matching(COMPARED_MESSAGE, _ -> true))
-                .filteredOn(file -> !READ_FOREIGN_MESSAGES.contains(file) && !READ_THE_ADMIN_API.contains(file))
+                .filteredOn(file -> !READ_FOREIGN_MESSAGES.contains(file))
                 .isEmpty();
+    }
+
+    /** The console and programs get these texts too. The command line adds its options by the code of the cause. */
+    @Test
+    void namesNoCommandLineOptionInResponses() throws IOException {
+        Pattern option = Pattern.compile("^[^/*\\n]*\"[^\"\\n]*[ (']--[a-z]", Pattern.MULTILINE);
+        Pattern responding = Pattern.compile("/hsm/(core|auth|keys|kms|kmip|ops/(api|http|rest|route))/");
+
+        assertThat(matching(option, file -> responding.matcher(file.toString()).find()))
+                .isEmpty();
+    }
+
+    @Test
+    void commandsUseJsonTreesOnlyForTransportInputAndOutput() throws IOException {
+        Pattern commands = Pattern.compile("/hsm/ops/(cli(?!/client/)|setup)/");
+
+        assertThat(matching(
+                        Pattern.compile("(Json|Object|Array)Node"),
+                        file -> commands.matcher(file.toString()).find()))
+                .containsExactlyInAnyOrder(
+                        "OutputFormat.java",
+                        "PagedOutput.java",
+                        "Paging.java",
+                        "Export.java",
+                        "KeyExport.java",
+                        "StateFile.java");
     }
 
     @Test

@@ -84,7 +84,7 @@ public record FaultText(String cause, String nextStep) {
             case ACTION_PROHIBITED, ATTRIBUTE_READ_ONLY ->
                 new FaultText(
                         "The object's attributes or the key policy do not allow this",
-                        "Check them with 'craton-admin key show --attributes', and see docs/concepts/key-policy.md.");
+                        "Check them with 'craton-admin key show', and see docs/concepts/key-policy.md.");
             case KEY_NOT_WRAPPABLE ->
                 new FaultText(
                         "The key cannot be wrapped",

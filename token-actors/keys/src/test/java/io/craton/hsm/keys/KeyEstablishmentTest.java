@@ -112,7 +112,7 @@ class KeyEstablishmentTest {
         assertRefused(() -> exchange.wrap("kek", "fixed"), ProblemKind.CONFLICT, "key-not-extractable");
         KeyEstablishment user =
                 token.at("n2", "shop", "keys=all allow=use").operations().establishment();
-        assertRefused(() -> user.wrap("kek", "mac"), ProblemKind.NOT_ALLOWED, "--allow export");
+        assertRefused(() -> user.wrap("kek", "mac"), ProblemKind.NOT_ALLOWED, "needs export");
     }
 
     @Test

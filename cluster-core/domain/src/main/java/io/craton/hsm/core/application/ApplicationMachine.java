@@ -149,8 +149,8 @@ public final class ApplicationMachine {
                 return new Decision.Refused(
                         Reason.CONFLICT,
                         "The application " + application.name() + " already has " + Credential.Generated.MAX_VALID
-                                + " valid " + kind.noun() + "s. Revoke one with 'craton-admin application "
-                                + kind.command() + " revoke'.");
+                                + " valid " + kind.noun()
+                                + "s. Revoke one with 'craton-admin application credential revoke'.");
             }
         }
         if (!added.isEmpty() && credentials.size() + blocked.size() > MAX_CREDENTIALS) {
@@ -196,8 +196,8 @@ public final class ApplicationMachine {
     private Optional<Decision> checkBearers(List<Credential> added) {
         for (Credential credential : added) {
             if (credential instanceof Credential.Generated it && it.verifier().isEmpty()) {
-                throw new IllegalArgumentException("create an " + it.kind().noun() + " with 'craton-admin application "
-                        + it.kind().command() + " create'");
+                throw new IllegalArgumentException(
+                        "create an " + it.kind().noun() + " with 'craton-admin application credential create'");
             }
             if (credential instanceof Credential.Jwt jwt
                     && registry.issuer(jwt.issuer()).isEmpty()) {

@@ -43,9 +43,14 @@ public enum SecretKind {
         return Wording.capitalized(noun);
     }
 
-    /** The subcommand of {@code craton-admin application}. */
+    /** Its name in addresses and lists, such as {@code api-token}. */
     public String command() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** The subcommand of {@code craton-admin application} that creates one. */
+    public String creationCommand() {
+        return this == ACCESS_KEY ? "credential create --access-key" : "credential create";
     }
 
     /** The field that lists them in an application of the administration API. */
@@ -93,7 +98,7 @@ public enum SecretKind {
     void requireId(String id) {
         if (!isId(id)) {
             throw new IllegalArgumentException(
-                    "this is not the ID of an " + noun + "; see 'craton-admin application " + command() + " list'");
+                    "this is not the ID of an " + noun + "; see 'craton-admin application credential list'");
         }
     }
 }

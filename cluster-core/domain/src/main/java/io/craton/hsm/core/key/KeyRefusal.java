@@ -26,9 +26,9 @@ public enum KeyRefusal implements Reason.WithFault {
     NOT_CURRENT("This is not the current version of the key. It may have just been rotated."),
     ALREADY_STAGED("The next version is staged. Complete that rotation, or destroy the staged version."),
     NOT_STAGED("The key has no staged version."),
-    NO_CERTIFICATE("The staged version has no certificate yet. Import it, or force the completion (--force)."),
+    NO_CERTIFICATE("The staged version has no certificate yet. Import it, or force the completion."),
     NOT_TRUSTED("The security officer has not marked the staged version as trusted. Have it marked, or force the"
-            + " completion (--force)."),
+            + " completion."),
     WRONG_STATE("The state of the key does not allow this. A suspended or pre-active key is not rotated, and a schedule"
             + " rotates only active keys."),
     LABEL_IN_USE("Another object has the label that a version would get, such as NAME.v1. Rename that object."),
@@ -40,7 +40,7 @@ public enum KeyRefusal implements Reason.WithFault {
     AMBIGUOUS_LABEL(
             "The label of the key ends like the suffix of the staged version, which would confuse grants. Rename the"
                     + " key."),
-    NO_LIMITS("The staged version lacks usage limits of the current one. Set them, or force the completion (--force)."),
+    NO_LIMITS("The staged version lacks usage limits of the current one. Set them, or force the completion."),
     DISABLED("The key or secret is disabled. Enable it first."),
     DELETED("The key or secret is waiting for its deletion. Recover it, or cancel the deletion."),
     DEVICE_UNAVAILABLE(
@@ -52,7 +52,7 @@ public enum KeyRefusal implements Reason.WithFault {
     DELETED_BY_OPERATOR("An operator has scheduled the deletion of the key. Only an operator can change that."),
     DELETION_PROTECTED(
             "Deletion is not allowed for this key. An application can allow it in the key's configuration, and an"
-                    + " operator with \"craton-admin key constraint remove --kind deletion-protection\"."),
+                    + " operator by removing the constraint deletion-protection."),
     IMPORT_ONLY("This imported key does not allow generated versions. Import the next version."),
     NOT_MODIFIABLE("The key or secret is not modifiable (CKA_MODIFIABLE)."),
     INVALID_MINIMUM(
@@ -94,7 +94,8 @@ public enum KeyRefusal implements Reason.WithFault {
     RESTRICTION_LOST(
             "The key is disabled, suspended, deactivated or compromised, or has dates, permitted operations, usage"
                     + " limits or a scheduled deletion. An import would undo that. Lift the restriction, or schedule the"
-                    + " deletion of the key.");
+                    + " deletion of the key."),
+    LABEL_REQUIRED(Fault.TEMPLATE_INCOMPLETE, "A new key needs a label, and the file has none for it.");
 
     private final Fault fault;
     private final String text;

@@ -14,7 +14,7 @@ public final class StatefulSigning {
     public static final String OFF = "Signing with stateful keys (HSS, XMSS) is off for this token";
 
     public static final String NEXT_STEP =
-            "To read about the risk and turn it on, run 'craton-admin token stateful-signing on --token LABEL'.";
+            "To read about the risk and turn it on, run 'craton-admin token stateful-signing on'.";
 
     private StatefulSigning() {}
 }

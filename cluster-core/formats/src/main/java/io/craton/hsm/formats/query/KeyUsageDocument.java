@@ -30,11 +30,20 @@ public record KeyUsageDocument(
         boolean complete,
         boolean truncated,
         boolean conclusive,
-        List<String> warnings,
+        List<UsageWarning> warnings,
         List<UsedKey> keys,
         List<KeyUser> uses,
         List<LogCoverage> nodes,
         @Nullable String next) {
+    /** @param words for people; programs use the code */
+    public record UsageWarning(WarningCode code, String words) {}
+
+    public enum WarningCode {
+        PERIOD_NOT_COVERED,
+        PERIOD_PARTLY_COVERED,
+        KEY_NOT_FOUND
+    }
+
     /** See {@link KeyHistory}. */
     public record UsedKey(int slot, String token, String handle, String id, List<String> labels, boolean destroyed) {}
 
@@ -90,20 +99,27 @@ public record KeyUsageDocument(
         return Optional.ofNullable(node.begins()).map(Instant::parse);
     }
 
-    private static List<String> warnings(KeyUsageSearch.Report report) {
-        List<String> warnings = new ArrayList<>();
+    private static List<UsageWarning> warnings(KeyUsageSearch.Report report) {
+        List<UsageWarning> warnings = new ArrayList<>();
         String late = report.nodes().stream()
                 .flatMap(node -> begins(node).filter(report.query().since()::isBefore).stream()
                         .map(time -> node.node() + " at " + time.truncatedTo(ChronoUnit.SECONDS)))
                 .collect(Collectors.joining(", "));
         if (endsBeforeLogs(report)) {
-            warnings.add("The period is not covered. All audit logs begin after its end: " + late + ".");
+            warnings.add(new UsageWarning(
+                    WarningCode.PERIOD_NOT_COVERED,
+                    "The period is not covered. All audit logs begin after its end: " + late + "."));
         } else if (!late.isEmpty()) {
-            warnings.add("The period is not fully covered. These audit logs begin after its start: " + late + ".");
+            warnings.add(new UsageWarning(
+                    WarningCode.PERIOD_PARTLY_COVERED,
+                    "The period is not fully covered. These audit logs begin after its start: " + late + "."));
         }
         if (!namesKey(report)) {
-            warnings.add("No record since the start of the period names such a key. Either it does not exist (labels"
-                    + " must match exactly), or it was not used. To be sure, include its creation in the period.");
+            warnings.add(
+                    new UsageWarning(
+                            WarningCode.KEY_NOT_FOUND,
+                            "No record since the start of the period names such a key. Either it does not exist (labels"
+                                    + " must match exactly), or it was not used. To be sure, include its creation in the period."));
         }
         return warnings;
     }

@@ -204,7 +204,7 @@ public enum AlertKind {
             APPLICATION,
             NONE,
             "An API token or access key expires soon or has expired",
-            "Run 'craton-admin application api-token create' or 'access-key create', and deploy the new one."),
+            "Run 'craton-admin application credential create', and deploy the new one."),
     KEY_CERTIFICATE_EXPIRING(
             "key-certificate-expiring",
             WARNING,

@@ -65,7 +65,7 @@ public final class AgreedSettings implements SettingsStore {
     @Override
     public OperatorSettings change(UnaryOperator<OperatorSettings> edit) {
         // An edit that throws must have seen the latest settings, not those that this node read last.
-        var _ = latest();
+        latest();
         try {
             return state.change(CHANGE_TIMEOUT, now -> {
                 OperatorSettings next = edit.apply(now);

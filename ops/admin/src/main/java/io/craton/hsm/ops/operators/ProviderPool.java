@@ -38,7 +38,7 @@ final class ProviderPool implements SignInProviders.Source {
 
     @Override
     public SignInProviders current() {
-        var _ = settings.current();
+        settings.current();
         synchronized (this) {
             AccessRules rules = settings.lastKnown();
             if (!closed && !rules.equals(providers.terms().rules())) {

@@ -23,4 +23,9 @@ public interface NodeAccess {
                 .map(KeyProtectionService::sealedNodes)
                 .orElse(Set.of());
     }
+
+    /** Refuses the request while the node is starting or joining the cluster. */
+    default void requireServing() {
+        serving();
+    }
 }

@@ -88,7 +88,6 @@ public class FakeNode implements NodeAccess, LocalServices.Status {
         with(ApprovalRules.STANDARD);
         backups = new BackupScheduler(
                 "n1",
-                configuration.backup(),
                 new Backups(configuration, null, KEY, "test", TimeOfDay.CLOCK, _ -> {}),
                 Optional::empty,
                 () -> false,

@@ -30,7 +30,13 @@ public record Problem(
         /** The token is attended, and the request has no PIN. */
         PIN_REQUIRED,
         /** Repeating the request cannot execute it; it needs a new approval. */
-        APPROVAL_OUTDATED
+        APPROVAL_OUTDATED,
+        /** An application would lose access to the key. The field {@code force} accepts that. */
+        ACCESS_WOULD_END,
+        /** The request gives another size for a key type that takes the field {@code curve}. */
+        SIZE_SET_BY_CURVE,
+        /** The key has no label in its device, so the request needs the field {@code name}. */
+        NAME_REQUIRED
     }
 
     public static final String CONTENT_TYPE = "application/problem+json";

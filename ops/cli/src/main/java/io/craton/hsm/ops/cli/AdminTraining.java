@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 final class AdminTraining {
     private static final List<String> COMMANDS =
-            List.of("status", "cluster status -o json", "node list", "token list", "cluster transfer meta n1");
+            List.of("status", "cluster status -o json", "cluster status", "token list", "cluster transfer meta n1");
 
     private AdminTraining() {}
 

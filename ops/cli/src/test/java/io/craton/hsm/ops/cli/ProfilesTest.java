@@ -94,14 +94,14 @@ class ProfilesTest {
 
     @Test
     void theOptionBeatsTheVariableWhichBeatsTheCurrentProfile() {
-        assertReaches("staging", "node list");
+        assertReaches("staging", "cluster status");
         run(ExitCode.OK, "profile use prod");
-        assertReaches("prod", "node list");
+        assertReaches("prod", "cluster status");
         environment.put("CRATON_ADMIN_PROFILE", "default");
-        assertReaches("staging", "node list");
-        assertReaches("prod", "node list --profile prod");
-        assertReaches("prod", "--profile prod node list");
-        assertReaches("prod", "node list --config " + directory.resolve("craton/admin.conf"));
+        assertReaches("staging", "cluster status");
+        assertReaches("prod", "cluster status --profile prod");
+        assertReaches("prod", "--profile prod cluster status");
+        assertReaches("prod", "cluster status --config " + directory.resolve("craton/admin.conf"));
     }
 
     @Test
@@ -109,30 +109,33 @@ class ProfilesTest {
         environment.put("CRATON_ADMIN_ENDPOINT", staging.endpoint());
 
         assertThat(run(ExitCode.OK, "profile use prod")).contains("take precedence: CRATON_ADMIN_ENDPOINT");
-        assertReaches("staging", "node list");
-        assertReaches("prod", "node list --profile prod");
+        assertReaches("staging", "cluster status");
+        assertReaches("prod", "cluster status --profile prod");
         environment.put("CRATON_ADMIN_PROFILE", "prod");
-        assertReaches("prod", "node list");
+        assertReaches("prod", "cluster status");
     }
 
     @Test
     void aMistypedProfileOrFileReachesNoCluster() {
         environment.put("CRATON_ADMIN_ENDPOINT", staging.endpoint());
 
-        assertThat(refused(ExitCode.USAGE, "node list --profile prdo")).contains("no profile 'prdo'", "default, prod");
+        assertThat(refused(ExitCode.USAGE, "cluster status --profile prdo"))
+                .contains("no profile 'prdo'", "default, prod");
         assertThat(refused(ExitCode.USAGE, "profile use prdo")).contains("no profile 'prdo'");
         assertThat(refused(ExitCode.USAGE, "login --profile prdo --name olga")).contains("--endpoint is missing");
-        assertThat(refused(ExitCode.USAGE, "node list --config absent.conf")).contains("--endpoint is missing");
+        assertThat(refused(ExitCode.USAGE, "cluster status --config absent.conf"))
+                .contains("--endpoint is missing");
         environment.put("CRATON_ADMIN_PROFILE", "prdo");
-        assertThat(refused(ExitCode.USAGE, "node list")).contains("no profile 'prdo'");
+        assertThat(refused(ExitCode.USAGE, "cluster status")).contains("no profile 'prdo'");
     }
 
     @Test
     void refusesNamesThatAreEmptyTooLongOrPaths() {
         for (String name : List.of("", "../admin", "x".repeat(65))) {
-            assertThat(refused(ExitCode.USAGE, "node list --profile=" + name)).contains("invalid profile name");
+            assertThat(refused(ExitCode.USAGE, "cluster status --profile=" + name))
+                    .contains("invalid profile name");
         }
-        assertThat(refused(ExitCode.USAGE, "node list --profile=" + "x".repeat(64)))
+        assertThat(refused(ExitCode.USAGE, "cluster status --profile=" + "x".repeat(64)))
                 .contains("no profile");
     }
 
@@ -140,9 +143,9 @@ class ProfilesTest {
     void aSessionIsNeverSentToAnotherCluster() throws Exception {
         prodWithSession();
 
-        assertReaches("prod with session", "node list --profile prod");
-        assertReaches("prod", "node list --endpoint " + prod.endpoint());
-        assertReaches("staging", "node list --profile prod --endpoint " + staging.endpoint());
+        assertReaches("prod with session", "cluster status --profile prod");
+        assertReaches("prod", "cluster status --endpoint " + prod.endpoint());
+        assertReaches("staging", "cluster status --profile prod --endpoint " + staging.endpoint());
         refused(ExitCode.FAILED, "logout --profile prod --endpoint " + staging.endpoint());
 
         Path other = Files.createDirectory(directory.resolve("other"));
@@ -150,7 +153,7 @@ class ProfilesTest {
         Files.writeString(
                 authority,
                 Files.readString(authority) + Files.readString(other.resolve(TrainingCertificates.AUTHORITY)));
-        assertReaches("prod", "node list --profile prod");
+        assertReaches("prod", "cluster status --profile prod");
     }
 
     @Test
@@ -161,9 +164,9 @@ class ProfilesTest {
         assertThat(run(ExitCode.OK, "profile delete prod")).contains("choose another");
 
         assertThat(profile.signIn().file()).doesNotExist();
-        assertThat(refused(ExitCode.USAGE, "node list")).contains("no profile 'prod'");
+        assertThat(refused(ExitCode.USAGE, "cluster status")).contains("no profile 'prod'");
         run(ExitCode.OK, "profile use default");
-        assertReaches("staging", "node list");
+        assertReaches("staging", "cluster status");
     }
 
     @Test
@@ -199,6 +202,6 @@ class ProfilesTest {
         assertThat(auditor().saveAs(profiles.named("auditor"))).isTrue();
         assertThat(auditor().saveAs(profiles.named("auditor"))).isTrue();
         assertThat(auditor().saveAs(profiles.named("default"))).isFalse();
-        assertReaches("staging", "node list");
+        assertReaches("staging", "cluster status");
     }
 }

@@ -1,31 +1,28 @@
 package io.craton.hsm.ops.backup;
 
-import static io.craton.hsm.ops.config.BackupSettings.MAX_INTERVAL_SECONDS;
-import static io.craton.hsm.ops.config.BackupSettings.MAX_KEEP;
-import static io.craton.hsm.ops.config.BackupSettings.MIN_INTERVAL_SECONDS;
-
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.journal.PersistedType;
 import io.craton.hsm.core.codec.Check;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.codec.proto.BackupScheduleProto;
-import io.craton.hsm.ops.config.BackupSettings;
 import io.craton.hsm.ops.members.AgreedJournal;
 import java.time.Duration;
 import java.util.List;
 
 /**
- * When the cluster makes backups, and how long it keeps them. It is an agreed state. A cluster that has none imports
- * the first schedule that it finds in a configuration file, and ignores the files from then on. Immutable.
+ * When the cluster makes backups, and how long it keeps them. It is an agreed state. Immutable.
  *
- * @param isStored false for the state of a new cluster, and for the values in a file
  * @param intervalSeconds 0 if no backups are scheduled
  * @param offsetSeconds by which the periods are shifted from multiples of the interval since the epoch
  * @param keepCount see {@link Retention}, also for {@code keepDays}
  */
-public record BackupSchedule(boolean isStored, int intervalSeconds, int offsetSeconds, int keepCount, int keepDays) {
-    public static final BackupSchedule NONE = new BackupSchedule(false, 0, 0, 0, 0);
+public record BackupSchedule(int intervalSeconds, int offsetSeconds, int keepCount, int keepDays) {
+    public static final int MAX_KEEP = 10_000;
+    private static final int MIN_INTERVAL_SECONDS = 10;
+    private static final int MAX_INTERVAL_SECONDS = 31 * 24 * 3_600;
+
+    public static final BackupSchedule NONE = new BackupSchedule(0, 0, 0, 0);
 
     public static final AgreedKind<BackupSchedule, Changed> KIND = new AgreedKind<>(
             35,
@@ -60,23 +57,8 @@ public record BackupSchedule(boolean isStored, int intervalSeconds, int offsetSe
         }
     }
 
-    static BackupSchedule of(BackupSettings file) {
-        return new BackupSchedule(
-                false, (int) file.interval().toSeconds(), (int) file.offset().toSeconds(), file.keepCount(), (int)
-                        file.keepAge().toDays());
-    }
-
     public static AgreedJournal<BackupSchedule, Changed> journal(AgreedStates agreed) {
         return new AgreedJournal<>(agreed.state(KIND), KIND, _ -> List.of(), Changed::new);
-    }
-
-    BackupSchedule stored() {
-        return new BackupSchedule(true, intervalSeconds, offsetSeconds, keepCount, keepDays);
-    }
-
-    /** The schedule in force on a node whose file has {@code file}. */
-    BackupSchedule or(BackupSchedule file) {
-        return isStored ? this : file;
     }
 
     boolean isOn() {
@@ -109,7 +91,6 @@ public record BackupSchedule(boolean isStored, int intervalSeconds, int offsetSe
 
     byte[] encode() {
         return BackupScheduleProto.newBuilder()
-                .setStored(isStored)
                 .setIntervalSeconds(intervalSeconds)
                 .setOffsetSeconds(offsetSeconds)
                 .setKeepCount(keepCount)
@@ -123,11 +104,7 @@ public record BackupSchedule(boolean isStored, int intervalSeconds, int offsetSe
         Check.known(proto);
         try {
             return new BackupSchedule(
-                    proto.getStored(),
-                    proto.getIntervalSeconds(),
-                    proto.getOffsetSeconds(),
-                    proto.getKeepCount(),
-                    proto.getKeepDays());
+                    proto.getIntervalSeconds(), proto.getOffsetSeconds(), proto.getKeepCount(), proto.getKeepDays());
         } catch (IllegalArgumentException e) {
             throw new CorruptRecordException("backup schedule: a value is out of range", e);
         }

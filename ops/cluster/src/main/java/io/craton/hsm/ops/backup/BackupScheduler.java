@@ -7,7 +7,6 @@ import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.ops.backup.BackupRuns.Changed;
-import io.craton.hsm.ops.config.BackupSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +31,6 @@ public final class BackupScheduler implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final String self;
-    private final BackupSchedule file;
     private final Backups backups;
     private final Supplier<Optional<States>> state;
     private final BooleanSupplier leads;
@@ -59,14 +57,12 @@ public final class BackupScheduler implements AutoCloseable {
      */
     public BackupScheduler(
             String self,
-            BackupSettings settings,
             Backups backups,
             Supplier<Optional<States>> state,
             BooleanSupplier leads,
             ClusterTime clock,
             OperatorTrail trail) {
         this.self = self;
-        this.file = BackupSchedule.of(settings);
         this.backups = backups;
         this.state = state;
         this.leads = leads;
@@ -85,7 +81,7 @@ public final class BackupScheduler implements AutoCloseable {
 
     /** The schedule that this node knows of, which may be a few seconds old. Does not block. */
     public BackupSchedule knownSchedule() {
-        return agreed.or(file);
+        return agreed;
     }
 
     /** The schedule with every change that was acknowledged before. */
@@ -105,22 +101,14 @@ public final class BackupScheduler implements AutoCloseable {
         States states = state.get()
                 .orElseThrow(() -> new UnavailableException("this node is starting or rejoining the cluster"));
         return adopt(states.schedule().change(TIMEOUT, current -> {
-            BackupSchedule next = edit.apply(current.or(file)).stored();
+            BackupSchedule next = edit.apply(current);
             return new Change<>(next.equals(current) ? List.of() : List.of(new BackupSchedule.Changed(next)), next);
         }));
     }
 
     private BackupSchedule adopt(BackupSchedule read) {
-        if (!read.equals(agreed)
-                && read.isStored()
-                && !file.equals(BackupSchedule.NONE)
-                && !read.equals(file.stored())) {
-            LOG.warn(
-                    "the backup schedule in the configuration file is ignored, because the cluster has its own ({}); change it with 'craton-admin backup schedule'",
-                    read.words());
-        }
         agreed = read;
-        return read.or(file);
+        return read;
     }
 
     /** The latest attempt that this node knows of; {@link BackupRuns#NONE} without a schedule. Does not block. */
@@ -141,7 +129,7 @@ public final class BackupScheduler implements AutoCloseable {
         try {
             Optional<States> available = state.get();
             if (available.isPresent()) {
-                step(available.get().runs(), follow(available.get()));
+                step(available.get().runs(), adopt(available.get().schedule().follow(TIMEOUT)));
             }
         } catch (UnavailableException e) {
             LOG.debug("cannot read or change the backup schedule: {}", e.getMessage());
@@ -149,14 +137,6 @@ public final class BackupScheduler implements AutoCloseable {
             // An uncaught exception would end the schedule.
             LOG.warn("cannot follow the backup schedule: {}", e.toString());
         }
-    }
-
-    /** Imports the schedule of this node's file if the cluster has none. */
-    private BackupSchedule follow(States states) throws UnavailableException {
-        BackupSchedule schedule = adopt(states.schedule().follow(TIMEOUT));
-        return schedule.isStored() || schedule.equals(BackupSchedule.NONE)
-                ? schedule
-                : change(UnaryOperator.identity());
     }
 
     private void step(AgreedState<BackupRuns, Changed> runs, BackupSchedule schedule) throws UnavailableException {

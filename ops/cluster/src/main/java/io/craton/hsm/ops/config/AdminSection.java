@@ -21,9 +21,7 @@ final class AdminSection {
 
     private AdminSection() {}
 
-    /** Returns empty if the API is disabled. The section is validated in either case. */
-    static Optional<Admin> read(Section section, Tls tls) {
-        boolean enabled = section.flag("enabled", true);
+    static Admin read(Section section, Tls tls) {
         String host = section.has("host") ? section.string("host", "a host name or an address") : "127.0.0.1";
         int port = section.integer("port", 1, 65_535);
         Tls listenerTls = listenerTls(section, tls);
@@ -34,22 +32,21 @@ final class AdminSection {
             section.refuse("metrics", "loopback requires admin.host to be a loopback address, not " + host);
         }
         Optional<Console> console = section.has("console")
-                ? listener(section.section("console"), host, port, Console::new)
+                ? Optional.of(listener(section.section("console"), host, port, Console::new))
                 : Optional.empty();
-        Optional<Health> health =
-                section.has("health") ? listener(section.section("health"), host, port, Health::new) : Optional.empty();
+        Optional<Health> health = section.has("health")
+                ? Optional.of(listener(section.section("health"), host, port, Health::new))
+                : Optional.empty();
         section.refuseUnknownKeys();
-        return enabled
-                ? Optional.of(new Admin(
-                        host,
-                        port,
-                        listenerTls.certificate(),
-                        listenerTls.privateKey(),
-                        operators,
-                        openMetrics,
-                        console,
-                        health))
-                : Optional.empty();
+        return new Admin(
+                host,
+                port,
+                listenerTls.certificate(),
+                listenerTls.privateKey(),
+                operators,
+                openMetrics,
+                console,
+                health);
     }
 
     /** Empty only for the word {@code none}, so that an omission cannot turn off a required check. */
@@ -76,16 +73,16 @@ final class AdminSection {
                 tls.revocationLists());
     }
 
-    private static <T> Optional<T> listener(
+    private static <T> T listener(
             Section section, String adminHost, int adminPort, BiFunction<String, Integer, T> factory) {
-        boolean enabled = section.flag("enabled", true);
+
         String host = section.has("host") ? section.string("host", "a host name or an address") : adminHost;
         int port = section.integer("port", 1, 65_535);
         if (port != 0 && port == adminPort && host.equals(adminHost)) {
             section.refuse("port", port + " is already used by the admin API; choose a different port");
         }
         section.refuseUnknownKeys();
-        return enabled ? Optional.of(factory.apply(host, port)) : Optional.empty();
+        return factory.apply(host, port);
     }
 
     private static Operators operators(Section section, Tls tls) {

@@ -8,27 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The {@code backup} section: where cluster backups are stored, and the schedule and retention that a cluster starts with.
+ * The {@code backup} section: where cluster backups are stored.
  *
- * @param interval zero if no backups are scheduled
- * @param offset by which the periods are shifted from multiples of {@code interval} since the epoch
  * @param directory unused if {@code s3} is present
- * @param keepCount 0 if the number of backups does not matter
- * @param keepAge zero if the age does not matter; if neither does, nothing expires by itself
  * @param allowsTokenBackups whether this node makes backups of single tokens
  */
-public record BackupSettings(
-        Duration interval,
-        Duration offset,
-        Path directory,
-        Optional<S3> s3,
-        int keepCount,
-        Duration keepAge,
-        boolean allowsTokenBackups) {
-    public static final int MAX_KEEP = 10_000;
-
-    public static final int MIN_INTERVAL_SECONDS = 10;
-    public static final int MAX_INTERVAL_SECONDS = 31 * 24 * 3_600;
+public record BackupSettings(Path directory, Optional<S3> s3, boolean allowsTokenBackups) {
 
     /**
      * @param prefix empty, or ends with a slash
@@ -90,12 +75,8 @@ public record BackupSettings(
             section.refuse("directory", "expected either directory or s3, not both");
         }
         BackupSettings settings = new BackupSettings(
-                Duration.ofSeconds(section.integer("interval-seconds", MIN_INTERVAL_SECONDS, MAX_INTERVAL_SECONDS, 0)),
-                Duration.ofSeconds(section.integer("offset-seconds", 0, MAX_INTERVAL_SECONDS, 0)),
                 NodeConfigurationReader.orAbsent(section.path("directory", localDirectory(dataDirectory))),
                 section.has("s3") ? Optional.of(s3(section.section("s3"))) : Optional.empty(),
-                section.integer("keep-count", 0, MAX_KEEP, 0),
-                Duration.ofDays(section.integer("keep-days", 0, MAX_KEEP, 0)),
                 section.flag("token-backups", false));
         section.refuseUnknownKeys();
         return settings;

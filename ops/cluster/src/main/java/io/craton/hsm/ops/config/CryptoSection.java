@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the {@code crypto} and {@code algorithms} sections. */
+/** Reads the {@code crypto} section. */
 final class CryptoSection {
     static final int MAX_THREADS = 256;
     static final int MAX_SELF_TEST_HOURS = 720;
@@ -23,7 +23,7 @@ final class CryptoSection {
 
     private CryptoSection() {}
 
-    static Crypto read(Section section, Section algorithms) {
+    static Crypto read(Section section) {
         int cores = Math.clamp(Runtime.getRuntime().availableProcessors(), 1, MAX_THREADS);
         Path backends = Path.of(System.getProperty(NodeConfiguration.BACKENDS_PROPERTY, "backends"));
         String profile = section.word("profile", List.of("default", FIPS), "default");
@@ -33,7 +33,7 @@ final class CryptoSection {
                 section.integer("threads", 1, MAX_THREADS, cores),
                 section.integer(
                         "pin-iterations", PinWrap.MIN_ITERATIONS, PinWrap.MAX_ITERATIONS, PinWrap.DEFAULT_ITERATIONS),
-                NodeConfigurationReader.orAbsent(section.path("backends-directory", backends)),
+                backends.toAbsolutePath().normalize(),
                 requireIntegrity(section, approvedOnly),
                 signingKey(section),
                 Duration.ofHours(section.integer("self-test-hours", 1, MAX_SELF_TEST_HOURS, 24)),
@@ -41,7 +41,7 @@ final class CryptoSection {
                 new LibcryptoSettings(
                         libcryptoFile(section, "libcrypto-library", backend),
                         libcryptoFile(section, "libcrypto-config", backend)),
-                mechanisms(algorithms, approvedOnly),
+                mechanisms(section, approvedOnly),
                 allowUnlockedMemory(section, approvedOnly));
         section.refuseUnknownKeys();
         return crypto;
@@ -98,8 +98,6 @@ final class CryptoSection {
 
     /** Whether a supplied hash is signed in approved mode is left to the policy of each token. */
     private static MechanismPolicy mechanisms(Section section, boolean approvedOnly) {
-        MechanismPolicy mechanisms = new MechanismPolicy(approvedOnly, section.flag("enable-pqc", true), true);
-        section.refuseUnknownKeys();
-        return mechanisms;
+        return new MechanismPolicy(approvedOnly, section.flag("enable-pqc", true), true);
     }
 }

@@ -71,8 +71,7 @@ final class GatewaySection {
                 authorities,
                 section.has("revocation-lists") ? AdminSection.revocationLists(section) : List.of(),
                 listenerTls.certificate(),
-                listenerTls.privateKey(),
-                section.integer("max-connections", 1, MAX_CONNECTIONS, DEFAULT_CONNECTIONS));
+                listenerTls.privateKey());
         section.refuseUnknownKeys();
         return network;
     }

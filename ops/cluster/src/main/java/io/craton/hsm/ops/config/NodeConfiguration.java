@@ -159,6 +159,7 @@ public record NodeConfiguration(
     /**
      * The endpoints and limits for PKCS#11 client libraries.
      *
+     * @param maxConnections for the socket and for the TLS listener, each
      * @param minority which requests are served while the node cannot reach a majority
      * @param network the TLS listener for remote clients; empty if disabled
      * @param limits the limits per application
@@ -186,8 +187,7 @@ public record NodeConfiguration(
             Optional<Path> authorities,
             List<Path> revocationLists,
             Path certificate,
-            Path privateKey,
-            int maxConnections) {
+            Path privateKey) {
         public Network {
             revocationLists = List.copyOf(revocationLists);
         }

@@ -67,7 +67,8 @@ final class NodeConfigurationReader {
         Cluster cluster = cluster(root.section("cluster"));
         Self self = self(root.section("node"), cluster);
         Tls tls = tls(root.section("tls"));
-        Optional<Admin> admin = root.has("admin") ? AdminSection.read(root.section("admin"), tls) : Optional.empty();
+        Optional<Admin> admin =
+                root.has("admin") ? Optional.of(AdminSection.read(root.section("admin"), tls)) : Optional.empty();
         SignIn signIn = SignInSection.read(root.optionalSection("sign-in"));
         Gateway gateway = GatewaySection.read(root.section("gateway"), tls, host(cluster, self));
         Optional<NodeConfiguration.Kms> kms =
@@ -87,7 +88,7 @@ final class NodeConfigurationReader {
                 root.has("jmx") ? JmxSection.read(root.section("jmx"), admin.isPresent()) : Optional.empty(),
                 AuditSection.read(root.optionalSection("audit")),
                 approvals(root, admin, signIn),
-                CryptoSection.read(root.optionalSection("crypto"), root.optionalSection("algorithms")),
+                CryptoSection.read(root.optionalSection("crypto")),
                 ConfiguredDevice.readAll(root.optionalSection("devices")),
                 limits(root.optionalSection("limits")),
                 AlertSettings.read(root.optionalSection("alerts")),

@@ -62,8 +62,7 @@ class AdminSectionTest {
     }
 
     @Test
-    void canBeSwitchedOffAndIsCheckedAllTheSame() throws ConfigurationException {
-        assertThat(files.with("admin.enabled", "false").load().admin()).isEmpty();
+    void needsAValidPort() {
         assertThat(problems(files.with("admin.port", "0")))
                 .singleElement()
                 .asString()

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -25,16 +24,9 @@ class BackupSettingsTest {
     }
 
     @Test
-    void byDefaultNothingIsScheduledDeletedOrExported() throws ConfigurationException {
+    void byDefaultBackupsStayOnTheNodeAndNoTokenIsExported() throws ConfigurationException {
         assertThat(new NodeFiles(directory).load().backup())
-                .isEqualTo(new BackupSettings(
-                        Duration.ZERO,
-                        Duration.ZERO,
-                        directory.resolve("data/backups"),
-                        Optional.empty(),
-                        0,
-                        Duration.ZERO,
-                        false));
+                .isEqualTo(new BackupSettings(directory.resolve("data/backups"), Optional.empty(), false));
     }
 
     @Test

@@ -46,8 +46,7 @@ class GatewaySectionTest {
                         Optional.of(directory.resolve("applications.pem")),
                         List.of(),
                         directory.resolve("node.pem"),
-                        directory.resolve("node.key"),
-                        256));
+                        directory.resolve("node.key")));
     }
 
     @Test

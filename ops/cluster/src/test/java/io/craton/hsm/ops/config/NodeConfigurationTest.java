@@ -140,7 +140,7 @@ class NodeConfigurationTest {
         "crypto.pin-iterations, 99999, a whole number from 100000 to 10000000",
         "crypto.backend, jdk, 'one of auto, awslc, bcfips, libcrypto'",
         "crypto.backend, bcfips, profile = fips",
-        "algorithms.enable-pqc, 1, true or false",
+        "crypto.enable-pqc, 1, true or false",
         "pkcs11.max-failed-logins, 2, a whole number from 3 to 50",
         "gateway.socket, '[a]', a path",
         "gateway.socket, '\"\"', a path",
@@ -166,7 +166,7 @@ class NodeConfigurationTest {
     @Test
     void disablesAlgorithmsAsConfigured() throws Exception {
         assertThat(files.load().crypto().mechanisms()).isEqualTo(MechanismPolicy.STANDARD);
-        assertThat(files.with("algorithms.enable-pqc", "false").load().crypto().mechanisms())
+        assertThat(files.with("crypto.enable-pqc", "false").load().crypto().mechanisms())
                 .isEqualTo(new MechanismPolicy(false, false, true));
     }
 
@@ -174,7 +174,7 @@ class NodeConfigurationTest {
     void inApprovedModeTheSwitchesOfAlgorithmsHaveNoSay() throws Exception {
         NodeConfiguration.Crypto crypto = files.with("crypto.profile", "fips")
                 .with("crypto.backend", "bcfips")
-                .with("algorithms.enable-pqc", "true")
+                .with("crypto.enable-pqc", "true")
                 .load()
                 .crypto();
         assertThat(crypto.mechanisms()).isEqualTo(MechanismPolicy.APPROVED_WITH_PREHASHED);

@@ -74,7 +74,7 @@ final class ApplicationListeners {
                                 Hosts.SYSTEM.listenAddress(network.host()),
                                 network.port(),
                                 certificates.gateway().orElseThrow(),
-                                network.maxConnections())));
+                                configured.maxConnections())));
     }
 
     /** Opens both, unless they are already open or a self-test has failed. */

@@ -42,7 +42,6 @@ final class NodeBackups {
         ClusterTime clock = TimeOfDay.CLOCK;
         return new BackupScheduler(
                 configuration.node().name(),
-                configuration.backup(),
                 new Backups(
                         configuration,
                         foundation.raft(),

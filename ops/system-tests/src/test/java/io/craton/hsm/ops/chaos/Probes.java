@@ -80,8 +80,8 @@ final class Probes implements AutoCloseable {
                 + " --so-pin-file " + pin + " --pin-file " + pin);
         HttpClient certified = onboard(admin, APPLICATION, "use,export,create,destroy,lifecycle");
         String apiToken =
-                admin.done("application api-token create " + APPLICATION).strip();
-        AccessKey accessKey = AccessKey.of(admin.json("application access-key create " + APPLICATION));
+                admin.done("application credential create " + APPLICATION).strip();
+        AccessKey accessKey = AccessKey.of(admin.json("application credential create --access-key " + APPLICATION));
         List<CredentialProbe> credentials =
                 cluster.all().stream().map(node -> credentialProbe(admin, node)).toList();
         credentials.forEach(probe -> repeat(probe::cycle));

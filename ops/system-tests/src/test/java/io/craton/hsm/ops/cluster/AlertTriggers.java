@@ -183,7 +183,7 @@ public final class AlertTriggers {
 
     private Repair createApiTokenForOneDay() {
         admin.done("application onboard short-lived --for native --credential none");
-        admin.done("application api-token create short-lived --days 1");
+        admin.done("application credential create short-lived --days 1");
         return () -> admin.done("application revoke short-lived --yes");
     }
 

@@ -62,7 +62,7 @@ public record KmsApplication(TestCluster cluster, String name, String apiToken) 
     /** Creates an access key, of which it can have two: AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. */
     public Map<String, String> accessKey() {
         return admin(cluster)
-                .done("application access-key create " + name)
+                .done("application credential create --access-key " + name)
                 .lines()
                 .map(line -> line.split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));

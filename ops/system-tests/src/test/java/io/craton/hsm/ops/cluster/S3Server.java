@@ -123,8 +123,7 @@ public final class S3Server implements AutoCloseable {
                 directory.resolve("credentials"),
                 Optional.of(authority.certificate()).filter(_ -> isTrusted),
                 Duration.ofMinutes(2));
-        return BackupStore.of(
-                new BackupSettings(Duration.ZERO, Duration.ZERO, directory, Optional.of(s3), 0, Duration.ZERO, false));
+        return BackupStore.of(new BackupSettings(directory, Optional.of(s3), false));
     }
 
     @Override

@@ -80,7 +80,7 @@ class KeyPurposeContractTest {
                 .isEqualTo(MESSAGE);
         assertThatThrownBy(() -> KmipClient.of(FIXTURE, credential)
                         .call(Operation.ENCRYPT, id, mode, Tag.DATA.of(MESSAGE), Tag.IV_COUNTER_NONCE.of(new byte[12])))
-                .hasMessageContaining("--allow decrypt");
+                .hasMessageContaining("needs decrypt");
     }
 
     @Test

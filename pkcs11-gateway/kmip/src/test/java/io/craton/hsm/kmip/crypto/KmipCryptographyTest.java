@@ -247,9 +247,9 @@ class KmipCryptographyTest {
         for (BlockCipherMode mode : List.of(BlockCipherMode.CBC, BlockCipherMode.CTR, BlockCipherMode.GCM)) {
             Ttlv how = with(mode, RANDOM);
             assertThatThrownBy(() -> writer.call(Operation.ENCRYPT, key, how, DATA, Tag.IV_COUNTER_NONCE.of(bytes(16))))
-                    .hasMessageContaining("--allow decrypt");
+                    .hasMessageContaining("needs decrypt");
             assertThatThrownBy(() -> writer.call(Operation.ENCRYPT, key, how, DATA, Tag.INIT_INDICATOR.of(true)))
-                    .hasMessageContaining("--allow decrypt");
+                    .hasMessageContaining("needs decrypt");
         }
     }
 
@@ -271,7 +271,7 @@ class KmipCryptographyTest {
         Ttlv key = client.register(pair("RSA").getPrivate(), mask("SIGN DECRYPT"));
 
         assertThatThrownBy(() -> reader.call(Operation.DECRYPT, key, with(PaddingMethod.PKCS1v15), DATA))
-                .hasMessageContaining("--allow sign");
+                .hasMessageContaining("needs sign");
     }
 
     @Test
@@ -297,7 +297,7 @@ class KmipCryptographyTest {
 
         for (Ttlv how : List.of(ECB, with(BlockCipherMode.NIST_KEY_WRAP))) {
             assertThatThrownBy(() -> reader.call(Operation.DECRYPT, key, how, DATA))
-                    .hasMessageContaining("--allow unwrap");
+                    .hasMessageContaining("needs unwrap");
         }
     }
 

@@ -197,9 +197,9 @@ class AzureOperationsTest {
                     .value()
                     .toByteArray();
 
-            client.use("/keys/" + usage, "unwrapkey", "A256KWP", wrapped).isError(403, "--allow unwrap");
-            client.use("/keys/" + usage, "wrapkey", "A256KWP", DATA).isError(403, "--allow wrap");
-            ekmUse(usage + "/unwrapkey", "A256KWP", wrapped).isError(403, "--allow unwrap");
+            client.use("/keys/" + usage, "unwrapkey", "A256KWP", wrapped).isError(403, "needs unwrap");
+            client.use("/keys/" + usage, "wrapkey", "A256KWP", DATA).isError(403, "needs wrap");
+            ekmUse(usage + "/unwrapkey", "A256KWP", wrapped).isError(403, "needs unwrap");
         }
         owner.create("own", "'kty':'oct','key_ops':['wrapKey','unwrapKey']");
         assertThatThrownBy(() -> keys.operations().establishment().wrap("own", "inner"))

@@ -8,6 +8,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
@@ -321,7 +322,7 @@ public final class KeyFileImport {
     /** @param same the public keys and certificates of the new key that the token already has */
     private ImportedKey created(String label, List<Key.Version> same) {
         if (label.isEmpty()) {
-            throw Refusal.malformed("A new key needs a label, and the file has none for it. Give one with --label.");
+            throw Refusal.malformed(KeyRefusal.LABEL_REQUIRED.text()).because(KeyRefusal.LABEL_REQUIRED);
         }
         options.label().ifPresent(NameRules::check);
         names.requireFree(KeySelector.name(label), "named " + Wording.quote(Printable.shortened(label)), same);

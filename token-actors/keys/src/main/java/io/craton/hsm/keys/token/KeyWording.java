@@ -6,7 +6,6 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
-import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,16 +24,6 @@ public final class KeyWording {
                         ? "the secret "
                         : main.isKey() || version.isLocked() ? "the key " : "the object ";
         return noun + Wording.key(version.label(), version.id().toHex(), handle(version.handle()), version.isLocked());
-    }
-
-    /** For a change that covers only the selected version: a sentence after a space, or empty. */
-    public static String otherActiveVersions(Key key) {
-        List<String> others = key.versions().stream()
-                .filter(it -> it.state() == KeyState.ACTIVE
-                        && it.number() != key.selectedVersion().number())
-                .map(it -> Integer.toString(it.number()))
-                .toList();
-        return others.isEmpty() ? "" : " This does not cover its other active versions: " + list(others) + ".";
     }
 
     /** For example "a, b and c". */

@@ -110,13 +110,13 @@ public final class TokenRefusals {
                 });
     }
 
-    /** @param rights as the option {@code --allow} takes them */
+    /** @param rights as a grant names them */
     public static Refusal notGranted(Fault fault, String action, String rights) {
         return new Refusal(
                 ProblemKind.NOT_ALLOWED,
                 fault,
-                "The application has no right to " + action
-                        + ". An operator can add it with \"application grant --allow " + rights + "\".");
+                "The application has no right to " + action + " (needs " + rights
+                        + "). An operator can add it with 'craton-admin application grant'.");
     }
 
     private static Refusal tooMany(Fault fault, String reason) {

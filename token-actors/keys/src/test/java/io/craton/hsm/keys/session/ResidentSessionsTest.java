@@ -304,7 +304,7 @@ class ResidentSessionsTest {
     }
 
     private static void assertLacks(String rights, Runnable request) {
-        assertRefused(request, ProblemKind.NOT_ALLOWED, "--allow " + rights + "\"");
+        assertRefused(request, ProblemKind.NOT_ALLOWED, "needs " + rights + ")");
     }
 
     @Test

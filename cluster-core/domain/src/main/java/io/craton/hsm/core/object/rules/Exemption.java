@@ -53,7 +53,7 @@ public enum Exemption {
 
     /** A sentence for a caller whose request needs this exemption. */
     public String advice() {
-        return "An operator can allow " + description + " with 'craton-admin token policy --add-exemption " + word
-                + "'.";
+        return "An operator can allow " + description + " by adding the exemption " + word
+                + " with 'craton-admin token policy'.";
     }
 }

@@ -11,7 +11,7 @@ public enum ModeRefusal implements Reason {
     NOT_IN_APPROVED_MODE(
             "In approved mode, the cluster does not offer this algorithm, or not with this key size, curve or these parameters. See docs/fips/approved-mode.md."),
     PREHASHED_IN_APPROVED_MODE(
-            "In approved mode, sign the message instead of its digest. An operator can allow digests of SHA-2 and SHA-3 with 'craton-admin token policy --add-exemption prehashed-signing'."),
+            "In approved mode, sign the message instead of its digest. An operator can allow digests of SHA-2 and SHA-3 by adding the exemption prehashed-signing with 'craton-admin token policy'."),
     NO_KDF_IN_APPROVED_MODE(
             "In approved mode, ECDH needs a key derivation function to make a key. Choose a hash for it."),
     KEY_NOT_OF_APPROVED_MODE("The key was created in standard mode, so approved mode does not use it."),

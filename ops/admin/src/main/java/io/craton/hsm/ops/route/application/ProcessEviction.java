@@ -49,14 +49,14 @@ final class ProcessEviction {
         OperatorApplication operator =
                 new OperatorApplication(hsm, call.caller().id());
         for (ApplicationId process : processes) {
-            var _ = Refusal.valueOf(admin.evictApplication(slot, process, operator.request(), call.deadlineNanos()));
+            Refusal.valueOf(admin.evictApplication(slot, process, operator.request(), call.deadlineNanos()));
         }
         return evicted;
     }
 
     Evicted close(HsmService hsm, SessionHandle session) {
         Evicted evicted = describe(ownerOf(session));
-        var _ = Refusal.valueOf(admin.evictSession(
+        Refusal.valueOf(admin.evictSession(
                 session, new OperatorApplication(hsm, call.caller().id()).request(), call.deadlineNanos()));
         return evicted;
     }

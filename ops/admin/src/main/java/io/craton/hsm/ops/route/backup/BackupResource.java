@@ -26,7 +26,6 @@ import io.craton.hsm.ops.backup.Backups;
 import io.craton.hsm.ops.backup.Manifest;
 import io.craton.hsm.ops.backup.Retention;
 import io.craton.hsm.ops.backup.StoredBackups;
-import io.craton.hsm.ops.config.BackupSettings;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
@@ -71,7 +70,6 @@ public final class BackupResource {
     /** @throws IllegalArgumentException if a value is out of range */
     private static BackupSchedule changed(ScheduleRequest request, BackupSchedule now) {
         return new BackupSchedule(
-                true,
                 Objects.requireNonNullElse(request.intervalSeconds(), now.intervalSeconds()),
                 Objects.requireNonNullElse(request.offsetSeconds(), now.offsetSeconds()),
                 Objects.requireNonNullElse(request.keepCount(), now.keepCount()),
@@ -84,11 +82,15 @@ public final class BackupResource {
 
     private static ScheduleRequest checked(ScheduleRequest request) {
         try {
-            var _ = changed(request, BackupSchedule.NONE);
+            requireInRange(request);
             return request;
         } catch (IllegalArgumentException e) {
             throw Refusal.malformed(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static void requireInRange(ScheduleRequest request) {
+        changed(request, BackupSchedule.NONE);
     }
 
     private ChangeSummary describeSchedule(ScheduleRequest request) {
@@ -193,8 +195,8 @@ public final class BackupResource {
             Retention retention = request.keepCount() == null && request.keepDays() == null
                     ? service.schedule().retention()
                     : new Retention(count, Duration.ofDays(days));
-            if (retention.keepsAll() || Math.min(count, days) < 0 || Math.max(count, days) > BackupSettings.MAX_KEEP) {
-                throw Refusal.malformed("Specify how many backups or days to keep (1 to " + BackupSettings.MAX_KEEP
+            if (retention.keepsAll() || Math.min(count, days) < 0 || Math.max(count, days) > BackupSchedule.MAX_KEEP) {
+                throw Refusal.malformed("Specify how many backups or days to keep (1 to " + BackupSchedule.MAX_KEEP
                         + "), or set them with 'craton-admin backup schedule'.");
             }
             return retention;

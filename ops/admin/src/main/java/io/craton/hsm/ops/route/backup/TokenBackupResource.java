@@ -96,7 +96,7 @@ public final class TokenBackupResource {
                             + " them, set backup.token-backups = true in its configuration.");
         }
         checkProtection(call.request());
-        var _ = service(node);
+        node.requireServing();
         TokenWording token = TokenWording.of(node, call);
         if (!token.token().initialized()) {
             throw Refusal.conflict("Slot " + token.slot() + " has no token.");

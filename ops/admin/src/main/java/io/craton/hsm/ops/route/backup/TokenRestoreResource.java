@@ -73,7 +73,7 @@ public final class TokenRestoreResource {
 
     private Empty upload(ApiCall<UploadRequest> call) {
         long offset = new FilePart.From(call.request().offset()).checked();
-        var _ = TokenBackupResource.service(node);
+        node.requireServing();
         try {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             call.request()
@@ -104,7 +104,7 @@ public final class TokenRestoreResource {
         if ((call.request().passphrase() == null) == (call.request().shares() == null)) {
             throw Refusal.malformed("Specify either a passphrase or shares.");
         }
-        var _ = TokenBackupResource.service(node);
+        node.requireServing();
         TokenWording slot = TokenWording.of(node, call);
         if (slot.token().initialized()) {
             throw Refusal.conflict("Slot " + slot.slot() + " is not empty.");

@@ -9,11 +9,13 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.crypto.custody.DeviceCustodian;
 import io.craton.hsm.crypto.custody.DeviceCustodian.FoundKey;
 import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.ops.api.Problem;
 import io.craton.hsm.ops.api.token.DeviceApi;
 import io.craton.hsm.ops.api.token.DeviceApi.ExistingKey;
 import io.craton.hsm.ops.route.Route;
@@ -42,9 +44,10 @@ final class AdoptionResource {
     private static DeviceBinding device(KeyCall<?> call) {
         return call.keys()
                 .device()
-                .orElseThrow(() ->
-                        Refusal.conflict("Token " + Wording.quote(call.keys().tokenLabel())
-                                + " keeps its keys in software. Create a token with --device."));
+                .orElseThrow(() -> Refusal.conflict(
+                                "Token " + Wording.quote(call.keys().tokenLabel())
+                                        + " keeps its keys in software. Create a token in a device.")
+                        .because(KeyRefusal.NO_DEVICE));
     }
 
     private List<ExistingKey> existing(KeyCall<?> call) {
@@ -104,7 +107,7 @@ final class AdoptionResource {
         }
         String name = Objects.requireNonNullElse(call.request().name(), key.label());
         if (name.isBlank()) {
-            throw Refusal.malformed("The key needs a name in the token (--name).");
+            throw Refusal.malformed("The key needs a name in the token.").because(Problem.Cause.NAME_REQUIRED);
         }
         String words = " the " + key.algorithm() + " key "
                 + (key.label().isEmpty() ? "with ID " + key.id() : Wording.quote(key.label())) + " of device "

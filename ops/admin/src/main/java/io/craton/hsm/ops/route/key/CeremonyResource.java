@@ -46,9 +46,13 @@ public final class CeremonyResource {
         ProtectionMethod method = ProtectionMethod.named(request.method())
                 .orElseThrow(() -> Refusal.malformed("The method must be shares, tpm or pkcs11."));
         KeyProtectionResource.checkUsable(node, method);
-        // Only a signature shows that the key exists and that its certificates are valid.
-        var _ = AttestationKeyResource.service(node).signDocument("ceremony-check", new byte[0]);
+        requireAttestationKey();
         return new Empty();
+    }
+
+    /** Only a signature shows that the key exists and that its certificates are valid. */
+    private void requireAttestationKey() {
+        AttestationKeyResource.service(node).signDocument("ceremony-check", new byte[0]);
     }
 
     private SignedTranscript sign(ApiCall<CeremonyReport> call) {

@@ -90,7 +90,7 @@ public final class InventoryResource {
     private void logInIfAsked(ApiCall<InventoryRequest> call) {
         Integer slot = call.request().slot();
         if (slot != null && call.caller().may(AdminOperation.KEY_LIST, SlotSet.of(new SlotId(slot)))) {
-            var _ = call.login().keysWithOptionalPin(node, call, new SlotId(slot));
+            call.login().keysWithOptionalPin(node, call, new SlotId(slot));
         }
     }
 

@@ -63,7 +63,9 @@ final class KeyConstraintResource {
             throw Refusal.conflict(
                     KeyWording.capitalized(name) + " is a copy. Remove the constraint from its original.");
         }
-        return new KeyChanged("Removed the constraint " + kind.word() + " from " + name
-                + ". An application with the right lifecycle can set it again.");
+        return KeyRecords.changed(
+                after,
+                "Removed the constraint " + kind.word() + " from " + name
+                        + ". An application with the right lifecycle can set it again.");
     }
 }

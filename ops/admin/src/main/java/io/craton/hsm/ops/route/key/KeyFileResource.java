@@ -149,7 +149,7 @@ final class KeyFileResource {
                         "The import would add a version to " + call.keys().inWords(key) + ". Nothing was changed."),
                 () -> {
                     Rotations.Result result = rotation.action().get();
-                    return new KeyFiles.Imported(List.of(result.newest()), entries, result.words());
+                    return new KeyFiles.Imported(List.of(result.newest()), entries, result.warnings(), result.words());
                 });
     }
 

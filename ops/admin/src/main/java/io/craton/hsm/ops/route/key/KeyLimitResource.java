@@ -86,8 +86,10 @@ final class KeyLimitResource {
                 part.handle(),
                 () -> {
                     call.keys().limits().apply(part, change);
-                    return new KeyChanged("The usage limits of " + name + " are now: " + after + "."
-                            + KeyWording.otherActiveVersions(key));
+                    return KeyRecords.changed(
+                            key,
+                            "The usage limits of " + name + " are now: " + after + ".",
+                            KeyRecords.otherActiveVersions(key));
                 });
     }
 

@@ -18,7 +18,9 @@ import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenObject;
+import io.craton.hsm.ops.api.Warning;
 import io.craton.hsm.ops.api.key.AvailabilityView;
+import io.craton.hsm.ops.api.key.KeyChanged;
 import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyStateView;
 import io.craton.hsm.ops.api.key.ObjectView;
@@ -152,5 +154,37 @@ final class KeyRecords {
                 .sorted(Comparator.comparingLong(count -> -count.last().atMillis()))
                 .limit(UsageLimits.MAX_USERS_OF_KEY)
                 .toList();
+    }
+
+    /** @param words what was done, to which this adds the warnings */
+    static KeyChanged changed(Key key, String words, List<Warning> warnings) {
+        Key.Version version = key.selectedVersion();
+        return new KeyChanged(
+                KeyWording.handle(version.handle()),
+                key.name(),
+                version.number(),
+                version.state().word(),
+                key.tags(),
+                key.deletion().map(it -> Periods.time(it.dueMillis())).orElse(null),
+                warnings,
+                words + Warning.text(warnings));
+    }
+
+    static KeyChanged changed(Key key, String words) {
+        return changed(key, words, List.of());
+    }
+
+    /** For a change that covers only the selected version. */
+    static List<Warning> otherActiveVersions(Key key) {
+        List<String> others = key.versions().stream()
+                .filter(it -> it.state() == KeyState.ACTIVE
+                        && it.number() != key.selectedVersion().number())
+                .map(it -> Integer.toString(it.number()))
+                .toList();
+        return others.isEmpty()
+                ? List.of()
+                : List.of(new Warning(
+                        Warning.Code.OTHER_VERSIONS_ACTIVE,
+                        "This does not cover its other active versions: " + KeyWording.list(others) + "."));
     }
 }

@@ -20,6 +20,8 @@ import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.PeriodText;
+import io.craton.hsm.ops.api.Problem;
+import io.craton.hsm.ops.api.Warning;
 import io.craton.hsm.ops.api.key.Deletion;
 import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.Generated;
@@ -142,11 +144,11 @@ final class KeyResource {
         KeySpec.Family family = named.family();
         String size = family.name().equalsIgnoreCase(request.type()) ? given.remove(family.option()) : null;
         if (!given.isEmpty()) {
-            throw Refusal.malformed("The type " + request.type() + " takes no "
+            boolean needsCurve = family.option() == KeySpec.Option.CURVE && !given.containsKey(KeySpec.Option.CURVE);
+            Refusal refusal = Refusal.malformed("The type " + request.type() + " takes no "
                     + KeyWording.word(given.keySet().iterator().next()) + "."
-                    + (family.option() == KeySpec.Option.CURVE && !given.containsKey(KeySpec.Option.CURVE)
-                            ? " Its curve sets the size (--curve)."
-                            : ""));
+                    + (needsCurve ? " Its curve sets the size." : ""));
+            throw needsCurve ? refusal.because(Problem.Cause.SIZE_SET_BY_CURVE) : refusal;
         }
         return size == null ? named : family.spec(size);
     }
@@ -193,11 +195,12 @@ final class KeyResource {
                                 removed.isEmpty() ? "" : "by removing " + quoted(TagNotation.text(removed)))
                         .filter(it -> !it.isEmpty())
                         .collect(Collectors.joining(" and "));
-        return new Plan<>(
-                it -> "Change the tags of " + name + " in " + it + " " + change,
-                key.selected(),
-                () -> new KeyChanged(KeyWording.capitalized(name) + " in token " + token + " now has "
-                        + inWords(call.keys().edit(key, edits).tags()) + "."));
+        return new Plan<>(it -> "Change the tags of " + name + " in " + it + " " + change, key.selected(), () -> {
+            Key after = call.keys().edit(key, edits);
+            return KeyRecords.changed(
+                    after,
+                    KeyWording.capitalized(name) + " in token " + token + " now has " + inWords(after.tags()) + ".");
+        });
     }
 
     private static String inWords(Map<String, String> tags) {
@@ -209,7 +212,7 @@ final class KeyResource {
         return '"' + notation.replace("\"", "\\\"") + '"';
     }
 
-    private static Plan<KeyChanged> destroy(KeyCall<Deletion.Destroy> call) {
+    private static Plan<Deletion.Destroyed> destroy(KeyCall<Deletion.Destroy> call) {
         Key key = call.key();
         boolean isAll = KeyCall.isSet(call.request().allVersions());
         List<ObjectHandle> parts = isAll ? key.handles() : key.selectedVersion().handles();
@@ -223,24 +226,31 @@ final class KeyResource {
         String early = key.deletion().isPresent() ? ", before its waiting period ends" : "";
         return new Plan<>(token -> "Destroy " + objects + " in " + token + early, parts, () -> {
             call.keys().destroy(key, isAll);
-            return new KeyChanged("Destroyed " + name + versions + "." + (isAll ? "" : remaining(key)));
+            List<Warning> warnings = isAll ? List.of() : remaining(key);
+            return new Deletion.Destroyed(
+                    parts.stream().map(KeyWording::handle).toList(),
+                    warnings,
+                    "Destroyed " + name + versions + "." + Warning.text(warnings));
         });
     }
 
-    /** The versions other than the selected one, newest first, in sentences after a space. */
-    private static String remaining(Key key) {
+    /** The versions other than the selected one, newest first. */
+    private static List<Warning> remaining(Key key) {
         int destroyed = key.selectedVersion().number();
         List<String> others = key.versions().reversed().stream()
                 .filter(it -> it.number() != destroyed)
                 .map(it -> KeyWording.of(it) + " (" + it.state().word() + ")")
                 .toList();
         return others.isEmpty()
-                ? ""
-                : " This was only version " + destroyed + ". The token still has "
-                        + Wording.count(others.size(), "other version")
-                        + (others.size() > MAX_NAMED ? ", including " : ": ")
-                        + KeyWording.list(others.stream().limit(MAX_NAMED).toList())
-                        + ". To destroy all of them, name one and add --all-versions.";
+                ? List.of()
+                : List.of(new Warning(
+                        Warning.Code.OTHER_VERSIONS_REMAIN,
+                        "This was only version " + destroyed + ". The token still has "
+                                + Wording.count(others.size(), "other version")
+                                + (others.size() > MAX_NAMED ? ", including " : ": ")
+                                + KeyWording.list(
+                                        others.stream().limit(MAX_NAMED).toList())
+                                + "."));
     }
 
     private static Plan<KeyChanged> scheduleDeletion(KeyCall<Deletion.Schedule> call) {
@@ -251,24 +261,28 @@ final class KeyResource {
                 key,
                 "Destroy, after " + PeriodText.of(delay.toMillis()) + ", all versions of "
                         + KeyWording.of(key.selectedVersion()),
-                () -> new KeyChanged(name + " will be destroyed with all its versions"
-                        + call.keys()
-                                .scheduleDeletion(key, delay)
-                                .deletion()
-                                .map(it -> " at " + Periods.time(it.dueMillis()))
-                                .orElse("")
-                        + (key.state() == KeyState.DISABLED ? "." : ". It can be used until then.")));
+                () -> {
+                    Key after = call.keys().scheduleDeletion(key, delay);
+                    return KeyRecords.changed(
+                            after,
+                            name + " will be destroyed with all its versions"
+                                    + after.deletion()
+                                            .map(it -> " at " + Periods.time(it.dueMillis()))
+                                            .orElse("")
+                                    + (key.state() == KeyState.DISABLED ? "." : ". It can be used until then."));
+                });
     }
 
     private static Plan<KeyChanged> cancelDeletion(KeyCall<Empty> call) {
         Key key = call.key();
         String name = KeyWording.capitalized(call.keys().inWords(key));
         return Plan.of(key, "Cancel the deletion of " + KeyWording.of(key.selectedVersion()), () -> {
-            call.keys().cancelDeletion(key);
-            return new KeyChanged(name
-                    + (key.deletion().isPresent()
-                            ? " will not be destroyed: its deletion is cancelled."
-                            : " was not scheduled for deletion."));
+            return KeyRecords.changed(
+                    call.keys().cancelDeletion(key),
+                    name
+                            + (key.deletion().isPresent()
+                                    ? " will not be destroyed: its deletion is cancelled."
+                                    : " was not scheduled for deletion."));
         });
     }
 }

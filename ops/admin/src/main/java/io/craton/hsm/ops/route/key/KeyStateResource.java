@@ -13,6 +13,7 @@ import io.craton.hsm.keys.lifecycle.KeyStateChanges;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Warning;
 import io.craton.hsm.ops.api.key.AvailabilityView;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyStateView;
@@ -29,7 +30,7 @@ import java.util.stream.Collectors;
 
 /** Shows and changes the states of keys. It needs no login, so a key can be suspended without the PIN. */
 final class KeyStateResource {
-    private static final String SEE_SHOW = " To see whether it works now, run \"key show\".";
+    private static final List<Warning> SEE_SHOW = restricted("To see whether it works now, run \"key show\".");
 
     private final KeyRoutes routes;
 
@@ -77,18 +78,23 @@ final class KeyStateResource {
             return disables ? holds.contains(KeyHold.OPERATOR) : holds.stream().noneMatch(KeyHold.OPERATOR::lifts);
         });
         Key changed = call.keys().states().setHold(key, KeyHold.OPERATOR, disables);
-        String obstacles = disables ? "" : obstacles(call, List.of(changed));
+        List<Warning> obstacles = disables ? List.of() : obstacles(call, List.of(changed));
+        List<Warning> warnings = new ArrayList<>(obstacles);
+        if (changed.isSoftDeleted()) {
+            warnings.add(new Warning(
+                    Warning.Code.DELETION_SCHEDULED, "It is waiting for its deletion; see \"key deletion cancel\"."));
+        }
         return new StateChanged(
                 changed.state().word(),
                 KeyWording.handle(key.current().handle()),
+                warnings,
                 KeyWording.capitalized(call.keys().inWords(key))
                         + (obstacles.isEmpty()
                                 ? " is " + changed.selectedVersion().state().word()
                                 : " was enabled")
-                        + " on all nodes" + (disables ? ", in all versions." : ".") + obstacles
-                        + (changed.isSoftDeleted()
-                                ? " It is waiting for its deletion; see \"key deletion cancel\"."
-                                : ""));
+                        + " on all nodes"
+                        + (disables ? ", in all versions." : ".")
+                        + Warning.text(warnings));
     }
 
     private static KeyStateView show(KeyCall<Empty> call) {
@@ -187,19 +193,29 @@ final class KeyStateResource {
         for (Key version : covered) {
             changed.addAll(call.keys().states().set(version, to, call.request().reason()));
         }
-        String obstacles = to == KeyState.ACTIVE ? obstacles(call, covered) : "";
+        List<Warning> obstacles = to == KeyState.ACTIVE ? obstacles(call, covered) : List.of();
+        List<Warning> warnings = new ArrayList<>(obstacles);
+        // Nobody must believe that a key has stopped while a version still works.
+        if (to != KeyState.ACTIVE && !isForAll(call)) {
+            warnings.addAll(KeyRecords.otherActiveVersions(key));
+        }
+        if (key.selectedVersion().state() == KeyState.DISABLED) {
+            warnings.addAll(restricted("It stays disabled; see \"key enable\"."));
+        }
         return new StateChanged(
                 to.word(),
                 changed.stream().map(KeyWording::handle).collect(Collectors.joining(",")),
+                warnings,
                 name + (obstacles.isEmpty() ? " is " + to.word() : " was activated") + " on all nodes"
-                        + scope(call, key, covered, to) + obstacles
-                        + (key.selectedVersion().state() == KeyState.DISABLED
-                                ? " It stays disabled; see \"key enable\"."
-                                : ""));
+                        + (isForAll(call) ? inVersions(covered) : "") + "." + Warning.text(warnings));
     }
 
-    /** What still stops the selected versions after a change, in sentences after a space. Empty if nothing does. */
-    private static String obstacles(KeyCall<StateRequest> call, List<Key> changed) {
+    private static List<Warning> restricted(String words) {
+        return List.of(new Warning(Warning.Code.STILL_RESTRICTED, words));
+    }
+
+    /** What still stops the selected versions after a change. */
+    private static List<Warning> obstacles(KeyCall<StateRequest> call, List<Key> changed) {
         try {
             for (Key version : changed.reversed()) {
                 Key.Version fresh = call.keys()
@@ -207,32 +223,27 @@ final class KeyStateResource {
                         .selectedVersion();
                 AvailabilityView now = KeyRecords.availability(call.keys(), fresh);
                 if (!now.reasons().isEmpty()) {
-                    return " But " + (changed.size() == 1 ? "it" : "version " + fresh.number()) + " is "
+                    return restricted("But " + (changed.size() == 1 ? "it" : "version " + fresh.number()) + " is "
                             + (now.level().equals(AvailabilityView.UNKNOWN) || now.matches("enabled")
                                     ? "still restricted (" + String.join(", ", now.reasons()) + ")"
                                     : "still " + now.inWords())
-                            + ". " + now.explanation();
+                            + ". " + now.explanation());
                 }
                 if (!now.unrestricted()) {
                     return SEE_SHOW;
                 }
             }
-            return "";
+            return List.of();
         } catch (Refusal _) {
             // The change has been made, so the request must not fail.
             return SEE_SHOW;
         }
     }
 
-    /** The end of the answer, which must not let anyone believe that a key has stopped while a version still works. */
-    private static String scope(KeyCall<StateRequest> call, Key key, List<Key> covered, KeyState to) {
-        if (isForAll(call)) {
-            List<String> numbers = covered.stream()
-                    .map(it -> Integer.toString(it.selectedVersion().number()))
-                    .toList();
-            return (numbers.size() == 1 ? ", in version " : ", in versions ") + KeyWording.list(numbers) + ".";
-        }
-        String others = to == KeyState.ACTIVE ? "" : KeyWording.otherActiveVersions(key);
-        return "." + (others.isEmpty() ? "" : others + " To include them, repeat this with --all-versions.");
+    private static String inVersions(List<Key> covered) {
+        List<String> numbers = covered.stream()
+                .map(it -> Integer.toString(it.selectedVersion().number()))
+                .toList();
+        return (numbers.size() == 1 ? ", in version " : ", in versions ") + KeyWording.list(numbers);
     }
 }

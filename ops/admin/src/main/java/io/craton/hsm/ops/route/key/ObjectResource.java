@@ -11,7 +11,6 @@ import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.key.Deletion;
 import io.craton.hsm.ops.api.key.KeyApi;
-import io.craton.hsm.ops.api.key.KeyChanged;
 import io.craton.hsm.ops.api.key.ObjectList;
 import io.craton.hsm.ops.api.key.ObjectSearch;
 import io.craton.hsm.ops.route.Cursor;
@@ -69,7 +68,7 @@ final class ObjectResource {
     }
 
     /** Reads all objects first, so that a mistake in the request destroys none. A whole version goes in one change. */
-    private static Plan<KeyChanged> destroy(KeyCall<Deletion.DestroyObjects> call) {
+    private static Plan<Deletion.Destroyed> destroy(KeyCall<Deletion.DestroyObjects> call) {
         String with = call.request().with();
         List<ObjectHandle> handles = Stream.concat(
                         Stream.of(call.api().parameter("object")),
@@ -90,7 +89,10 @@ final class ObjectResource {
                     .ifPresentOrElse(
                             version -> call.keys().destroy(version, false),
                             () -> call.keys().destroyObjects(objects));
-            return new KeyChanged("Destroyed " + words + " in token " + label + ".");
+            return new Deletion.Destroyed(
+                    handles.stream().map(KeyWording::handle).toList(),
+                    List.of(),
+                    "Destroyed " + words + " in token " + label + ".");
         });
     }
 }

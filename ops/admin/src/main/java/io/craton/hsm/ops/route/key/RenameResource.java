@@ -8,6 +8,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.ops.api.Problem;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
 import io.craton.hsm.ops.api.key.RenameRequest;
@@ -55,7 +56,8 @@ final class RenameResource {
         String loss = TokenWording.clause("access ends for", List.copyOf(losing));
         if (!losing.isEmpty() && !KeyCall.isSet(call.request().force())) {
             throw Refusal.conflict("Some grants do not cover the new name" + loss
-                    + ". Grant the new name first, or force the rename (--force).");
+                            + ". Grant the new name first, or force the rename.")
+                    .because(Problem.Cause.ACCESS_WOULD_END);
         }
         String done = "Renamed " + call.keys().inWords(key) + " to " + Wording.quote(name) + loss + "."
                 + key.permanentName()
@@ -65,9 +67,6 @@ final class RenameResource {
                 token ->
                         "Rename " + KeyWording.of(key.current()) + " in " + token + " to " + Wording.quote(name) + loss,
                 key.id(),
-                () -> {
-                    call.keys().rename(key, name);
-                    return new KeyChanged(done);
-                });
+                () -> KeyRecords.changed(call.keys().rename(key, name), done));
     }
 }

@@ -14,6 +14,8 @@ import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.PeriodText;
+import io.craton.hsm.ops.api.Problem;
+import io.craton.hsm.ops.api.Warning;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Rotations;
 import io.craton.hsm.ops.api.key.VersionList;
@@ -22,6 +24,7 @@ import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.key.KeyRoutes.Plan;
 import io.craton.hsm.ops.route.token.TokenWording;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -87,7 +90,7 @@ final class RotationResource {
     }
 
     /** A PKCS#11 ciphertext does not say which version made it, so the application has to know. */
-    private static Optional<String> warning(KeyCall<?> call, Key key) {
+    private static Optional<Warning> warning(KeyCall<?> call, Key key) {
         Key.Version current = key.current();
         List<String> applications = new KeyDescription(current).recoversData()
                 ? KeyRecords.users(call.histories(current)).stream()
@@ -99,14 +102,16 @@ final class RotationResource {
                 : List.of();
         return applications.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Warning: applications use " + KeyWording.of(current) + " ("
-                        + KeyWording.list(applications)
-                        + "). After a rotation, a PKCS#11 program that finds the key by its"
-                        + " label alone gets the new version, and cannot decrypt, unwrap or derive its existing data."
-                        + " It must also give the ID of the old version, or use the label "
-                        + Wording.quote(key.name() + ".v" + current.number())
-                        + ". A KMIP product that locates the key by its name gets the new version too."
-                        + " Programs that use the other interfaces still decrypt their data.");
+                : Optional.of(new Warning(
+                        Warning.Code.OLD_VERSION_IN_USE,
+                        "Warning: applications use " + KeyWording.of(current) + " ("
+                                + KeyWording.list(applications)
+                                + "). After a rotation, a PKCS#11 program that finds the key by its"
+                                + " label alone gets the new version, and cannot decrypt, unwrap or derive its existing data."
+                                + " It must also give the ID of the old version, or use the label "
+                                + Wording.quote(key.name() + ".v" + current.number())
+                                + ". A KMIP product that locates the key by its name gets the new version too."
+                                + " Programs that use the other interfaces still decrypt their data."));
     }
 
     private static Plan<Rotations.Result> rotate(KeyCall<Rotations.Rotate> call) {
@@ -139,7 +144,8 @@ final class RotationResource {
         boolean force = KeyCall.isSet(call.request().force());
         List<String> losing = losing(call, key.current(), staged);
         if (!losing.isEmpty() && !force) {
-            throw Refusal.conflict(notGranted(losing) + " Change the grants, or force the completion (--force).");
+            throw Refusal.conflict(notGranted(losing) + " Change the grants, or force the completion.")
+                    .because(Problem.Cause.ACCESS_WOULD_END);
         }
         Duration overlap = overlap(key, call.request().overlap());
         return new Plan<>(
@@ -157,7 +163,8 @@ final class RotationResource {
         String loss = TokenWording.clause("access ends for", losing);
         if (!losing.isEmpty() && !KeyCall.isSet(call.request().force())) {
             throw Refusal.conflict("Some grants do not cover version " + previous.number() + loss
-                    + ". Change the grants, or force the change (--force).");
+                            + ". Change the grants, or force the change.")
+                    .because(Problem.Cause.ACCESS_WOULD_END);
         }
         Duration overlap = overlap(key, call.request().overlap());
         String versions = "version " + previous.number() + " of the key " + Wording.quote(key.name());
@@ -248,22 +255,28 @@ final class RotationResource {
     private static Rotations.Result rotated(KeyCall<?> call, Key before, List<String> losing, Supplier<Key> change) {
         String name = " of the key " + Wording.quote(before.name()) + " in token "
                 + Wording.quote(call.keys().tokenLabel());
-        String warning = warning(call, before).map(it -> " " + it).orElse("");
+        Optional<Warning> inUse = warning(call, before);
         Key after = namingTheState(before, change);
         List<Key.Version> versions = after.versions();
         Key.Version newest = versions.getLast();
         Optional<Key.Version> previous = after.version(before.current().number());
-        String grants = losing.isEmpty() ? "" : " " + notGranted(losing);
-        String deletion = after.deletion()
-                .map(it -> " All versions will be destroyed at " + Periods.time(it.dueMillis())
-                        + ", unless you cancel the deletion.")
-                .orElse("");
+        List<Warning> warnings = new ArrayList<>();
+        if (!losing.isEmpty()) {
+            warnings.add(new Warning(Warning.Code.ACCESS_LOST, notGranted(losing)));
+        }
+        after.deletion()
+                .ifPresent(it -> warnings.add(new Warning(
+                        Warning.Code.DELETION_SCHEDULED,
+                        "All versions will be destroyed at " + Periods.time(it.dueMillis())
+                                + ", unless you cancel the deletion.")));
         String fate = newest.stage() == Key.Stage.STAGED
                 ? " is staged, and applications still use the current version."
-                        + previous.map(RotationResource::needs).orElse("") + grants
+                        + previous.map(RotationResource::needs).orElse("")
                         + " When it is ready, complete the rotation (craton-admin key rotation complete)."
-                : " is now current." + previous.map(RotationResource::fate).orElse("") + grants;
-        return result(call, after, "Version " + newest.number() + name + fate + deletion + warning);
+                : " is now current." + previous.map(RotationResource::fate).orElse("");
+        String words = "Version " + newest.number() + name + fate + Warning.text(warnings);
+        inUse.ifPresent(warnings::add);
+        return result(call, after, words, warnings);
     }
 
     /** The token's refusal does not say which version is in which state. */
@@ -301,12 +314,17 @@ final class RotationResource {
     }
 
     private static Rotations.Result result(KeyCall<?> call, Key after, String words) {
+        return result(call, after, words, List.of());
+    }
+
+    private static Rotations.Result result(KeyCall<?> call, Key after, String words, List<Warning> warnings) {
         Key.Version newest = after.versions().getLast();
         return new Rotations.Result(
                 call.keys().slot().value(),
                 KeyWording.handle(newest.handle()),
                 newest.number(),
                 KeyWording.word(newest.stage()),
+                warnings,
                 words);
     }
 }

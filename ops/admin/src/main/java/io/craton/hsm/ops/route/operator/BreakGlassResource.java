@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.operator;
 
+import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.core.secret.BreakGlassPassword;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.ops.api.operator.ActionResult;
@@ -39,6 +40,8 @@ public final class BreakGlassResource {
     private static ActionResult disable(OperatorSignInService signIn) {
         boolean changed = signIn.register().disableBreakGlass();
         return new ActionResult(
-                changed, changed ? "Break-glass account disabled." : "The break-glass account is already disabled.");
+                changed,
+                BreakGlass.ID.toString(),
+                changed ? "Break-glass account disabled." : "The break-glass account is already disabled.");
     }
 }

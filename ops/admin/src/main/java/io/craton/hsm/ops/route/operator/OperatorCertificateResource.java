@@ -300,7 +300,7 @@ public final class OperatorCertificateResource {
                 }));
         try {
             OperatorId holder = new OperatorId(OperatorId.CERTIFICATE, revocation.name());
-            var _ = Refusals.ofSignIn(node, signIn -> signIn.register().endSessions(holder));
+            Refusals.ofSignIn(node, signIn -> signIn.register().endSessions(holder));
         } catch (Refusal e) {
             // A sign-in is usable only together with a valid certificate, so the revocation holds anyway.
         }

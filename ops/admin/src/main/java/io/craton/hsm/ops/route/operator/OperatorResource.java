@@ -54,6 +54,7 @@ public final class OperatorResource {
                 act(
                                 OperatorApi.UNLOCK,
                                 (register, subject) -> done(
+                                        subject,
                                         register.unlock(subject),
                                         "Operator unlocked.",
                                         "The operator has no failed sign-in attempts."))
@@ -64,6 +65,7 @@ public final class OperatorResource {
                 act(
                                 OperatorApi.RESET_SECOND_FACTOR,
                                 (register, subject) -> done(
+                                        subject,
                                         register.resetSecondFactor(subject),
                                         "Second factor removed and all sessions ended. The operator enrols a new one"
                                                 + " at the next sign-in.",
@@ -76,6 +78,7 @@ public final class OperatorResource {
                 act(
                                 OperatorApi.END_SESSIONS,
                                 (register, subject) -> done(
+                                        subject,
                                         register.endSessions(subject),
                                         "All sessions ended.",
                                         "The operator has no sessions."))
@@ -100,8 +103,8 @@ public final class OperatorResource {
                         call, call.request().provider(), call.request().name(), act));
     }
 
-    private static ActionResult done(boolean hasChanged, String changed, String unchanged) {
-        return new ActionResult(hasChanged, hasChanged ? changed : unchanged);
+    private static ActionResult done(OperatorId subject, boolean hasChanged, String changed, String unchanged) {
+        return new ActionResult(hasChanged, subject.toString(), hasChanged ? changed : unchanged);
     }
 
     private ActionResult forOperator(

@@ -109,7 +109,7 @@ final class SettingsRoutes {
             done.set(edit.done());
             return edit.settings();
         });
-        return new ActionResult(changed, changed ? Objects.requireNonNull(done.get()) : "Nothing to change.");
+        return new ActionResult(changed, null, changed ? Objects.requireNonNull(done.get()) : "Nothing to change.");
     }
 
     private static <Q> Edit checked(

@@ -30,7 +30,7 @@ public final class DeviceViews {
 
     /** Asks all nodes first. Blocks for at most a second. */
     static DeviceViews fresh(NodeAccess node) {
-        var _ = node.serving().admin().nodes();
+        node.serving().admin().nodes();
         return new DeviceViews(node);
     }
 

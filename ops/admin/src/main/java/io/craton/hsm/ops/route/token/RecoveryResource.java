@@ -80,7 +80,7 @@ public final class RecoveryResource {
         // Grants, roles and requests go first: after a crash in between, they must not remain for the next token.
         new TokenApplications(access).withdraw(slot, call);
         changeSettings(now -> now.withoutRolesIn(slot));
-        var _ = Refusals.ofApprovals(access, approvals -> approvals.disown(slot));
+        Refusals.ofApprovals(access, approvals -> approvals.disown(slot));
         try {
             require(access.serving().admin().blankToken(slot, serial, request(access, call), call.deadlineNanos()));
         } catch (Refusal e) {

@@ -93,7 +93,7 @@ public final class TokenResource {
             BiFunction<TokenWording, ApiCall<Q>, TokenChanged> change,
             BiFunction<TokenWording, Q, String> words) {
         Function<ApiCall<Q>, TokenWording> checked = call -> {
-            var _ = node.serving().admin();
+            node.requireServing();
             return target.apply(call);
         };
         return Route.of(endpoint, call -> change.apply(checked.apply(call), call))
@@ -113,6 +113,10 @@ public final class TokenResource {
                 .map(name -> DeviceViews.fresh(node).forNewToken(name));
     }
 
+    private void requireUsableDevice(CreateRequest request) {
+        device(request);
+    }
+
     private static void checkLength(int bytes) {
         if (bytes < TokenLimits.MIN_PIN_BYTES || bytes > TokenLimits.MAX_MIN_PIN_BYTES) {
             throw Refusal.malformed("The minimum PIN length must be between " + TokenLimits.MIN_PIN_BYTES + " and "
@@ -125,7 +129,7 @@ public final class TokenResource {
         checkLength(Objects.requireNonNullElse(request.minPinLength(), TokenLimits.MIN_PIN_BYTES));
         List<SlotView> all = slots.all(call);
         TokenLabels.checkAll(request.label(), -1, all);
-        var _ = device(request);
+        requireUsableDevice(request);
         Integer wanted = request.slot();
         return wanted == null ? firstEmpty(all) : empty(wanted, call);
     }
@@ -266,8 +270,12 @@ public final class TokenResource {
     }
 
     private TokenWording withValidPolicy(ApiCall<TokenApi.PolicyRequest> call) {
-        var _ = change(call.request());
+        requireValid(call.request());
         return TokenWording.existing(node, call);
+    }
+
+    private static void requireValid(TokenApi.PolicyRequest request) {
+        change(request);
     }
 
     private static TokenPolicy.Change change(TokenApi.PolicyRequest request) {

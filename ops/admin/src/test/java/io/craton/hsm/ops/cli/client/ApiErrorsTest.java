@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.Problem;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
+import io.craton.hsm.ops.route.Refusals;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -43,5 +46,15 @@ class ApiErrorsTest {
 
         assertThat(refused.exitCode()).isEqualTo(expected);
         assertThat(refused).hasMessageStartingWith("what is wrong.");
+    }
+
+    @Test
+    void addsTheOptionThatFollowsFromTheReason() {
+        Refusal lossOfAccess = Refusal.conflict("Access would end.").because(Problem.Cause.ACCESS_WOULD_END);
+
+        assertThat(ApiErrors.of(409, Refusals.problem(lossOfAccess)))
+                .hasMessage("Access would end. To force it, add --force.");
+        assertThat(ApiErrors.of(409, Problem.of(ProblemKind.NAME_TAKEN, "Taken.")))
+                .hasMessageContaining("craton-admin key rotate");
     }
 }

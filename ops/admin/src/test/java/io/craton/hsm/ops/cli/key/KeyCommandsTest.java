@@ -218,13 +218,14 @@ class KeyCommandsTest {
         assertThat(key("self-sign web --subject CN=web --san a.example --san b.example"))
                 .contains("BEGIN CERTIFICATE");
         key("export web --certificates-only --out " + chain);
-        assertThat(chain).content().isEqualTo(key("certificates web"));
+        assertThat(chain).content().isEqualTo(key("show web --certificates"));
         assertThat(key("show web --attributes")).contains("certificate", "always-sensitive");
 
         assertThat(key(ExitCode.FAILED, "destroy web --only data --yes")).contains("public-key", "certificate");
         key("destroy web --only certificate --yes");
 
-        assertThat(key(ExitCode.FAILED, "certificates web")).contains("\"web\" in token \"demo\" has no certificate");
+        assertThat(key(ExitCode.FAILED, "show web --certificates"))
+                .contains("\"web\" in token \"demo\" has no certificate");
         assertThat(key("public-key web")).contains("BEGIN PUBLIC KEY");
         key(ExitCode.USAGE, "import --from softhsm tokens --label web");
         key(ExitCode.USAGE, "import key.pem --source-token old");

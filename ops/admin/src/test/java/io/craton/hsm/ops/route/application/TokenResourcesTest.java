@@ -15,7 +15,6 @@ import io.craton.hsm.ops.api.application.SessionApi.Sessions;
 import io.craton.hsm.ops.api.key.Deletion;
 import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.Generated;
-import io.craton.hsm.ops.api.key.KeyChanged;
 import io.craton.hsm.ops.api.key.ObjectList;
 import io.craton.hsm.ops.api.key.ObjectSearch;
 import io.craton.hsm.ops.api.key.ObjectView;
@@ -221,7 +220,9 @@ class TokenResourcesTest {
                                 ObjectView.class)
                         .attributes())
                 .isNotEmpty();
-        value(call("DELETE", path, new Deletion.DestroyObjects(null), "slot", "0", "object", object), KeyChanged.class);
+        value(
+                call("DELETE", path, new Deletion.DestroyObjects(null), "slot", "0", "object", object),
+                Deletion.Destroyed.class);
         assertRefused(
                 call("DELETE", path, new Deletion.DestroyObjects(null), "slot", "0", "object", object),
                 404,

@@ -51,10 +51,10 @@ class KeyConstraintResourceTest {
     }
 
     @Test
-    void namesTheCommandThatLetsAnOperatorDestroyAProtectedKey() {
+    void namesTheConstraintThatProtectsAKey() {
         constrain(new KeyEdit.DeletionProtection(true));
         assertThat(refusal(keys.call(AdminOperation.KEY_DESTROY, key, Map.of())))
-                .contains("key constraint remove --kind deletion-protection");
+                .contains("removing the constraint deletion-protection");
 
         done(remove("deletion-protection"));
 

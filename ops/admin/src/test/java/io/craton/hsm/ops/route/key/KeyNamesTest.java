@@ -85,11 +85,10 @@ class KeyNamesTest {
     }
 
     @Test
-    void refusesATakenLabelOrIdAndPointsToRotation() {
+    void refusesATakenLabelOrId() {
         assertThat(done(generate(Map.of("id", "01"))).path("words").asText()).contains("key \"web\" in token \"demo\"");
 
-        assertThat(refusal(generate(Map.of())))
-                .contains("Token \"demo\" already has a key named \"web\"", "craton-admin key rotate");
+        assertThat(refusal(generate(Map.of()))).contains("Token \"demo\" already has a key named \"web\"");
         assertThat(refusal(generate(Map.of("label", "other", "id", "01")))).contains("with this ID");
         assertThat(keys.list(Map.of()).path("keys")).hasSize(1);
     }
@@ -111,7 +110,7 @@ class KeyNamesTest {
                         .path("words")
                         .asText())
                 .isEqualTo(
-                        "The key \"web\" in token \"demo\" is suspended on all nodes. This does not cover its other active versions: 1. To include them, repeat this with --all-versions.");
+                        "The key \"web\" in token \"demo\" is suspended on all nodes. This does not cover its other active versions: 1.");
     }
 
     @Test
@@ -202,7 +201,7 @@ class KeyNamesTest {
 
     private String warning(String key) {
         return done(keys.call(AdminOperation.KEY_VERSIONS, key, Map.of()))
-                .path("rotationWarning")
+                .at("/rotationWarning/words")
                 .asText();
     }
 

@@ -51,10 +51,10 @@ class KeyStateResourceTest {
     void namesTheVersionsThatASuspensionLeavesActive() {
         KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, key, Map.of()));
 
-        assertThat(KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, "signing", REASON))
-                        .path("words")
-                        .asText())
-                .contains("other active versions: 1.", "--all-versions");
+        JsonNode changed = KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, "signing", REASON));
+
+        assertThat(changed.at("/warnings/0/code").asText()).isEqualTo("other-versions-active");
+        assertThat(changed.path("words").asText()).contains("other active versions: 1.");
     }
 
     @Test

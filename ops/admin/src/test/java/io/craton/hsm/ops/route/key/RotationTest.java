@@ -155,7 +155,7 @@ class RotationTest {
         assertThat(column(first, "label")).containsExactly("www", "www.v2");
         assertThat(refusal(AdminOperation.KEY_ROTATE, first, Map.of())).contains("is staged");
         assertThat(refusal(AdminOperation.KEY_ROTATION_COMPLETE, first, Map.of()))
-                .contains("no certificate", "--force");
+                .contains("no certificate", "force the completion");
 
         ObjectHandle newCertificate = certify(second, "www.v2");
         KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_COMPLETE, first, Map.of()));

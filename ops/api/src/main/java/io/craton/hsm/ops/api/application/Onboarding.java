@@ -45,6 +45,21 @@ public final class Onboarding<X extends Exception> {
         boolean hasPin() throws X;
 
         X refusal(String reason);
+
+        /** The refusal for an application that an operator could change to match the plan. */
+        default X refusal(String reason, Difference difference, String value) {
+            return refusal(reason);
+        }
+    }
+
+    /** How an existing application differs from the plan. Each has a value. */
+    public enum Difference {
+        /** The value is the clients of the plan, separated by commas. */
+        INTERFACES,
+        /** The value is the description of the plan. */
+        DESCRIPTION,
+        /** The value is a credential that the application has. */
+        CREDENTIAL
     }
 
     /**
@@ -147,18 +162,21 @@ public final class Onboarding<X extends Exception> {
 
     private void requireSame(ApplicationEntry application, List<String> interfaces, String profile) throws X {
         String subject = "the application " + plan.name();
-        String advice = "; use another name, or run 'craton-admin application set " + plan.name();
-        if (application.state().equals("revoked")) {
+        String advice = "; use another name, or change the application";
+        if (application.state() == ApplicationEntry.State.REVOKED) {
             throw api.refusal(subject + " is revoked; use another name, or delete it first");
         }
         if (!application.interfaces().equals(interfaces)
                 || !application.profile().equals(profile)) {
-            throw api.refusal(subject + " exists for another interface or product" + advice + " --for "
-                    + plan.clients().stream().map(ClientKind::text).collect(Collectors.joining(",")) + "'");
+            throw api.refusal(
+                    subject + " exists for another interface or product" + advice,
+                    Difference.INTERFACES,
+                    plan.clients().stream().map(ClientKind::text).collect(Collectors.joining(",")));
         }
         String description = plan.description();
         if (description != null && !description.isEmpty() && !description.equals(application.description())) {
-            throw api.refusal(subject + " exists with another description" + advice + " --description TEXT'");
+            throw api.refusal(
+                    subject + " exists with another description" + advice, Difference.DESCRIPTION, description);
         }
     }
 
@@ -188,10 +206,11 @@ public final class Onboarding<X extends Exception> {
             requireNoSecret();
             enrol(api, plan.name(), plan.credentials());
         } else if (!held.isEmpty() && (plan.credentials().isEmpty() || !held.containsAll(plan.credentials()))) {
-            throw api.refusal(subject
-                    + " already has another credential; use another name. If that credential is lost, remove it with"
-                    + " 'craton-admin application set "
-                    + plan.name() + " --remove-credential " + held.getFirst() + "'");
+            throw api.refusal(
+                    subject
+                            + " already has another credential; use another name. If that credential is lost, remove it from the application",
+                    Difference.CREDENTIAL,
+                    held.getFirst());
         }
         ClientSettings settings = application.settings();
         if (!held.isEmpty()

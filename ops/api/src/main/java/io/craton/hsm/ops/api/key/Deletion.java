@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.api.key;
 
 import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.Warning;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The requests that destroy keys and objects. */
@@ -21,4 +23,7 @@ public interface Deletion {
 
     /** @param with the handles of further objects to destroy, such as a key's public key, separated by commas */
     record DestroyObjects(@Nullable String with) implements AuditedRequest {}
+
+    /** @param objects the handles of the objects that are gone */
+    record Destroyed(List<String> objects, List<Warning> warnings, String words) {}
 }

@@ -19,8 +19,8 @@ public final class KeyApi {
             new Endpoint<>(AdminOperation.KEY_SHOW, Empty.class, KeyDetails.class);
     public static final Endpoint<TagChange, KeyChanged> TAG =
             new Endpoint<>(AdminOperation.KEY_TAG, TagChange.class, KeyChanged.class);
-    public static final Endpoint<Deletion.Destroy, KeyChanged> DESTROY =
-            new Endpoint<>(AdminOperation.KEY_DESTROY, Deletion.Destroy.class, KeyChanged.class);
+    public static final Endpoint<Deletion.Destroy, Deletion.Destroyed> DESTROY =
+            new Endpoint<>(AdminOperation.KEY_DESTROY, Deletion.Destroy.class, Deletion.Destroyed.class);
     public static final Endpoint<Deletion.Schedule, KeyChanged> SCHEDULE_DELETION =
             new Endpoint<>(AdminOperation.KEY_DELETION_SET, Deletion.Schedule.class, KeyChanged.class);
     public static final Endpoint<Empty, KeyChanged> CANCEL_DELETION =
@@ -30,8 +30,8 @@ public final class KeyApi {
             new Endpoint<>(AdminOperation.OBJECT_LIST, ObjectSearch.class, ObjectList.class);
     public static final Endpoint<Empty, ObjectView> SHOW_OBJECT =
             new Endpoint<>(AdminOperation.OBJECT_SHOW, Empty.class, ObjectView.class);
-    public static final Endpoint<Deletion.DestroyObjects, KeyChanged> DESTROY_OBJECTS =
-            new Endpoint<>(AdminOperation.OBJECT_DESTROY, Deletion.DestroyObjects.class, KeyChanged.class);
+    public static final Endpoint<Deletion.DestroyObjects, Deletion.Destroyed> DESTROY_OBJECTS =
+            new Endpoint<>(AdminOperation.OBJECT_DESTROY, Deletion.DestroyObjects.class, Deletion.Destroyed.class);
 
     public static final Endpoint<Empty, KeyStateView> SHOW_STATE =
             new Endpoint<>(AdminOperation.KEY_SHOW_STATE, Empty.class, KeyStateView.class);

@@ -1,4 +1,24 @@
 package io.craton.hsm.ops.api.key;
 
-/** A change that is in force on all nodes. */
-public record KeyChanged(String words) {}
+import io.craton.hsm.ops.api.Warning;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A key after a change, which is in force on all nodes.
+ *
+ * @param key the handle of the selected version
+ * @param name empty if only a PIN opens it
+ * @param state of that version
+ * @param deletionAt when the key will be destroyed with all its versions
+ */
+public record KeyChanged(
+        String key,
+        String name,
+        int version,
+        String state,
+        Map<String, String> tags,
+        @Nullable String deletionAt,
+        List<Warning> warnings,
+        String words) {}

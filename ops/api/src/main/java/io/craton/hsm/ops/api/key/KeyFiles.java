@@ -3,6 +3,7 @@ package io.craton.hsm.ops.api.key;
 import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.NotCached;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.Warning;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +66,11 @@ public interface KeyFiles {
      * @param objects the new objects; those that the token already had are left out; of a new version, only its main object
      * @param entries every object of the file
      */
-    record Imported(List<String> objects, List<ImportedEntry> entries, String words) {}
+    record Imported(List<String> objects, List<ImportedEntry> entries, List<Warning> warnings, String words) {
+        public Imported(List<String> objects, List<ImportedEntry> entries, String words) {
+            this(objects, entries, List.of(), words);
+        }
+    }
 
     /** @param present whether the token already had the object */
     record ImportedEntry(String objectClass, String algorithm, String label, boolean present) {}

@@ -3,6 +3,8 @@ package io.craton.hsm.ops.api.key;
 import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.AuditedResponse;
 import io.craton.hsm.ops.api.NotAudited;
+import io.craton.hsm.ops.api.Warning;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The requests that rotate keys. */
@@ -36,11 +38,14 @@ public interface Rotations {
     /**
      * @param newest the handle of the newest version
      * @param newestStage {@code staged} or {@code current}
+     * @param words without the warning that the list of versions gives before a rotation
      */
     record Result(
             int slot,
             String newest,
             int version,
             String newestStage,
-            @NotAudited String words) implements AuditedResponse {}
+            @NotAudited List<Warning> warnings,
+            @NotAudited String words)
+            implements AuditedResponse {}
 }

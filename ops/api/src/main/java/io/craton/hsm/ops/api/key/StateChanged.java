@@ -2,6 +2,8 @@ package io.craton.hsm.ops.api.key;
 
 import io.craton.hsm.ops.api.AuditedResponse;
 import io.craton.hsm.ops.api.NotAudited;
+import io.craton.hsm.ops.api.Warning;
+import java.util.List;
 
 /**
  * The new state of a key.
@@ -9,4 +11,7 @@ import io.craton.hsm.ops.api.NotAudited;
  * @param objects the handles of the objects that changed, separated by commas
  */
 public record StateChanged(
-        String state, String objects, @NotAudited String words) implements AuditedResponse {}
+        String state,
+        String objects,
+        @NotAudited List<Warning> warnings,
+        @NotAudited String words) implements AuditedResponse {}

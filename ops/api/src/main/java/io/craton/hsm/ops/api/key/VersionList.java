@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api.key;
 
+import io.craton.hsm.ops.api.Warning;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record VersionList(
         List<VersionEntry> versions,
         @Nullable ScheduleEntry schedule,
-        @Nullable String rotationWarning) {
+        @Nullable Warning rotationWarning) {
     /**
      * @param stage {@code staged}, {@code current} or {@code previous}
      * @param activeUntil the end of its overlap or its end date, while it is active

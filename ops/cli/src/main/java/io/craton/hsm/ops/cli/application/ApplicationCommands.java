@@ -24,6 +24,7 @@ import io.craton.hsm.ops.program.ExitCode;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -47,8 +48,7 @@ import picocli.CommandLine.Parameters;
             OnboardCommand.class,
             ApplicationCommands.Change.class,
             ClientCertificateCommands.EnrolApplication.class,
-            CredentialCommands.ApiTokens.class,
-            CredentialCommands.AccessKeys.class,
+            CredentialCommands.class,
             JwtIssuerCommands.class,
             ApplicationCommands.AddGrant.class,
             ApplicationCommands.RemoveGrant.class,
@@ -64,7 +64,7 @@ public final class ApplicationCommands {
     private ApplicationCommands() {}
 
     private static Stream<ApplicationEntry.Rule> grants(Response<ApplicationChanged> reply) {
-        return Stream.ofNullable(reply.value().application()).flatMap(it -> it.grants().stream());
+        return Optional.ofNullable(reply.value().application()).stream().flatMap(it -> it.grants().stream());
     }
 
     /** A command about one application. */

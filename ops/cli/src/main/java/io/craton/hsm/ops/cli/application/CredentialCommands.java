@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cli.application;
 
-import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.api.application.ApplicationApi;
@@ -24,68 +23,42 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
-/** The commands {@code application api-token} and {@code application access-key}. */
-abstract class CredentialCommands {
-    private static final String TWO =
-            "An application can have two valid ones, so that you can replace one without an interruption.";
-
-    private final SecretKind kind;
-
-    private CredentialCommands(SecretKind kind) {
-        this.kind = kind;
-    }
-
-    @Command(
-            name = "api-token",
-            description = "Create, list and revoke the API tokens of applications.",
-            subcommands = {CreateApiToken.class, ListAll.class, Revoke.class})
-    static final class ApiTokens extends CredentialCommands {
-        ApiTokens() {
-            super(SecretKind.API_TOKEN);
-        }
-    }
-
-    @Command(
-            name = "access-key",
-            description = "Create, list and revoke the access keys of applications, for AWS clients.",
-            subcommands = {CreateAccessKey.class, ListAll.class, Revoke.class})
-    static final class AccessKeys extends CredentialCommands {
-        AccessKeys() {
-            super(SecretKind.ACCESS_KEY);
-        }
-    }
+/** The {@code application credential} commands, for the credentials that the cluster generates. */
+@Command(
+        name = "credential",
+        description = "Create, list and revoke the API tokens and AWS access keys of applications.",
+        subcommands = {
+            CredentialCommands.Create.class,
+            CredentialCommands.ListAll.class,
+            CredentialCommands.Revoke.class
+        })
+final class CredentialCommands {
+    private CredentialCommands() {}
 
     @Command(
             name = "create",
-            footer = {"", TWO, "", "Example: craton-admin application api-token create web --days 30 --out web.token"})
-    static final class CreateApiToken extends Create {
-        CreateApiToken() {
-            super(SecretKind.API_TOKEN);
-        }
-    }
-
-    @Command(
-            name = "create",
-            footer = {
+            description = {
+                "Create an API token or an access key for an application, which is shown once.",
+                "An application can have two valid ones of each kind, so that you can replace one without an interruption.",
                 "",
-                "The output sets AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. " + TWO,
-                "",
-                "Example: craton-admin application access-key create web --out web.env"
+                "Example: craton-admin application credential create web --days 30 --out web.token",
+                "Example: craton-admin application credential create web --access-key --out web.env"
             })
-    static final class CreateAccessKey extends Create {
-        CreateAccessKey() {
-            super(SecretKind.ACCESS_KEY);
-        }
-    }
+    static final class Create extends AdminCommand {
+        @Parameters(paramLabel = "NAME", description = "Name of the application.")
+        private String name = "";
 
-    abstract static class Create extends ApplicationCommands.Named {
-        private final SecretKind kind;
+        @Option(
+                names = "--access-key",
+                description =
+                        "Create an access key for AWS clients. The output sets AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.")
+        private boolean isAccessKey;
 
         @Option(names = "--days", paramLabel = "N", description = "Days until expiry (default: 90).")
         private @Nullable Integer days;
@@ -93,13 +66,9 @@ abstract class CredentialCommands {
         @Option(names = "--out", paramLabel = "FILE", description = "A new file for the secret, instead of the output.")
         private @Nullable Path out;
 
-        Create(SecretKind kind) {
-            super(kind.creation());
-            this.kind = kind;
-        }
-
         @Override
         public Integer call() throws CliException {
+            SecretKind kind = isAccessKey ? SecretKind.ACCESS_KEY : SecretKind.API_TOKEN;
             Path file = out;
             if (file != null && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
                 throw new CliException(ExitCode.USAGE, file + " exists; use another --out");
@@ -131,46 +100,42 @@ abstract class CredentialCommands {
                 throw new CliException(
                         ExitCode.FAILED,
                         "cannot write " + file + ": " + FileErrors.reason(e)
-                                + "; revoke the lost " + kind.noun() + " with 'craton-admin application "
-                                + kind.command() + " revoke " + name
-                                + " "
-                                + id + "'");
+                                + "; revoke the lost credential with 'craton-admin application credential revoke "
+                                + name + " " + id + "'");
             }
         }
     }
 
-    @Command(name = "list", description = "List these credentials of all applications, and when they expire.")
+    @Command(
+            name = "list",
+            description = "List the API tokens and access keys of all applications, and when they expire.")
     static final class ListAll extends AdminCommand {
-        record Entry(String application, String id, ApplicationEntry.Validity state, Instant expiresAt) {}
-
-        @ParentCommand
-        @SuppressWarnings("NullAway.Init")
-        private CredentialCommands parent;
+        record Entry(String application, String kind, String id, ApplicationEntry.Validity state, Instant expiresAt) {}
 
         @Override
         public Integer call() throws CliException {
             List<Entry> entries = new ArrayList<>();
-            TextTable table = new TextTable("APPLICATION", "ID", "STATE", "EXPIRES");
             for (ApplicationEntry application : client().call(
                             ApplicationApi.LIST, new ApplicationApi.KeyFilter(null, null, null))
                     .value()
                     .applications()) {
-                for (GeneratedEntry it : application.generated(parent.kind)) {
-                    entries.add(new Entry(application.name(), it.id(), it.state(), it.expiresAt()));
-                    table.row(application.name(), it.id(), it.state(), it.expiresAt());
+                for (SecretKind kind : SecretKind.values()) {
+                    for (GeneratedEntry it : application.generated(kind)) {
+                        entries.add(new Entry(application.name(), kind.command(), it.id(), it.state(), it.expiresAt()));
+                    }
                 }
             }
-            print(Map.of(parent.kind.field(), entries), table::toString);
+            TextTable table = new TextTable("APPLICATION", "KIND", "ID", "STATE", "EXPIRES");
+            entries.forEach(it -> table.row(it.application(), it.kind(), it.id(), it.state(), it.expiresAt()));
+            print(Map.of("credentials", entries), table::toString);
             return ExitCode.OK;
         }
     }
 
-    @Command(name = "revoke", description = "Revoke the credential, and any sign-ins that were made with it.")
+    @Command(
+            name = "revoke",
+            description = "Revoke an API token or an access key, and any sign-ins that were made with it.")
     static final class Revoke extends AdminCommand {
-        @ParentCommand
-        @SuppressWarnings("NullAway.Init")
-        private CredentialCommands parent;
-
         @Parameters(index = "0", paramLabel = "NAME", description = "Name of the application.")
         private String name = "";
 
@@ -179,19 +144,18 @@ abstract class CredentialCommands {
 
         @Override
         public Integer call() throws CliException {
-            ApplicationChange change = ApplicationChange.ofCredentials(null, List.of(credential()));
+            // A secret that was given in place of its ID must not reach the audit log.
+            SecretKind kind = Stream.of(SecretKind.values())
+                    .filter(it -> it.isId(id))
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new CliException(
+                                    ExitCode.USAGE,
+                                    "this is not the ID of an API token or an access key; see 'craton-admin application credential list'"));
+            ApplicationChange change = ApplicationChange.ofCredentials(null, List.of(kind.prefix() + id));
             return report(
                     client().call(ApplicationApi.SET, change, name),
-                    it -> parent.kind.title() + " " + id + " revoked. " + it.words());
-        }
-
-        /** Checked here, because a secret that was given in place of its ID must not reach the audit log. */
-        private String credential() throws CliException {
-            try {
-                return Credential.parse(parent.kind.prefix() + id).text();
-            } catch (IllegalArgumentException e) {
-                throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
-            }
+                    it -> kind.title() + " " + id + " revoked. " + it.words());
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.application;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.secret.RandomPin;
@@ -365,6 +366,17 @@ final class OnboardCommand extends AdminCommand {
         @Override
         public CliException refusal(String reason) {
             return new CliException(ExitCode.FAILED, PlainText.of(reason), "conflict");
+        }
+
+        @Override
+        public CliException refusal(String reason, Onboarding.Difference difference, String value) {
+            String option = switch (difference) {
+                case INTERFACES -> "--for";
+                case DESCRIPTION -> "--description";
+                case CREDENTIAL -> "--remove-credential";
+            };
+            return refusal(
+                    reason + ": craton-admin application set " + name + " " + option + " " + Wording.shellWord(value));
         }
     }
 }

@@ -123,7 +123,8 @@ public final class ApplyCommand extends AdminCommand {
 
     private int export(Secrets secrets) throws CliException {
         AdminClient client = client();
-        String cluster = client.call(SignInApi.SHOW).value().cluster();
+        String cluster =
+                Objects.requireNonNull(client.call(SignInApi.SHOW).value().cluster());
         var state = new Export(client, new Tokens(client, secrets), it -> note("Left out: " + it + "."))
                 .of(cluster, sections, pinDirectory != null);
         String text = OutputFormat.yaml.text(state);
@@ -143,7 +144,7 @@ public final class ApplyCommand extends AdminCommand {
         }
         AdminClient client = client();
         SignInView.OperatorView operator = client.call(SignInApi.SHOW).value();
-        String cluster = operator.cluster();
+        String cluster = Objects.requireNonNull(operator.cluster());
         if (wanted.cluster() != null && !wanted.cluster().equals(cluster)) {
             throw new CliException(
                     ExitCode.USAGE,

@@ -73,7 +73,11 @@ record DesiredState(
             @Nullable String device,
             @Nullable Map<String, Key> keys) {
         Token {
-            var _ = new TokenApi.PolicyRequest(keyPolicy, allow, null).change();
+            requireValidPolicy(keyPolicy, allow);
+        }
+
+        private static void requireValidPolicy(@Nullable String keyPolicy, @Nullable List<String> allow) {
+            new TokenApi.PolicyRequest(keyPolicy, allow, null).change();
         }
     }
 
@@ -221,7 +225,7 @@ record DesiredState(
                             || pem.isEmpty()
                             || (pem.contains("-----BEGIN CERTIFICATE") && !pem.contains("PRIVATE KEY")),
                     TRUSTED_CA + " must be the text of certificates in PEM, and nothing else");
-            var _ = ProviderRequest.of(kind, settings);
+            ProviderRequest.requireValid(kind, settings);
             return new Provider(kind, settings, pem == null ? null : CertificatesPem.read(pem));
         }
     }

@@ -80,8 +80,7 @@ final class Export {
     }
 
     private ObjectNode entryOf(SlotView slot) throws CliException {
-        // Refuses a label that several tokens have.
-        var _ = tokens.find(slot.label());
+        tokens.requireUnique(slot.label());
         return file.withObjectProperty("tokens").withObjectProperty(slot.label());
     }
 

@@ -72,7 +72,7 @@ final class StateFile {
     /** Why a file with this part would be refused; empty if it is valid. */
     static Optional<String> problemOf(JsonNode part, Class<?> type) {
         try {
-            var _ = YAML.treeToValue(part, type);
+            YAML.treeToValue(part, type);
             return Optional.empty();
         } catch (JsonProcessingException e) {
             return Optional.of(e instanceof JsonMappingException invalid ? problem(invalid) : e.getOriginalMessage());

@@ -219,4 +219,9 @@ final class Tokens {
         String suffix = "." + kind.toLowerCase(Locale.ROOT) + ".pin";
         return secrets.read(label, suffix, kind + " PIN of " + name(label), creations.containsKey(label));
     }
+
+    /** Refuses a label that several tokens have. */
+    void requireUnique(String label) throws CliException {
+        find(label);
+    }
 }

@@ -1,13 +1,14 @@
 package io.craton.hsm.ops.cli.certificate;
 
 import io.craton.hsm.ops.api.cluster.ClusterView;
+import io.craton.hsm.ops.api.operator.CertificateApi;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.TextTable;
 import java.util.List;
 import java.util.Map;
 
-/** Formats the certificates of all nodes from the cluster status. */
+/** Formats the certificates of nodes and clients. */
 public final class CertificateText {
     /** Enough to tell certificates apart. JSON and YAML output contain the full fingerprint. */
     private static final int FINGERPRINT_CHARS = 16;
@@ -59,5 +60,11 @@ public final class CertificateText {
         return cluster.nodes().stream()
                 .flatMap(node -> node.certificates().stream())
                 .anyMatch(certificate -> certificate.refused() != null);
+    }
+
+    public static String clients(CertificateApi.ClientCertificates found) {
+        TextTable table = new TextTable("TYPE", "NAME", "SERIAL", "STATE", "EXPIRES");
+        found.certificates().forEach(it -> table.row(it.type(), it.name(), it.serial(), it.state(), it.expires()));
+        return table.toString();
     }
 }

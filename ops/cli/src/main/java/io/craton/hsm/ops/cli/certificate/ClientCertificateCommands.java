@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cli.certificate;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.tls.EnrolledClients;
 import io.craton.hsm.core.tls.PemFiles;
@@ -17,8 +16,6 @@ import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
 import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.OperationCommand;
-import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.SecretSource;
@@ -36,28 +33,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that list and renew the certificates of operators and applications. None needs the key of a CA. */
+/** The commands that renew the certificates of operators and applications. None needs the key of a CA. */
 public final class ClientCertificateCommands {
     private ClientCertificateCommands() {}
-
-    @Command(
-            name = "client-certificates",
-            footer = {"", "A certificate of a CA is listed once it has been used."})
-    public static final class ListAll extends OperationCommand {
-        ListAll() {
-            super(AdminOperation.CLIENT_CERTIFICATE_LIST);
-        }
-
-        @Override
-        public Integer call() throws CliException {
-            return show(client().call(CertificateApi.CLIENT_CERTIFICATE_LIST), found -> {
-                TextTable table = new TextTable("TYPE", "NAME", "SERIAL", "STATE", "EXPIRES");
-                found.certificates()
-                        .forEach(it -> table.row(it.type(), it.name(), it.serial(), it.state(), it.expires()));
-                return table.toString();
-            });
-        }
-    }
 
     @Command(
             name = "renew",

@@ -1,18 +1,35 @@
 package io.craton.hsm.ops.cli.client;
 
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.ops.api.Problem;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
+import java.util.Map;
 import java.util.Objects;
 
 /** Maps a problem document of the API to an exit code and a message. */
 final class ApiErrors {
     private static final String TYPE = "urn:craton-hsm:problem:";
 
-    private static final String CURRENT_VERSION =
-            " Destroy the whole key with 'craton-admin key destroy --all-versions'."
-                    + " Or make another version current with 'key rotate' or 'key rotate --undo', and then destroy this one.";
+    private static final String FORCE = " To force it, add --force.";
+
+    /** The node states the facts. These sentences say which options follow from them. */
+    private static final Map<Reason, String> ADVICE_BY_REASON = Map.ofEntries(
+            Map.entry(
+                    KeyRefusal.CURRENT_VERSION,
+                    " Destroy the whole key with 'craton-admin key destroy --all-versions'. Or make another version current with 'key rotate' or 'key rotate --undo', and then destroy this one."),
+            Map.entry(KeyRefusal.NO_CERTIFICATE, FORCE),
+            Map.entry(KeyRefusal.NOT_TRUSTED, FORCE),
+            Map.entry(KeyRefusal.NO_LIMITS, FORCE),
+            Map.entry(Problem.Cause.ACCESS_WOULD_END, FORCE),
+            Map.entry(
+                    KeyRefusal.DELETION_PROTECTED,
+                    " Use 'craton-admin key constraint remove --kind deletion-protection'."),
+            Map.entry(KeyRefusal.NO_DEVICE, " Use 'craton-admin token create --device NAME'."),
+            Map.entry(KeyRefusal.LABEL_REQUIRED, " Give one with --label."),
+            Map.entry(Problem.Cause.NAME_REQUIRED, " Give one with --new-label."),
+            Map.entry(Problem.Cause.SIZE_SET_BY_CURVE, " Use --curve."));
 
     private ApiErrors() {}
 
@@ -23,7 +40,11 @@ final class ApiErrors {
             return new CliException(exitCode(status, ""), "the node returned status " + status);
         }
         String kind = type.substring(TYPE.length());
-        String advice = problem.is(KeyRefusal.CURRENT_VERSION) ? CURRENT_VERSION : advice(kind);
+        String advice = ADVICE_BY_REASON.entrySet().stream()
+                .filter(it -> problem.is(it.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElseGet(() -> advice(kind));
         return new CliException(
                 exitCode(status, kind),
                 PlainText.of(problem.detail()) + advice,

@@ -187,7 +187,7 @@ record CeremonyPlan(
             if (!ShareEnvelope.KEY_TYPES.contains(key.getAlgorithm())) {
                 throw new InvalidKeySpecException("it is for signatures only");
             }
-            var _ = ShareEnvelope.encrypt(new byte[1], key);
+            ShareEnvelope.requireUsable(key);
             return key;
         } catch (GeneralSecurityException e) {
             throw new InvalidPlanException("cannot encrypt to the key in " + file + ": " + e.getMessage()

@@ -113,7 +113,7 @@ final class CeremonyRunCommand extends AdminCommand {
         NewShares.adoptModeOf(status);
         for (CeremonyPlan.Custodian custodian : plan.custodians()) {
             try {
-                var _ = ShareEnvelope.encrypt(new byte[ShareSet.SECRET_BYTES], custodian.key());
+                ShareEnvelope.requireUsable(custodian.key());
             } catch (GeneralSecurityException e) {
                 throw new CliException(ExitCode.USAGE, "custodian " + custodian.name() + ": " + e.getMessage());
             }

@@ -4,8 +4,8 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.cluster.ClusterApi;
 import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.api.cluster.NodeApi;
+import io.craton.hsm.ops.api.operator.CertificateApi;
 import io.craton.hsm.ops.cli.certificate.CertificateText;
-import io.craton.hsm.ops.cli.certificate.ClientCertificateCommands;
 import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.ClusterText;
@@ -15,6 +15,7 @@ import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code cluster} commands: Raft groups, leadership, certificates and upgrades. */
@@ -25,7 +26,6 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             ClusterCommands.Status.class,
             ClusterCommands.Certificates.class,
-            ClientCertificateCommands.ListAll.class,
             TrafficCommand.class,
             ClusterCommands.Transfer.class,
             ClusterCommands.Upgrade.class,
@@ -36,7 +36,8 @@ public final class ClusterCommands {
 
     @Command(
             name = "status",
-            description = "Show all Raft groups and replicas. Exits with code 4 if there is no quorum.")
+            description =
+                    "Show the Raft groups, and each node's role and replication lag in them. Exits with code 4 if there is no quorum.")
     static final class Status extends AdminCommand {
         @Override
         public Integer call() throws CliException {
@@ -51,8 +52,17 @@ public final class ClusterCommands {
             description = "Show the certificates that each node presents to other nodes and to operators. Exits"
                     + " with code 1 if a node rejected new certificate files.")
     static final class Certificates extends AdminCommand {
+        @Option(
+                names = "--clients",
+                description =
+                        "List the certificates of operators and applications instead. One of a CA is listed once it has been used.")
+        private boolean ofClients;
+
         @Override
         public Integer call() throws CliException {
+            if (ofClients) {
+                return show(client().call(CertificateApi.CLIENT_CERTIFICATE_LIST), CertificateText::clients);
+            }
             ClusterView cluster = client().call(ClusterApi.SHOW).value();
             print(CertificateText.document(cluster), () -> CertificateText.table(cluster));
             return CertificateText.anyRejected(cluster) ? ExitCode.FAILED : ExitCode.OK;

@@ -4,6 +4,7 @@ import io.craton.hsm.ops.api.cluster.ClusterApi;
 import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.time.Duration;
@@ -48,7 +49,7 @@ final class MembersWatch {
                         name + (goal == Goal.VOTER ? " is not yet a voter in" : " is not yet removed from")
                                 + " every group after "
                                 + TIMEOUT.toMinutes()
-                                + " min; the change continues in the background, check it with 'craton-admin node list'");
+                                + " min; the change continues in the background, check it with 'craton-admin cluster status'");
             }
             pause();
         }
@@ -83,7 +84,7 @@ final class MembersWatch {
             line.append(' ')
                     .append(group.name())
                     .append(' ')
-                    .append(MembersText.role(group, name))
+                    .append(ClusterText.membership(group, name))
                     .append(';');
         }
         String now = line.substring(0, line.length() - 1);

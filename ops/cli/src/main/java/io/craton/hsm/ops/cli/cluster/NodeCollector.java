@@ -61,7 +61,7 @@ final class NodeCollector {
                                 "\n",
                                 ClusterText.overview(cluster),
                                 AlertText.details(cluster.alerts()),
-                                MembersText.of(cluster),
+                                ClusterText.details(cluster),
                                 CertificateText.table(cluster))));
         List<String> members = bundle.cluster().stream()
                 .flatMap(cluster -> cluster.nodes().stream())

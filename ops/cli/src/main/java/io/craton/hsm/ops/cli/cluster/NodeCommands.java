@@ -13,9 +13,8 @@ import picocli.CommandLine.Parameters;
 /** The {@code node} commands, which change the cluster's membership. */
 @Command(
         name = "node",
-        description = "List, add, remove, replace, drain and wait for the nodes of a running cluster.",
+        description = "Add, remove, replace, drain and wait for nodes. 'status' lists them.",
         subcommands = {
-            NodeCommands.ListAll.class,
             NodeCommands.Add.class,
             NodeCommands.Remove.class,
             NodeCommands.Replace.class,
@@ -81,14 +80,6 @@ public final class NodeCommands {
             return noWait
                     ? done(client().call(ClusterApi.SHOW), started)
                     : done(new MembersWatch(this, name, goal).await(), done);
-        }
-    }
-
-    @Command(name = "list", description = "Show each node's role and replication lag in each Raft group.")
-    static final class ListAll extends AdminCommand {
-        @Override
-        public Integer call() throws CliException {
-            return show(client().call(ClusterApi.SHOW), MembersText::of);
         }
     }
 

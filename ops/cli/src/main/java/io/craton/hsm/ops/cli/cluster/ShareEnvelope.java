@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.shares.InvalidShareException;
 import io.craton.hsm.core.shares.Share;
+import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.crypto.seal.StorageCrypto;
 import java.nio.ByteBuffer;
@@ -59,7 +60,12 @@ record ShareEnvelope(String keyType, boolean isApproved, Octets content) {
         }
     }
 
-    static byte[] encrypt(byte[] text, PublicKey custodian) throws GeneralSecurityException {
+    /** Checks that a share can be encrypted to this key, in the current mode of the process. */
+    static void requireUsable(PublicKey custodian) throws GeneralSecurityException {
+        encrypt(new byte[ShareSet.SECRET_BYTES], custodian);
+    }
+
+    private static byte[] encrypt(byte[] text, PublicKey custodian) throws GeneralSecurityException {
         if (custodian instanceof RSAKey rsa) {
             if (rsa.getModulus().bitLength() < MIN_RSA_BITS) {
                 throw new InvalidKeyException("an RSA key needs at least " + MIN_RSA_BITS + " bits");

@@ -21,7 +21,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
@@ -33,7 +32,6 @@ public abstract class AdminCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
-    private @Nullable String warning;
     private volatile long progressNanos = System.nanoTime();
 
     public final GlobalOptions options() {
@@ -80,7 +78,7 @@ public abstract class AdminCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.print(
                 switch (options().output()) {
-                    case table -> warning == null ? table.get() : table.get().replace(" " + warning, "");
+                    case table -> table.get();
                     case json, yaml -> options().output().text(document);
                 });
         out.flush();
@@ -156,12 +154,6 @@ public abstract class AdminCommand implements Callable<Integer> {
         } finally {
             poller.interrupt();
         }
-    }
-
-    /** Prints a warning before a change. The text of the result then leaves it out. */
-    public final void warn(String sentences) {
-        warning = PlainText.of(sentences);
-        note(sentences);
     }
 
     public final void note(String sentence) {

@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats the cluster status as text. */
 public final class ClusterText {
@@ -108,24 +110,50 @@ public final class ClusterText {
         return table.toString();
     }
 
+    /** The leader reports a node's membership, even if that node does not answer. The node reports its replica. */
     private static String replicas(ClusterView cluster) {
-        TextTable table = new TextTable("NODE", "GROUP", "ROLE", "TERM", "APPLIED", "LAG", "ALIVE");
+        TextTable table = new TextTable(
+                "NODE", "STATE", "GROUP", "MEMBER", "LAST CONTACT", "ROLE", "TERM", "APPLIED", "LAG", "ALIVE");
         for (ClusterView.Node node : cluster.nodes()) {
-            for (ClusterView.Replica group : node.groups()) {
+            for (ClusterView.Group group : cluster.groups()) {
+                Optional<ClusterView.Member> member = group.member(node.name());
+                Optional<ClusterView.Replica> replica = node.groups().stream()
+                        .filter(it -> it.group().equals(group.name()))
+                        .findFirst();
+                Optional<Long> lag = Stream.of(
+                                member.map(ClusterView.Member::lagEntries),
+                                replica.map(ClusterView.Replica::lagEntries))
+                        .flatMap(Optional::stream)
+                        .max(Comparator.naturalOrder());
                 table.row(
                         node.name(),
-                        group.group(),
-                        group.role(),
-                        group.term(),
-                        group.appliedIndex(),
-                        group.lagEntries(),
-                        group.alive());
-            }
-            if (!node.answers()) {
-                table.row(node.name(), "", state(node), "", "", "", "");
+                        state(node),
+                        group.name(),
+                        membership(group, node.name()),
+                        member.map(ClusterText::contact).orElse(null),
+                        replica.map(ClusterView.Replica::role).orElse(null),
+                        replica.map(ClusterView.Replica::term).orElse(null),
+                        replica.map(ClusterView.Replica::appliedIndex).orElse(null),
+                        lag.orElse(null),
+                        replica.map(ClusterView.Replica::alive).orElse(null));
             }
         }
         return table.toString();
+    }
+
+    private static String contact(ClusterView.Member member) {
+        long millis = member.lastContactMillis();
+        return millis < 0 ? "never" : millis + " ms ago";
+    }
+
+    /** How the node takes part in the group, such as "learner". */
+    public static String membership(ClusterView.Group group, String node) {
+        if (group.members().isEmpty()) {
+            return "unknown";
+        }
+        return group.member(node)
+                .map(it -> it.role().text() + (it.leaves() ? ", leaving" : ""))
+                .orElse("not a member");
     }
 
     /** Whether non-approved mechanisms are rejected. */

@@ -3,7 +3,6 @@ package io.craton.hsm.ops.cli.key;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.formats.statement.AttestationKeys;
 import io.craton.hsm.ops.api.Empty;
-import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.key.AttestationApi;
 import io.craton.hsm.ops.api.key.Certificates;
 import io.craton.hsm.ops.api.key.KeyApi;
@@ -166,26 +165,6 @@ public final class AttestCommands {
         }
     }
 
-    /** A subcommand of {@code key} that prints a statement. */
-    abstract static class OfKey extends SelectedKeyCommand.WithPin {
-        private final Endpoint<Statements.Request, Statements.Signed> endpoint;
-
-        @Option(
-                names = "--nonce",
-                paramLabel = "TEXT",
-                description = "The verifier's nonce: 8 to 256 ASCII characters without spaces.")
-        private @Nullable String nonce;
-
-        OfKey(Endpoint<Statements.Request, Statements.Signed> endpoint) {
-            this.endpoint = endpoint;
-        }
-
-        @Override
-        final int run(SelectedKey key) throws CliException {
-            return show(key.call(endpoint, new Statements.Request(nonce)), Statements.Signed::statement);
-        }
-    }
-
     @Command(
             name = "attest",
             description = {
@@ -193,22 +172,23 @@ public final class AttestCommands {
                 "",
                 "Example: craton-admin key attest --token payments signing --nonce 5f0c27d1 > statement.pem"
             })
-    static final class Attest extends OfKey {
-        Attest() {
-            super(KeyApi.ATTEST);
-        }
-    }
+    static final class Attest extends SelectedKeyCommand.WithPin {
+        @Option(
+                names = "--with-usage",
+                description = "Print a usage statement, which also has the limits and counters of the key.")
+        private boolean withUsage;
 
-    @Command(
-            name = "usage-statement",
-            description = {
-                "Print a signed statement with the usage limits and counters of a key, as PEM.",
-                "",
-                "Example: craton-admin key usage-statement --token payments signing --nonce 5f0c27d1 > usage.pem"
-            })
-    static final class UsageStatement extends OfKey {
-        UsageStatement() {
-            super(KeyApi.USAGE_STATEMENT);
+        @Option(
+                names = "--nonce",
+                paramLabel = "TEXT",
+                description = "The verifier's nonce: 8 to 256 ASCII characters without spaces.")
+        private @Nullable String nonce;
+
+        @Override
+        int run(SelectedKey key) throws CliException {
+            return show(
+                    key.call(withUsage ? KeyApi.USAGE_STATEMENT : KeyApi.ATTEST, new Statements.Request(nonce)),
+                    Statements.Signed::statement);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.api.inventory.Cbom;
 import io.craton.hsm.ops.api.inventory.InventoryApi;
@@ -79,13 +78,19 @@ final class InventoryCommand extends AdminCommand {
         return login.hasPinFile() ? login.within(client(), this::inventory) : inventory(client(), null);
     }
 
+    /** The fields that are the same on every page. */
+    record Head(String cluster, String checkedAt, List<InventoryPage.InventoryCheck> rules) {
+        static Head of(InventoryPage page) {
+            return new Head(page.cluster(), page.checkedAt(), page.rules());
+        }
+    }
+
     private int inventory(AdminClient client, @Nullable TokenTarget token) throws CliException {
         Integer slot = login.isGiven() ? login.slot(client) : null;
         OutputFormat format = options().output();
         PagedOutput out = pagedOutput(asCbom && format == OutputFormat.table ? OutputFormat.json : format);
         Response<InventoryPage> page = page(client, slot, token, null);
-        out.fields(
-                asCbom ? Cbom.head() : page.document().<ObjectNode>deepCopy().retain("cluster", "checkedAt", "rules"));
+        out.fields(asCbom ? Cbom.head() : Response.of(Head.of(page.value())).document());
         out.beginList(asCbom ? "components" : "keys");
         add(page, out);
         while (page.value().next() != null) {

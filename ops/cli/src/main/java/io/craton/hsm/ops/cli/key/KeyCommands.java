@@ -35,12 +35,10 @@ import picocli.CommandLine.Option;
             KeyCommands.Find.class,
             KeyCommands.Show.class,
             KeyCommands.PublicKey.class,
-            KeyCommands.Certificates.class,
             KeyLimitCommands.class,
             KeyCertificateCommands.Csr.class,
             KeyCertificateCommands.SelfSign.class,
             AttestCommands.Attest.class,
-            AttestCommands.UsageStatement.class,
             KeyGenerateCommand.class,
             KeyTagsCommand.class,
             KeyRenameCommand.class,
@@ -229,9 +227,30 @@ public final class KeyCommands {
                 description = "Show the PKCS#11 attributes of its objects instead, except sensitive values.")
         private boolean asAttributes;
 
+        @Option(
+                names = "--certificates",
+                description =
+                        "Print its own certificates as PEM instead. For the issuers too, use 'key export --certificates-only'.")
+        private boolean asCertificates;
+
         @Override
-        int run(SelectedKey key) {
-            return show(key.found(), asAttributes ? KeyText::attributes : KeyText::details);
+        void check() throws CliException {
+            if (asAttributes && asCertificates) {
+                throw new CliException(ExitCode.USAGE, "specify either --attributes or --certificates");
+            }
+        }
+
+        @Override
+        int run(SelectedKey key) throws CliException {
+            if (!asCertificates) {
+                return show(key.found(), asAttributes ? KeyText::attributes : KeyText::details);
+            }
+            List<CertificateEntry> found = key.details().certificates();
+            if (found.isEmpty()) {
+                throw new CliException(ExitCode.FAILED, "the " + key.words() + " has no certificate");
+            }
+            return show(
+                    key.found(), _ -> found.stream().map(CertificateEntry::pem).collect(Collectors.joining()));
         }
     }
 
@@ -261,27 +280,6 @@ public final class KeyCommands {
                             Response.of(Map.of("openSshKey", Objects.requireNonNull(line))),
                             _ -> line + System.lineSeparator())
                     : show(Response.of(Map.of("publicKey", pem)), _ -> pem);
-        }
-    }
-
-    @Command(
-            name = "certificates",
-            description = {
-                "Print a key's own certificates as PEM. With --public, this needs no PIN.",
-                "For a file or keystore with the issuers too, use 'key export --certificates-only'.",
-                "",
-                "Example: craton-admin key certificates --token payments --public signing"
-            })
-    static final class Certificates extends SelectedKeyCommand.OrPublic {
-        @Override
-        int run(SelectedKey key) throws CliException {
-            List<CertificateEntry> found = key.details().certificates();
-            if (found.isEmpty()) {
-                throw new CliException(ExitCode.FAILED, "the " + key.words() + " has no certificate");
-            }
-            return show(
-                    Response.of(Map.of("certificates", found)),
-                    _ -> found.stream().map(CertificateEntry::pem).collect(Collectors.joining()));
         }
     }
 

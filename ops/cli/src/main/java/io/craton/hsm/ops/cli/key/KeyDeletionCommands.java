@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.Warning;
 import io.craton.hsm.ops.api.key.Deletion;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
@@ -59,7 +60,12 @@ final class KeyDeletionCommands {
             }
             confirmation.require(() -> key.details().loss()
                     + (allVersions ? " All other versions of the " + key.words() + " are destroyed too." : ""));
-            return report(key.call(KeyApi.DESTROY, new Deletion.Destroy(allVersions)), KeyChanged::words);
+            return report(
+                    key.call(KeyApi.DESTROY, new Deletion.Destroy(allVersions)),
+                    it -> it.words()
+                            + (Warning.has(it.warnings(), Warning.Code.OTHER_VERSIONS_REMAIN)
+                                    ? " To destroy all of them, name one and add --all-versions."
+                                    : ""));
         }
 
         private int destroyPart(SelectedKey key, String wanted) throws CliException {

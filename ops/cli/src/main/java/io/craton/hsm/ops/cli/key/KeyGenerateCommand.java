@@ -92,13 +92,17 @@ final class KeyGenerateCommand extends AdminCommand {
                                 + String.join(", ", family.sizes()));
     }
 
-    @Override
-    public Integer call() throws CliException {
+    private void requireKnownType() throws CliException {
         try {
-            var _ = KeySpec.named(type);
+            KeySpec.named(type);
         } catch (Refusal e) {
             throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }
+    }
+
+    @Override
+    public Integer call() throws CliException {
+        requireKnownType();
         GenerateRequest request = new GenerateRequest(
                 type, label, id, bits, curve, usage, parameters, extractable, validFrom, validUntil, tags, bound);
         return login.within(client(), (client, token) -> {

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Warning;
 import io.craton.hsm.ops.api.key.AvailabilityView;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyEntry;
@@ -134,7 +135,12 @@ final class KeyStateCommands {
             if (target.entry().isEmpty() && !changed.value().objects().contains(",")) {
                 note("If this key has a public key, repeat the command with --pin-file to change that too.");
             }
-            return report(changed, StateChanged::words);
+            return report(
+                    changed,
+                    it -> it.words()
+                            + (Warning.has(it.warnings(), Warning.Code.OTHER_VERSIONS_ACTIVE)
+                                    ? " To include the other versions, repeat this with --all-versions."
+                                    : ""));
         }
     }
 

@@ -22,7 +22,7 @@ final class KeyUsageText {
         head.add("Period: " + time(report.since()) + " to " + time(report.until()) + " UTC");
         head.addAll(keys(report));
         head.add("");
-        report.warnings().forEach(warning -> head.addAll(List.of("WARNING: " + warning, "")));
+        report.warnings().forEach(warning -> head.addAll(List.of("WARNING: " + warning.words(), "")));
         String none = report.conclusive()
                 ? "The audit logs show no use of this key in the period."
                 : "The audit logs cannot tell whether this key was used in the period.";

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.Warning;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Rotations;
 import io.craton.hsm.ops.api.key.VersionList;
@@ -47,9 +48,9 @@ final class RotationCommands {
      */
     static void confirm(AdminCommand command, Confirmation confirmation, SelectedKey key, String consequence)
             throws CliException {
-        String warning = key.call(KeyApi.VERSIONS, new Empty()).value().rotationWarning();
+        Warning warning = key.call(KeyApi.VERSIONS, new Empty()).value().rotationWarning();
         if (warning != null) {
-            command.warn(warning);
+            command.note(warning.words());
         }
         if (warning != null || !consequence.isEmpty()) {
             confirmation.require(() -> consequence.isEmpty()

@@ -105,7 +105,7 @@ final class VerifiedKeyUsage {
 
     /** Copies the tree first, so that it refers only to records that are copied too. */
     private CopiedLogs copy(Path directory, List<NoteKey> keys) throws CliException, IOException {
-        var _ = AuditCopy.copyTree(client, directory);
+        AuditCopy.copyTree(client, directory);
         // The keys name the nodes too, so the answering node cannot hide one.
         SortedSet<String> nodes = new TreeSet<>();
         keys.forEach(key -> nodes.add(key.name().substring(key.name().lastIndexOf('/') + 1)));

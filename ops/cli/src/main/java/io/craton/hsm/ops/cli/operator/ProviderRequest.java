@@ -63,6 +63,11 @@ public final class ProviderRequest {
         return command.request;
     }
 
+    /** @throws IllegalArgumentException as {@link #of} does */
+    public static void requireValid(String kind, Map<String, String> settings) {
+        of(kind, settings);
+    }
+
     /** All providers, including the client certificates and the break-glass account. */
     public static List<Provider> list(AdminClient client) throws CliException {
         return client.call(ProviderApi.LIST).value().providers();

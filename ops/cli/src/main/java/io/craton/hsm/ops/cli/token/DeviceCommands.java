@@ -85,7 +85,7 @@ public final class DeviceCommands {
             progress("Testing the device...");
             Response<DeviceApi.DeviceChecked> checked =
                     client().patient().call(DeviceApi.CHECK, new DeviceApi.DeviceCheckRequest(node), name);
-            var _ = show(checked, Check::text);
+            show(checked, Check::text);
             return checked.value().passed() ? ExitCode.OK : ExitCode.FAILED;
         }
 

@@ -5,14 +5,10 @@ import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.token.TokenApi;
-import io.craton.hsm.ops.api.token.TokenApi.PinPolicyRequest;
 import io.craton.hsm.ops.api.token.TokenApi.SoPinRequest;
-import io.craton.hsm.ops.api.token.TokenApi.TokenChanged;
 import io.craton.hsm.ops.api.token.TokenApi.UserPinRequest;
 import io.craton.hsm.ops.api.token.UnattendedApi;
-import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.Response;
-import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.TokenOption;
 import io.craton.hsm.ops.program.CliException;
@@ -26,11 +22,10 @@ import picocli.CommandLine.Option;
 /** PINs of tokens. */
 @Command(
         name = "pin",
-        description = "Set user PINs, SO PINs, the PINs of applications and the minimum PIN length.",
+        description = "Set user PINs, SO PINs and the PINs of applications.",
         subcommands = {
             PinCommands.Reset.class,
             PinCommands.ChangeSo.class,
-            PinCommands.Policy.class,
             PinCommands.SetOwn.class,
             PinCommands.Revoke.class,
             PinCommands.Remove.class
@@ -90,32 +85,6 @@ public final class PinCommands {
         @Override
         public Integer call() throws CliException {
             return set(TokenApi.CHANGE_SO_PIN, SoPinRequest::new, "New SO PIN", "SO PIN changed");
-        }
-    }
-
-    @Command(
-            name = "policy",
-            description = {
-                "Set the minimum length of new PINs of a token. The current PINs stay valid.",
-                "",
-                "Example: craton-admin pin policy --token payments --min-pin-length 12"
-            })
-    static final class Policy extends AdminCommand {
-        @Mixin
-        private TokenOption token = new TokenOption();
-
-        @Option(
-                names = "--min-pin-length",
-                required = true,
-                paramLabel = "BYTES",
-                description = "Minimum length, 6 to 64.")
-        private int minLength;
-
-        @Override
-        public Integer call() throws CliException {
-            AdminClient client = client();
-            var request = new PinPolicyRequest(minLength);
-            return report(client.call(TokenApi.SET_PIN_POLICY, request, token.slot(client)), TokenChanged::words);
         }
     }
 

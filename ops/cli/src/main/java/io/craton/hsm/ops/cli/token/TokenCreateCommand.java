@@ -118,7 +118,7 @@ final class TokenCreateCommand extends AdminCommand {
     private OptionalInt confirmedSlot(AdminClient client) throws CliException {
         if (minPinLength != null) {
             throw new CliException(
-                    ExitCode.USAGE, "--replace keeps the minimum PIN length; change it with 'pin policy'");
+                    ExitCode.USAGE, "--replace keeps the minimum PIN length; change it with 'token policy'");
         }
         if (device != null) {
             throw new CliException(
@@ -138,8 +138,8 @@ final class TokenCreateCommand extends AdminCommand {
 
     private Response<TokenChanged> replace(AdminClient client, int replaced, Pin soPin, Pin userPin)
             throws CliException {
-        var _ = client.call(TokenApi.INIT, new InitRequest(label, soPin), replaced);
-        var _ = finish(client, TokenApi.RESET_PIN, new UserPinRequest(soPin, userPin), replaced, "pin reset");
+        client.call(TokenApi.INIT, new InitRequest(label, soPin), replaced);
+        finish(client, TokenApi.RESET_PIN, new UserPinRequest(soPin, userPin), replaced, "pin reset");
         return Response.of(new TokenChanged(
                 replaced,
                 label,

@@ -6,6 +6,7 @@ import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.TokenOption;
 import io.craton.hsm.ops.program.CliException;
+import io.craton.hsm.ops.program.ExitCode;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,8 @@ import picocli.CommandLine.Option;
         description = {
             "Change the policy of a token. The change applies at once on all nodes, and 'token show' shows the result.",
             "",
-            "Example: craton-admin token policy --token legacy --add-exemption sha1-signing"
+            "Example: craton-admin token policy --token legacy --add-exemption sha1-signing",
+            "Example: craton-admin token policy --token payments --min-pin-length 12"
         })
 final class TokenPolicyCommand extends AdminCommand {
     @Mixin
@@ -48,6 +50,12 @@ final class TokenPolicyCommand extends AdminCommand {
             description = "What to allow no longer. Can be repeated.")
     private @Nullable List<String> forbid;
 
+    @Option(
+            names = "--min-pin-length",
+            paramLabel = "BYTES",
+            description = "Minimum length of new PINs, 6 to 64. The current PINs stay valid.")
+    private @Nullable Integer minPinLength;
+
     static final class Exemptions implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -57,8 +65,16 @@ final class TokenPolicyCommand extends AdminCommand {
 
     @Override
     public Integer call() throws CliException {
+        // They are two operations, and one could wait for its approval after the other was made.
+        if ((minPinLength == null) == (keyPolicy == null && allow == null && forbid == null)) {
+            throw new CliException(ExitCode.USAGE, "specify either --min-pin-length, or --key-policy and exemptions");
+        }
         AdminClient client = client();
-        var request = new TokenApi.PolicyRequest(keyPolicy, allow, forbid);
-        return report(client.call(TokenApi.SET_POLICY, request, token.slot(client)), TokenApi.TokenChanged::words);
+        int slot = token.slot(client);
+        return report(
+                minPinLength == null
+                        ? client.call(TokenApi.SET_POLICY, new TokenApi.PolicyRequest(keyPolicy, allow, forbid), slot)
+                        : client.call(TokenApi.SET_PIN_POLICY, new TokenApi.PinPolicyRequest(minPinLength), slot),
+                TokenApi.TokenChanged::words);
     }
 }

@@ -73,7 +73,7 @@ class CommandTextTest {
     void aUsageReportMergesAKeyPairAndGivesNoAllClearAfterAWarning() throws Exception {
         String text = KeyUsageText.of(JSON.readValue("""
                 {"since": "", "until": "", "nodes": [],
-                 "conclusive": false, "warnings": ["The period is not covered."], "uses": [], "keys": [
+                 "conclusive": false, "warnings": [{"code": "period-not-covered", "words": "The period is not covered."}], "uses": [], "keys": [
                   {"slot": 0, "token": "web", "handle": "1", "id": "", "labels": ["tls"]},
                   {"slot": 0, "token": "web", "handle": "2", "id": "", "labels": ["tls"]}]}""", KeyUsageDocument.class), null);
 

@@ -66,7 +66,7 @@ public final class DiagnosticsPages implements Area {
 
     /** Needed most without a majority, so it leaves out what it cannot get. */
     private Page page(SignedInRequest request) {
-        Frame frame = writer.frame(request, Section.NODES, "Nodes", "craton-admin log show");
+        Frame frame = writer.frame(request, Section.NODES, "Nodes", "craton-admin log level");
         JsonNode configuration = api.get(request.caller(), AdminOperation.CONFIGURATION_SHOW)
                 .answer()
                 .orElse(MissingNode.getInstance());

@@ -24,6 +24,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.ops.api.Warning;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.token.DeviceApi;
 import io.craton.hsm.ops.console.page.Assets;
@@ -439,13 +440,14 @@ class KeyPagesTest {
                                 MechanismParameters.None.NONE,
                                 new ObjectHandle(Long.parseLong(key))),
                         Slice.of(new byte[16])));
-        String warning = Change.read(
+        Warning warning = Change.read(
                         KeyApi.VERSIONS, KeyFixture.done(keys.call(KeyApi.VERSIONS.operation(), key, Map.of())))
                 .rotationWarning();
         open();
 
         assertThat(page("/slots/{slot}/keys/{key}", "name:data", view))
-                .contains("<p class=\"loss\">" + Objects.requireNonNull(warning).substring(0, 12));
+                .contains("<p class=\"loss\">"
+                        + Objects.requireNonNull(warning).words().substring(0, 12));
     }
 
     @Test

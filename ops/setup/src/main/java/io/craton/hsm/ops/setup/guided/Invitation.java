@@ -55,7 +55,7 @@ record Invitation(String host, JoinToken token, Duration lifetime) {
                         : address,
                 token);
         if (!awaitListener(installation, probe)) {
-            var _ = tokens(installation).revoke(token.id());
+            tokens(installation).revoke(token.id());
             throw new SetupException("the join listener did not start on port " + JoinServer.PORT + "; see "
                     + (Systemd.isRunning() ? "\"journalctl -u " + Systemd.LISTENER_UNIT + "\"" : log(installation)));
         }

@@ -32,11 +32,15 @@ record KeyCredential(Installation installation, boolean isNewCluster) implements
         if (!options.keyCredential()) {
             return UnaryOperator.identity();
         }
+        requireSystemdCredentials();
+        return new KeyCredential(installation, isNewCluster);
+    }
+
+    private static void requireSystemdCredentials() {
         if (!Systemd.isRunning()) {
             throw new SetupException("--key-credential needs systemd 250 or later, but systemd is not running");
         }
-        var _ = Systemd.run("systemd-creds", "--version");
-        return new KeyCredential(installation, isNewCluster);
+        Systemd.run("systemd-creds", "--version");
     }
 
     static Path file(Installation installation) {

@@ -160,7 +160,7 @@ public final class SetupCommand extends GuidedCommand {
     private void introduceOperators(Installation installation) {
         for (Subject operator : Operators.FIRST) {
             try {
-                var _ = new LocalOperator(installation, operator.name()).read(SignInApi.SHOW);
+                new LocalOperator(installation, operator.name()).read(SignInApi.SHOW);
             } catch (SetupException e) {
                 progress("No alert watches the certificate of " + operator.name() + " until it is used: "
                         + e.getMessage());

@@ -25,7 +25,7 @@ public final class JoinServer implements AutoCloseable {
             RunningCluster api,
             InstantSource clock,
             Consumer<String> log) {
-        var _ = JoinService.clusterKey(installation);
+        JoinService.requireClusterKey(installation);
         this.installation = installation;
         this.clock = clock;
         this.certificate = ListenerCertificate.issue(installation);

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -293,5 +294,9 @@ final class JoinService {
         } catch (IOException e) {
             throw new SetupException("cannot read the cluster key: " + e, e);
         }
+    }
+
+    static void requireClusterKey(Installation installation) {
+        Arrays.fill(clusterKey(installation), (byte) 0);
     }
 }

@@ -47,7 +47,7 @@ public final class JoinTokens {
                 throw new SetupException(
                         "this cluster was set up on the loopback address, so no other machine can join");
             }
-            var _ = api.members();
+            requireRunningCluster();
             Instant now = clock.instant();
             store.all().stream()
                     .filter(token -> token.expires().plus(RETENTION).isBefore(now))
@@ -104,5 +104,9 @@ public final class JoinTokens {
         }
         new NodeCertificateRenewal(cluster).revokeAll(claim.name());
         return Optional.of(claim);
+    }
+
+    private void requireRunningCluster() {
+        api.members();
     }
 }

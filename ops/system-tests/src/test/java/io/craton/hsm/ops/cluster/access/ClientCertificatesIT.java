@@ -39,7 +39,7 @@ class ClientCertificatesIT {
         try {
             assertThat(admin("alice", "operator", "certificate", "renew", "--days", "200"))
                     .contains("Renewed the certificate of operator");
-            assertThat(admin("alice", "cluster", "client-certificates"))
+            assertThat(admin("alice", "cluster", "certificates", "--clients"))
                     .containsPattern("operator +alice +\\w+ +renewed")
                     .containsPattern("operator +alice +\\w+ +valid");
         } finally {
@@ -62,7 +62,8 @@ class ClientCertificatesIT {
             Files.copy(first.resolve(file), enrolled.resolve(file));
         }
         assertSigns(enrolled, "shop");
-        assertThat(admin("demo", "cluster", "client-certificates")).containsPattern("application +shop +\\w+ +valid");
+        assertThat(admin("demo", "cluster", "certificates", "--clients"))
+                .containsPattern("application +shop +\\w+ +valid");
     }
 
     @Test

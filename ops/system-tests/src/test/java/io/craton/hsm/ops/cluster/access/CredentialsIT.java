@@ -153,7 +153,7 @@ class CredentialsIT {
         assertOnAllNodes(401, pod, podSignIn);
         assertOnAllNodes(200, next, nextSignIn);
 
-        revoke("application api-token revoke shop " + idOf(next.token()));
+        revoke("application credential revoke shop " + idOf(next.token()));
         assertOnAllNodes(401, next, nextSignIn);
         await().atMost(PATIENCE)
                 .until(() -> admin.run("audit search --operation AuthenticateApplication -o json")
@@ -178,14 +178,15 @@ class CredentialsIT {
         }
         AccessKey key = keys.getFirst();
         assertThat(keys).as("no response is kept for a repetition").doesNotHaveDuplicates();
-        assertThat(admin.run("application access-key create cloud").err()).contains("2 valid access keys");
+        assertThat(admin.run("application credential create --access-key cloud").err())
+                .contains("2 valid access keys");
         assertThat(cluster.nodes()).allMatch(node -> key.isAcceptedBy(cluster.home(), node));
         assertThat(new AccessKey(key.id(), keys.getLast().secret()).isAcceptedBy(cluster.home(), "n1"))
                 .isFalse();
 
         for (String command : List.of(
                 "application show cloud",
-                "application access-key list",
+                "application credential list",
                 "audit search --operation access-key.create")) {
             assertThat(admin.json(command).toString()).contains(key.id()).doesNotContain(key.secret());
         }
@@ -196,7 +197,7 @@ class CredentialsIT {
         assertThat(RawFiles.with(secret, cluster.home().resolve("n1/data"))).isEmpty();
         assertThat(cluster.nodes()).noneMatch(node -> cluster.log(node).contains(key.secret()));
 
-        revoke("application access-key revoke cloud " + key.id());
+        revoke("application credential revoke cloud " + key.id());
         assertThat(cluster.nodes())
                 .noneMatch(node -> key.isAcceptedBy(cluster.home(), node))
                 .allMatch(node -> keys.getLast().isAcceptedBy(cluster.home(), node));

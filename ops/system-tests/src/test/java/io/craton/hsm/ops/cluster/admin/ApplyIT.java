@@ -268,7 +268,7 @@ class ApplyIT {
         String first = application("store-a", "cn:store-a", "tls", "use");
         converge(first);
         String token =
-                admin.json("application api-token create store-a").path("id").asText();
+                admin.json("application credential create store-a").path("id").asText();
         admin.done("application grant store-a --grant \"slot=all keys=all allow=export\"");
         String second = application("store-a", "cn:store-a2", "tls", "sign");
 

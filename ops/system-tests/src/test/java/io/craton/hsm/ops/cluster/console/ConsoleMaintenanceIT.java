@@ -252,7 +252,7 @@ class ConsoleMaintenanceIT {
         check("upgrade");
         follow(page, "Diagnostics");
         confirm("Change the log level of gateway");
-        assertThat(admin.done("log show")).containsPattern("gateway +debug");
+        assertThat(admin.done("log level")).containsPattern("gateway +debug");
         check("diagnostics");
 
         Path bundle = unpack(download("Download support bundle")).resolve("craton-support");

@@ -43,9 +43,10 @@ class SiteLossIT {
     @Test
     void restoresFromTheBucketWhenTheSiteIsLost() throws Exception {
         try (S3Server s3 = new S3Server(directory);
-                TestCluster cluster = TestCluster.up(3, home -> schedule(home, s3))) {
+                TestCluster cluster = TestCluster.up(3, home -> useBucket(home, s3))) {
             s3.awaitStart();
             AdminProgram admin = AdminProgram.demo(cluster, directory);
+            admin.doneWhenAvailable("backup schedule --every " + INTERVAL_SECONDS + "s --keep-count 2");
             String name = NodeConfiguration.load(Path.of(configuration(cluster, "n1")))
                     .cluster()
                     .name();
@@ -118,10 +119,9 @@ class SiteLossIT {
         }
     }
 
-    private static void schedule(Path home, S3Server s3) throws IOException {
-        String section = "backup { interval-seconds = " + INTERVAL_SECONDS + ", keep-count = 2 }\n" + s3.section();
+    private static void useBucket(Path home, S3Server s3) throws IOException {
         for (String node : List.of("n1", "n2", "n3")) {
-            Files.writeString(home.resolve(node + "/node.conf"), section, StandardOpenOption.APPEND);
+            Files.writeString(home.resolve(node + "/node.conf"), s3.section(), StandardOpenOption.APPEND);
         }
     }
 

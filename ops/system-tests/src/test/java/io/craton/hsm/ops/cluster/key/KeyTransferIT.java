@@ -81,7 +81,7 @@ class KeyTransferIT {
                     .contains("cannot be verified");
             target.inToken("transfer import " + file + " --trusted-ca " + source.authority());
 
-            assertThat(certificate).hasContent(target.inToken("key certificates signing"));
+            assertThat(certificate).hasContent(target.inToken("key show signing --certificates"));
             Path request = target.save("key csr signing --subject CN=signing");
             second.run(Map.of(), DEADLINE, "openssl", "req", "-verify", "-noout", "-in", request.toString());
             String verify = "attest verify --trusted-ca " + target.authority() + " --public-key " + certificate + " "

@@ -99,7 +99,7 @@ class KmsListenerIT {
         AdminProgram admin = AdminProgram.demo(attended, directory);
         admin.done("application onboard kms-early --for vault --credential none");
         admin.doneWhenAvailable("application grant kms-early --all-keys --token " + attended.token());
-        String apiToken = admin.done("application api-token create kms-early").strip();
+        String apiToken = admin.done("application credential create kms-early").strip();
         String path = "/v1/" + attended.token() + "/encrypt/orders";
 
         assertThat(post("n1", path, PLAINTEXT, apiToken).body())

@@ -91,7 +91,7 @@ class OneKeyIT {
         KmsApplication ofAws = application("aws", rights);
         aws = new Signer.Aws(
                 Signer.Https.connect(ofAws, "n1", HttpClient.Version.HTTP_1_1),
-                AccessKey.of(admin.json("application access-key create " + ofAws.name())));
+                AccessKey.of(admin.json("application credential create --access-key " + ofAws.name())));
         azure = new Signer.Azure(Signer.Https.connect(application("azure", "use"), "n2", HttpClient.Version.HTTP_2));
         signers.addAll(List.of(rest, transit, aws, azure));
         admin.done("application certificate " + name(rest) + " --out " + directory);

@@ -53,12 +53,11 @@ class EveryAlertIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = AlertTriggers.startCluster(
-                3,
-                "alerts.backup-age-seconds = 20\nbackup { interval-seconds = 10, keep-count = 2, directory = ../backups }\n");
+        cluster = AlertTriggers.startCluster(3, "alerts.backup-age-seconds = 20\nbackup.directory = ../backups\n");
         triggers = new AlertTriggers(cluster, "n2", directory);
         triggers.restartVictim();
         admin = AdminProgram.demo(cluster, directory);
+        admin.doneWhenAvailable("backup schedule --every 10s --keep-count 2");
         n1 = new AlertObserver(cluster, "n1");
         n2 = new AlertObserver(cluster, "n2");
         n3 = new AlertObserver(cluster, "n3");

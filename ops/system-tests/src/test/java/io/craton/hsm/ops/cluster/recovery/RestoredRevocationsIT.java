@@ -30,14 +30,14 @@ class RestoredRevocationsIT {
             admin.done("application onboard stolen --for pkcs11 --credential cn:stolen");
             admin.done("application onboard renewed --for pkcs11 --credential cn:renewed");
             admin.done("application onboard rotated --for native,aws --credential none");
-            String leaked = admin.json("application api-token create rotated")
+            String leaked = admin.json("application credential create rotated")
                     .path("id")
                     .asText();
-            String kept = admin.json("application api-token create rotated")
+            String kept = admin.json("application credential create rotated")
                     .path("id")
                     .asText();
-            AccessKey leakedKey = AccessKey.of(admin.json("application access-key create rotated"));
-            AccessKey keptKey = AccessKey.of(admin.json("application access-key create rotated"));
+            AccessKey leakedKey = AccessKey.of(admin.json("application credential create --access-key rotated"));
+            AccessKey keptKey = AccessKey.of(admin.json("application credential create --access-key rotated"));
             for (String issuer : List.of("unchanged", "replaced", "removed")) {
                 admin.done("application jwt-issuer set " + issuer + " --issuer https://ci.example --audience craton");
             }
@@ -50,8 +50,8 @@ class RestoredRevocationsIT {
             admin.done("key destroy destroyed --yes" + token);
             admin.done("application revoke stolen --yes");
             admin.done("application set renewed --add-credential cn:next --remove-credential cn:renewed");
-            admin.done("application api-token revoke rotated " + leaked);
-            admin.done("application access-key revoke rotated " + leakedKey.id());
+            admin.done("application credential revoke rotated " + leaked);
+            admin.done("application credential revoke rotated " + leakedKey.id());
             admin.done("application jwt-issuer set replaced --issuer https://other.example --audience craton");
             admin.done("application jwt-issuer remove removed --yes");
             admin.done("operator break-glass disable --yes");
@@ -73,7 +73,7 @@ class RestoredRevocationsIT {
             assertThat(admin.done("application show stolen")).containsIgnoringCase("revoked");
             assertThat(admin.json("application show renewed").path("credentials"))
                     .isEmpty();
-            assertThat(admin.done("application api-token list")).contains(kept).doesNotContain(leaked);
+            assertThat(admin.done("application credential list")).contains(kept).doesNotContain(leaked);
             assertThat(keptKey.isAcceptedBy(cluster.home(), "n1")).isTrue();
             assertThat(leakedKey.isAcceptedBy(cluster.home(), "n1")).isFalse();
             assertThat(admin.json("application jwt-issuer list").findValuesAsText("name"))

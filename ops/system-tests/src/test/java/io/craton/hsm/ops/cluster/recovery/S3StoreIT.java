@@ -108,8 +108,7 @@ class S3StoreIT {
                     directory.resolve("credentials"),
                     Optional.empty(),
                     Duration.ofSeconds(1));
-            BackupStore store = BackupStore.of(new BackupSettings(
-                    Duration.ZERO, Duration.ZERO, directory, Optional.of(s3), 0, Duration.ZERO, false));
+            BackupStore store = BackupStore.of(new BackupSettings(directory, Optional.of(s3), false));
 
             assertThatThrownBy(() -> store.list("prod")).hasMessageContaining("no answer within 1000 ms");
         }

@@ -106,7 +106,7 @@ final class SampleContent {
     private void createSettings(KmsApplication shop) {
         String accessKey = requireNonNull(shop.accessKey().get("AWS_ACCESS_KEY_ID"));
         admin.done(
-                "application api-token create shop --days " + API_TOKEN_DAYS + " --out " + sample.resolve(API_TOKEN));
+                "application credential create shop --days " + API_TOKEN_DAYS + " --out " + sample.resolve(API_TOKEN));
         admin.done("application set shop --signatures-per-second 543");
         expect("application show shop", "aws-xks", accessKey, "543", "lifecycle");
         admin.doneApproved(cluster, "operator grant auditor --name alice");

@@ -116,8 +116,8 @@ public final class SignIn {
                 isSignInToken(call.token().orElse(""))
                         ? "batch tokens cannot be revoked. This one ends within an hour, or when an operator removes"
                                 + " the credential that obtained it."
-                        : "Only an operator can revoke a credential: \"craton-admin application api-token revoke\" for"
-                                + " an API token, and \"application set --remove-credential\" for others.");
+                        : "Only an operator can revoke a credential: \"craton-admin application credential revoke\" for"
+                                + " an API token, and \"application set\" for others.");
     }
 
     private static Reply auth(String token, Authenticated application, @Nullable Instant expires) {

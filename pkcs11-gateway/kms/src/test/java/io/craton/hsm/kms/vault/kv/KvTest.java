@@ -303,8 +303,8 @@ class KvTest {
 
         assertThat(user.get("secret/data/s").error(403))
                 .startsWith("permission denied")
-                .contains("--allow export");
-        assertThat(user.post("secret/data/s", "{'data':{}}").error(403)).contains("--allow create");
+                .contains("needs export");
+        assertThat(user.post("secret/data/s", "{'data':{}}").error(403)).contains("needs create");
         assertThat(writer.delete("secret/data/s").error(403)).contains("destroy");
         assertThat(writer.post("secret/destroy/s", "{'versions':[1]}").error(403))
                 .contains("destroy");
@@ -315,7 +315,7 @@ class KvTest {
                         .json()
                         .at("/warnings/0")
                         .asText())
-                .contains("--allow destroy");
+                .contains("needs destroy");
         assertThat(storedVersions("s")).containsExactly(1, 2);
     }
 

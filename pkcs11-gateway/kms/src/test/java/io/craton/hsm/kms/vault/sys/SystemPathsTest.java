@@ -160,7 +160,7 @@ class SystemPathsTest {
 
     @Test
     void neverPretendsToRevokeWrapOrUseANamespace() {
-        assertThat(vault.post("auth/token/revoke-self", "").error(400)).contains("api-token revoke");
+        assertThat(vault.post("auth/token/revoke-self", "").error(400)).contains("credential revoke");
         for (String header : List.of("x-vault-wrap-ttl", "x-vault-namespace")) {
             assertThat(vault.send(get("sys/mounts", Map.of("x-vault-token", KmsFixture.OWNER, header, "60")))
                             .error(400))
