@@ -37,7 +37,7 @@
     @if(entries.valueStream().filter(it -> !it.path("state").asText().equals("expired")).count() >= Credential.Generated.MAX_VALID)
       <p class="muted small">An application can have ${Credential.Generated.MAX_VALID} valid ${kind.noun()}s. Revoke one to create another.</p>
     @else
-      <div class="row">@template.ui.dialog(frame = frame, label = "Create " + kind.noun(), submit = "Create", action = path, cli = ApplicationLinks.command(kind.creationCommand(), name) + " --days N", content = @`
+      <div class="row">@template.ui.dialog(frame = frame, label = "Create " + kind.noun(), submit = "Create", action = path, cli = ApplicationLinks.creation(kind, name) + " --days N", content = @`
         <p>The ${kind.noun()} has all grants of ${name}. It is shown only once.</p>
         @template.ui.field(label = "Days until expiry", name = "days", type = "number", value = "90", required = true)
       `)</div>

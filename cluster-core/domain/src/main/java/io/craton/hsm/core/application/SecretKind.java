@@ -48,11 +48,6 @@ public enum SecretKind {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The subcommand of {@code craton-admin application} that creates one. */
-    public String creationCommand() {
-        return this == ACCESS_KEY ? "credential create --access-key" : "credential create";
-    }
-
     /** The field that lists them in an application of the administration API. */
     public String field() {
         return field;

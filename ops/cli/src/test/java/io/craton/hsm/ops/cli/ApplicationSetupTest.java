@@ -26,7 +26,7 @@ class ApplicationSetupTest {
     private static final String ANSWER = "{" + WEB + ", \"applications\": [{" + WEB + "}]," + """
         "slots": [{"slot": 0, "answers": true, "token": {"initialized": true, "label": "shop",
             "policy": {"keyPolicy": "strict", "allow": [], "words": "strict"}}}],
-        "missingPermissions": [{"permission": "MANAGE_OBJECTS", "roles": "crypto-officer"}]}
+        "cluster": "training", "missingPermissions": [{"permission": "MANAGE_OBJECTS", "roles": "crypto-officer"}]}
         """;
 
     private static final String LIMITED_GRANT =

@@ -150,7 +150,7 @@ class ApplyInOneRunTest {
     @Test
     void aViewerPlansWithTheInventoryAndLearnsWhatWasNotCompared() throws Exception {
         answer(AdminOperation.SIGN_IN_SHOW, """
-            {"missingPermissions": [{"permission": "MANAGE_OBJECTS", "roles": "crypto-officer"}]}\
+            {"cluster": "training", "missingPermissions": [{"permission": "MANAGE_OBJECTS", "roles": "crypto-officer"}]}\
             """);
         answer(AdminOperation.KEY_INVENTORY, "{\"unavailableSlots\": [], \"keys\": [" + KEY + "]}");
         String keys = "tokens: {shop: {keys: {%s}}}";

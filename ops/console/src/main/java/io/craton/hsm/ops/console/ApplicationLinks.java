@@ -3,6 +3,7 @@ package io.craton.hsm.ops.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.PercentEncoding;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.ops.api.application.ClientKind;
 import io.craton.hsm.ops.console.page.CommandLines;
 import java.util.List;
@@ -40,5 +41,10 @@ public final class ApplicationLinks {
 
     public static String command(String verb, String name, String option, String value) {
         return command(verb, name) + " " + option + " " + CommandLines.quoted(value);
+    }
+
+    /** The command that creates an API token or an access key. */
+    public static String creation(SecretKind kind, String name) {
+        return command("credential create", name) + (kind == SecretKind.ACCESS_KEY ? " --access-key" : "");
     }
 }

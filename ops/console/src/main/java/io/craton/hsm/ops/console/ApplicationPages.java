@@ -174,7 +174,7 @@ final class ApplicationPages implements Area {
                 request,
                 Section.APPLICATIONS,
                 "New " + kind.noun() + " of " + name,
-                ApplicationLinks.command(kind.creationCommand(), name));
+                ApplicationLinks.creation(kind, name));
         // The secret must be shown even if this fails.
         JsonNode settings = api.get(request.caller(), AdminOperation.APPLICATION_SHOW, Map.of("name", name), Map.of())
                 .answer()

@@ -81,7 +81,7 @@ class KeyNamesTest {
 
     @Test
     void refusesASizeThatDoesNotApplyToTheType() {
-        assertThat(refusal(generate(Map.of("bits", 384)))).contains("takes no bits", "--curve");
+        assertThat(refusal(generate(Map.of("bits", 384)))).contains("takes no bits", "Its curve sets the size");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.formats.query.KeyUsageDocument;
+import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.cli.AdminCli;
 import io.craton.hsm.ops.cli.command.OutputFormat;
 import io.craton.hsm.ops.cli.command.TextTable;
@@ -71,7 +72,7 @@ class CommandTextTest {
 
     @Test
     void aUsageReportMergesAKeyPairAndGivesNoAllClearAfterAWarning() throws Exception {
-        String text = KeyUsageText.of(JSON.readValue("""
+        String text = KeyUsageText.of(ApiJson.MAPPER.readValue("""
                 {"since": "", "until": "", "nodes": [],
                  "conclusive": false, "warnings": [{"code": "period-not-covered", "words": "The period is not covered."}], "uses": [], "keys": [
                   {"slot": 0, "token": "web", "handle": "1", "id": "", "labels": ["tls"]},
@@ -96,7 +97,7 @@ class CommandTextTest {
 
     @Test
     void keyUsageNamesAnOperatorWithoutTheCertificateProvider() throws Exception {
-        KeyUsageDocument report = JSON.readValue("""
+        KeyUsageDocument report = ApiJson.MAPPER.readValue("""
                 {"since": "", "until": "", "nodes": [], "warnings": [], "keys": [], "uses": [
                   {"kind": "operator", "name": "certificate:anne", "operation": "Sign", "first": "", "last": "",
                    "sources": []}]}""", KeyUsageDocument.class);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.PercentEncoding;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
@@ -47,7 +48,7 @@ public record Change(String path, AdminOperation operation, String next, String 
 
     /** Reads a response of the API as its record. */
     public static <R extends Record> R read(Endpoint<?, R> endpoint, JsonNode response) {
-        return JSON.convertValue(response, endpoint.response());
+        return ApiJson.MAPPER.convertValue(response, endpoint.response());
     }
 
     /** Sends these form fields as strings. They may be secret. */
