@@ -52,8 +52,7 @@ class ApiErrorsTest {
     void addsTheOptionThatFollowsFromTheReason() {
         Refusal lossOfAccess = Refusal.conflict("Access would end.").because(Problem.Cause.ACCESS_WOULD_END);
 
-        assertThat(ApiErrors.of(409, Refusals.problem(lossOfAccess)))
-                .hasMessage("Access would end. To force it, add --force.");
+        assertThat(ApiErrors.of(409, Refusals.problem(lossOfAccess))).hasMessage("Access would end. Use --force.");
         assertThat(ApiErrors.of(409, Problem.of(ProblemKind.NAME_TAKEN, "Taken.")))
                 .hasMessageContaining("craton-admin key rotate");
     }

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.audit;
 
-import com.unboundid.ldap.sdk.SearchRequest;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.formats.log.AuditFiles;
 import io.craton.hsm.formats.query.KeyUsageDocument;

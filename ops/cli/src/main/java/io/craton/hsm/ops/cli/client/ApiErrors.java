@@ -12,7 +12,7 @@ import java.util.Objects;
 final class ApiErrors {
     private static final String TYPE = "urn:craton-hsm:problem:";
 
-    private static final String FORCE = " To force it, add --force.";
+    private static final String FORCE = " Use --force.";
 
     /** The node states the facts. These sentences say which options follow from them. */
     private static final Map<Reason, String> ADVICE_BY_REASON = Map.ofEntries(
