@@ -75,7 +75,6 @@ final class AdminSection {
 
     private static <T> T listener(
             Section section, String adminHost, int adminPort, BiFunction<String, Integer, T> factory) {
-
         String host = section.has("host") ? section.string("host", "a host name or an address") : adminHost;
         int port = section.integer("port", 1, 65_535);
         if (port != 0 && port == adminPort && host.equals(adminHost)) {

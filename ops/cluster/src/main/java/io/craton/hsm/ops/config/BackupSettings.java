@@ -14,7 +14,6 @@ import java.util.Optional;
  * @param allowsTokenBackups whether this node makes backups of single tokens
  */
 public record BackupSettings(Path directory, Optional<S3> s3, boolean allowsTokenBackups) {
-
     /**
      * @param prefix empty, or ends with a slash
      * @param authorities empty for those of the Java runtime

@@ -276,13 +276,14 @@ final class KeyResource {
     private static Plan<KeyChanged> cancelDeletion(KeyCall<Empty> call) {
         Key key = call.key();
         String name = KeyWording.capitalized(call.keys().inWords(key));
-        return Plan.of(key, "Cancel the deletion of " + KeyWording.of(key.selectedVersion()), () -> {
-            return KeyRecords.changed(
-                    call.keys().cancelDeletion(key),
-                    name
-                            + (key.deletion().isPresent()
-                                    ? " will not be destroyed: its deletion is cancelled."
-                                    : " was not scheduled for deletion."));
-        });
+        return Plan.of(
+                key,
+                "Cancel the deletion of " + KeyWording.of(key.selectedVersion()),
+                () -> KeyRecords.changed(
+                        call.keys().cancelDeletion(key),
+                        name
+                                + (key.deletion().isPresent()
+                                        ? " will not be destroyed: its deletion is cancelled."
+                                        : " was not scheduled for deletion.")));
     }
 }

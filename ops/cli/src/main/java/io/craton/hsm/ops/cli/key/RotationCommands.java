@@ -48,15 +48,20 @@ final class RotationCommands {
      */
     static void confirm(AdminCommand command, Confirmation confirmation, SelectedKey key, String consequence)
             throws CliException {
-        Warning warning = key.call(KeyApi.VERSIONS, new Empty()).value().rotationWarning();
-        if (warning != null) {
-            command.note(warning.words());
-        }
-        if (warning != null || !consequence.isEmpty()) {
+        if (printWarning(command, key) || !consequence.isEmpty()) {
             confirmation.require(() -> consequence.isEmpty()
                     ? "The " + key.words() + " will be rotated without further warnings."
                     : consequence);
         }
+    }
+
+    /** Returns whether the node has a warning about rotating this key. */
+    private static boolean printWarning(AdminCommand command, SelectedKey key) throws CliException {
+        Warning warning = key.call(KeyApi.VERSIONS, new Empty()).value().rotationWarning();
+        if (warning != null) {
+            command.note(warning.words());
+        }
+        return warning != null;
     }
 
     /** The options of a command that adds a version to a key. */
@@ -80,7 +85,9 @@ final class RotationCommands {
 
         /** Asks for a confirmation, unless the version is only staged. */
         Rotations.Rotate confirmed(AdminCommand command, SelectedKey key) throws CliException {
-            if (!Boolean.TRUE.equals(stage)) {
+            if (Boolean.TRUE.equals(stage)) {
+                printWarning(command, key);
+            } else {
                 confirm(
                         command,
                         confirmation,
