@@ -18,13 +18,14 @@ running_kms_url() {
 
 # Gives the application "demo" all keys of a token and a new credential. Safe to repeat.
 create_demo_credential() { # TOKEN api-token|access-key FILE
-    local urls
+    local urls create=(application credential create demo)
+    [ "$2" = api-token ] || create+=(--access-key)
     urls=$(admin_urls)
     # If the application has a credential, this fails. After any other failure, so does the next command.
     as_operator "$urls" application onboard demo --for native,vault,aws,aws-xks,azure,azure-ekm,kmip --credential none \
         --description "Demo of the KMS listener" || true
     as_operator "$urls" application grant demo --token "$1" --all-keys --allow use,export,create,destroy,lifecycle &&
-        as_operator "$urls" application "$2" create demo --days $DEMO_CREDENTIAL_DAYS >"$home/$3.new" &&
+        as_operator "$urls" "${create[@]}" --days $DEMO_CREDENTIAL_DAYS >"$home/$3.new" &&
         mv "$home/$3.new" "$home/$3"
 }
 
