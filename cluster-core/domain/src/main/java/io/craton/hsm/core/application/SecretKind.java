@@ -43,7 +43,7 @@ public enum SecretKind {
         return Wording.capitalized(noun);
     }
 
-    /** The subcommand of {@code craton-admin application}. */
+    /** Its name in addresses and lists, such as {@code api-token}. */
     public String command() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -93,7 +93,7 @@ public enum SecretKind {
     void requireId(String id) {
         if (!isId(id)) {
             throw new IllegalArgumentException(
-                    "this is not the ID of an " + noun + "; see 'craton-admin application " + command() + " list'");
+                    "this is not the ID of an " + noun + "; see 'craton-admin application credential list'");
         }
     }
 }

@@ -10,6 +10,7 @@ import io.craton.hsm.actors.admin.NewToken;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.Roles;
+import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
