@@ -13,6 +13,7 @@
 @endif
 <div class="row">
   @for(Map.Entry<String, String> file : files.entrySet())
-    <button type="button" class="quiet" data-save="${file.getKey().substring(file.getKey().indexOf('/') + 1)}" data-base64="${file.getValue()}">Download ${file.getKey()}</button>
+    <button type="button" class="quiet" data-save="${file.getKey().substring(file.getKey().indexOf('/') + 1)}"
+        data-base64="${file.getValue()}">Download ${file.getKey()}</button>
   @endfor
 </div>

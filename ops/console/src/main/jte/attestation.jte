@@ -3,24 +3,29 @@
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import java.util.Map
-@import java.util.Objects
 @param Frame frame
 @param AttestationApi.Status status
 !{AttestationApi.Active active = status.active();}
-!{String pending = Objects.toString(status.pending(), "");}
-@template.layout(frame = frame, lead = "The attestation key signs statements about keys. A statement is the assertion of this cluster's software, not a guarantee of hardware.", actions = @`
+!{String pending = Format.or(status.pending(), "");}
+@template.layout(frame = frame,
+    lead = "The attestation key signs statements about keys. A statement is the assertion of this cluster's software, not a guarantee of hardware.",
+    actions = @`
   @if(frame.may(AdminOperation.ATTESTATION_KEY_CERTIFY))
-    @template.ui.dialog(frame = frame, label = "Create CSR", title = "Request a certificate for the next attestation key", action = "/attestation/csr", style = active != null || !pending.isEmpty() ? "quiet" : "primary", cli = "craton-admin attest csr", content = @`
+    @template.ui.dialog(frame = frame, label = "Create CSR", title = "Request a certificate for the next attestation key", action = "/attestation/csr",
+        style = active != null || !pending.isEmpty() ? "quiet" : "primary", cli = "craton-admin attest csr", content = @`
       <p>Nothing changes for verifiers until you install the certificate.</p>
       @template.ui.field(label = "Subject (optional)", name = "subject", placeholder = "CN=" + frame.cluster() + " attestation")
     `)
     @if(active != null || !pending.isEmpty())
-      @template.ui.dialog(frame = frame, label = "Install certificate", submit = "Install", action = "/attestation/certify", style = pending.isEmpty() ? "quiet" : "primary", cli = "craton-admin attest certify FILE", content = @`
+      @template.ui.dialog(frame = frame, label = "Install certificate", submit = "Install", action = "/attestation/certify",
+          style = pending.isEmpty() ? "quiet" : "primary", cli = "craton-admin attest certify FILE", content = @`
         <p>The certified key then signs all statements, and the previous key is deleted.</p>
-        @template.ui.field(label = "Certificate chain", name = "chain", type = "pem", required = true, placeholder = "-----BEGIN CERTIFICATE-----", hint = "The certificate, followed by its CAs up to the root.")
+        @template.ui.field(label = "Certificate chain", name = "chain", type = "pem", required = true, placeholder = "-----BEGIN CERTIFICATE-----",
+            hint = "The certificate, followed by its CAs up to the root.")
       `)
     @endif
-    @template.ui.dialog(frame = frame, label = "Use self-signed key", action = "/attestation/certify", danger = active != null, cli = "craton-admin attest certify --self-signed", fields = Map.of("selfSigned", "true"), content = @`
+    @template.ui.dialog(frame = frame, label = "Use self-signed key", action = "/attestation/certify", danger = active != null,
+        cli = "craton-admin attest certify --self-signed", fields = Map.of("selfSigned", "true"), content = @`
       <p>This generates an attestation key with a self-signed certificate for ten years. Give that certificate to your verifiers.</p>
       @if(active != null)
         <p class="loss">The current attestation key is deleted. Its statements stay valid.</p>
@@ -32,7 +37,8 @@
   <p>The key @template.ui.code(value = pending, what = "the fingerprint of the next key", shown = Format.shortened(pending)) is waiting for its certificate.</p>
 @endif
 @if(active == null)
-  @template.ui.empty(title = "No attestation key", text = "A security officer has it certified by your CA, or uses a self-signed key. Statements are then available on the page of each key.")
+  @template.ui.empty(title = "No attestation key",
+      text = "A security officer has it certified by your CA, or uses a self-signed key. Statements are then available on the page of each key.")
 @else
   <div class="columns">
     <section aria-labelledby="key">
@@ -40,8 +46,11 @@
       <dl class="facts">
         @template.ui.fact(name = "Subject", value = active.subject())
         @template.ui.fact(name = "Issuer", value = active.issuer())
-        @template.ui.fact(name = "Expires", content = @`@template.ui.time(frame = frame, at = active.expires(), style = "date") @if(active.expired())@template.ui.badge(text = "Expired", tone = "bad")@endif`)
-        @template.ui.fact(name = "Fingerprint", content = @`@template.ui.code(value = active.fingerprint(), what = "the fingerprint", shown = Format.shortened(active.fingerprint()))`)
+        @template.ui.fact(name = "Expires", content = @`
+          @template.ui.time(frame = frame, at = active.expires(), style = "date") @if(active.expired())@template.ui.badge(text = "Expired", tone = "bad")@endif
+        `)
+        @template.ui.fact(name = "Fingerprint",
+            content = @`@template.ui.code(value = active.fingerprint(), what = "the fingerprint", shown = Format.shortened(active.fingerprint()))`)
       </dl>
     </section>
     <section aria-labelledby="root">

@@ -1,18 +1,17 @@
-@import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.ops.api.audit.AuditApi
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
-@import java.util.Map
+@import java.util.List
 @param Frame frame
-@param JsonNode nodes
-!{boolean running = nodes.isEmpty() || nodes.findValuesAsText("state").contains("running");}
+@param List<AuditApi.NodeVerification> nodes
+!{boolean running = nodes.isEmpty() || nodes.stream().anyMatch(node -> node.state() == AuditApi.VerificationState.RUNNING);}
 <dl class="facts" hx-get="${running ? "/audit/integrity?follow=true" : null}" hx-trigger="${running ? "every 2s" : null}" hx-swap="outerHTML">
-  @for(JsonNode node : nodes)
-    !{String state = node.path("state").asText();}
-    @template.ui.fact(name = node.path("node").asText(), content = @`
-      @template.ui.badge(text = Format.words(state), tone = Map.of("passed", "good", "failed", "bad", "incomplete", "warn", "unknown", "warn").getOrDefault(state, ""))
-      ${node.path("words").asText()}
-      @for(JsonNode finding : node.path("findings"))<p>${finding.asText()}</p>@endfor
-      @if(node.has("started"))<span class="sub">Started @template.ui.time(frame = frame, at = node.path("started").asText())</span>@endif
+  @for(AuditApi.NodeVerification node : nodes)
+    @template.ui.fact(name = node.node(), content = @`
+      @template.ui.badge(text = Format.words(node.state().text()), tone = Format.tone(node.state()))
+      ${node.words()}
+      @for(String finding : node.findings())<p>${finding}</p>@endfor
+      @if(node.started() != null)<span class="sub">Started @template.ui.time(frame = frame, at = node.started())</span>@endif
     `)
   @endfor
 </dl>

@@ -1,5 +1,6 @@
 @import io.craton.hsm.core.Printable
 @import io.craton.hsm.ops.api.token.DeviceApi
+@import io.craton.hsm.ops.console.page.Columns
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
@@ -11,29 +12,28 @@
 @if(list.rows().isEmpty())
   @template.ui.empty(title = "The device has no keys to adopt")
 @else
-  <table class="stack">
-    <thead><tr><th scope="col">Key</th><th scope="col">ID</th><th scope="col">Algorithm</th><th scope="col">Usage</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
-    <tbody>
-      @for(DeviceApi.ExistingKey key : list.rows())
-        !{String name = key.label().isEmpty() ? "Unnamed key" : Printable.of(key.label());}
-        <tr>
-          <th scope="row"><bdi>${name}</bdi>@if(!key.obstacle().isEmpty()) <span class="sub">Cannot be adopted: ${key.obstacle()}.</span>@endif</th>
-          <td data-label="ID">${key.id().isEmpty() ? "–" : Format.shortened(key.id())}</td>
-          <td data-label="Algorithm">${key.algorithm()}</td>
-          <td data-label="Usage">${String.join(", ", key.usages())}</td>
-          <td class="do">
-            @if(key.obstacle().isEmpty())
-              @template.ui.dialog(frame = frame, label = "Adopt", about = name, action = list.path() + "/adopt", fields = Map.of("label", key.label(), "id", key.id()), cli = "craton-admin device adopt" + token + " --label LABEL", content = @`
-                <p>Another operator must approve this. Then complete it under Approvals.</p>
-                @template.ui.field(label = "Label in the token", name = "name", value = key.label(), required = true)
-                @template.ui.field(label = "Usage (optional)", name = "usage", placeholder = "sign", hint = "The purposes to keep, separated by commas. By default, all.")
-              `)
-            @endif
-          </td>
-        </tr>
-      @endfor
-    </tbody>
-  </table>
+  @template.ui.table(columns = Columns.of("Key", "ID", "Algorithm", "Usage").actions(), content = @`
+    @for(DeviceApi.ExistingKey key : list.rows())
+      !{String name = key.label().isEmpty() ? "Unnamed key" : Printable.of(key.label());}
+      <tr>
+        <th scope="row"><bdi>${name}</bdi>@if(!key.obstacle().isEmpty()) <span class="sub">Cannot be adopted: ${key.obstacle()}.</span>@endif</th>
+        <td data-label="ID">${key.id().isEmpty() ? "–" : Format.shortened(key.id())}</td>
+        <td data-label="Algorithm">${key.algorithm()}</td>
+        <td data-label="Usage">${String.join(", ", key.usages())}</td>
+        <td class="do">
+          @if(key.obstacle().isEmpty())
+            @template.ui.dialog(frame = frame, label = "Adopt", about = name, action = list.path() + "/adopt",
+                fields = Map.of("label", key.label(), "id", key.id()), cli = "craton-admin device adopt" + token + " --label LABEL", content = @`
+              <p>Another operator must approve this. Then complete it under Approvals.</p>
+              @template.ui.field(label = "Label in the token", name = "name", value = key.label(), required = true)
+              @template.ui.field(label = "Usage (optional)", name = "usage", placeholder = "sign",
+                  hint = "The purposes to keep, separated by commas. By default, all.")
+            `)
+          @endif
+        </td>
+      </tr>
+    @endfor
+  `)
   @template.ui.pager(list = list)
 @endif
 @template.ui.guide(page = "docs/operate/devices.md#adopt-existing-keys", about = "adopting keys")

@@ -7,6 +7,7 @@
   @template.ui.fact(name = "Arrangement", value = device.arrangement())
   @template.ui.fact(name = "Survives", value = device.survives())
   @for(DeviceView.DeviceOnNode node : device.nodes())
-    @template.ui.fact(name = "On " + node.node(), content = @`@template.ui.badge(text = node.state(), tone = node.state().equals(DeviceView.UP) ? "good" : "bad") ${node.detail()}`)
+    @template.ui.fact(name = "On " + node.node(),
+        content = @`@template.ui.badge(text = node.state(), tone = node.state().equals(DeviceView.UP) ? "good" : "bad") ${node.detail()}`)
   @endfor
 </dl>

@@ -1,10 +1,10 @@
 @import io.craton.hsm.ops.api.inventory.InventoryPage
 @import io.craton.hsm.ops.api.inventory.InventorySummary
+@import io.craton.hsm.ops.console.page.Columns
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.InventoryTotals
 @import java.util.List
-@import java.util.Objects
 @param Frame frame
 @param InventoryTotals totals
 @param boolean isPart = true
@@ -14,7 +14,8 @@
 !{List<String> gaps = summary.gaps();}
 <div hx-target="this" hx-swap="outerHTML">
 @if(!continues && !gaps.isEmpty())
-<p>@template.ui.badge(text = "Incomplete", tone = "warn") ${String.join(" ", gaps.subList(0, Math.min(2, gaps.size())))}@if(gaps.size() > 2) The command line lists ${gaps.size() - 2} more.@endif</p>
+<p>@template.ui.badge(text = "Incomplete", tone = "warn") ${String.join(" ", gaps.subList(0, Math.min(2, gaps.size())))}@if(gaps.size() > 2) The command line
+  lists ${gaps.size() - 2} more.@endif</p>
 @endif
 <h2>Findings</h2>
 @if(continues)
@@ -26,22 +27,19 @@
 </p>
 @endif
 @if(broken.isEmpty())
-<p class="muted">${totals.checkedAt().isEmpty() ? "Not checked yet." : "No checked key has a finding."}</p>
+<p class="muted">${totals.checkedAt() == null ? "Not checked yet." : "No checked key has a finding."}</p>
 @else
-<table class="stack">
-<thead><tr><th scope="col">Finding</th><th scope="col" class="num">Keys</th><th scope="col">Severity</th><th scope="col">Allowed until</th><th scope="col" class="wide-only">Source</th></tr></thead>
-<tbody>
-@for(InventoryPage.InventoryCheck rule : broken)
-!{boolean isViolation = rule.severity().equals("violation");}
-<tr>
-<th scope="row"><a href="${totals.linkTo(rule.rule())}">${rule.rule()}</a><span class="sub">${rule.description()}</span></th>
-<td data-label="Keys" class="num">${summary.count(rule)}</td>
-<td data-label="Severity">@template.ui.badge(text = isViolation ? "Violation" : "Warning", tone = isViolation ? "bad" : "warn")</td>
-<td data-label="Allowed until">${Objects.toString(rule.lastDay(), "no date")}</td>
-<td class="wide-only">${rule.source()}</td>
-</tr>
-@endfor
-</tbody>
-</table>
+@template.ui.table(columns = Columns.of("Finding").numeric("Keys").and("Severity", "Allowed until").wideOnly("Source"), content = @`
+  @for(InventoryPage.InventoryCheck rule : broken)
+  !{boolean isViolation = rule.severity().equals("violation");}
+  <tr>
+  <th scope="row"><a href="${totals.linkTo(rule.rule())}">${rule.rule()}</a><span class="sub">${rule.description()}</span></th>
+  <td data-label="Keys" class="num">${summary.count(rule)}</td>
+  <td data-label="Severity">@template.ui.badge(text = isViolation ? "Violation" : "Warning", tone = isViolation ? "bad" : "warn")</td>
+  <td data-label="Allowed until">${Format.or(rule.lastDay(), "no date")}</td>
+  <td class="wide-only">${rule.source()}</td>
+  </tr>
+  @endfor
+`)
 @endif
 </div>

@@ -1,12 +1,10 @@
 @import io.craton.hsm.ops.api.inventory.InventoryPage
+@import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.InventoryTotals
+@import io.craton.hsm.ops.console.page.ListUrls
 @import io.craton.hsm.ops.console.page.Listing
-@import io.craton.hsm.ops.console.page.Query
-@import java.net.URLEncoder
-@import java.nio.charset.StandardCharsets
 @import java.util.List
-@import java.util.Objects
 @param Frame frame
 @param InventoryPage report
 @param InventoryTotals totals
@@ -19,7 +17,9 @@
 <a class="button quiet" href="${totals.link("format", "cbom")}" download>${isPart ? "First keys as" : "Download"} CBOM</a>
 `, content = @`
 @template.ui.filters(action = list.path(), active = !policy.isEmpty() || !slot.isEmpty() || !list.value("finding").isEmpty(), content = @`
-@template.ui.select(label = "Policy", name = "policy", value = policy, options = List.of("", "All but CNSA 2.0", "nist", "NIST transitions", "post-quantum", "Post-quantum readiness", "cnsa-2", "CNSA 2.0", "age", "Key age", "unused", "Unused keys"))
+@template.ui.select(label = "Policy", name = "policy", value = policy,
+    options = List.of("", "All but CNSA 2.0", "nist", "NIST transitions", "post-quantum", "Post-quantum readiness", "cnsa-2", "CNSA 2.0", "age", "Key age",
+        "unused", "Unused keys"))
 @if(isPart || !slot.isEmpty())
 @template.ui.field(label = "Slot", name = "slot", value = slot, pattern = "[0-9]{1,3}")
 @endif
@@ -41,17 +41,24 @@
 <tbody>
 @for(InventoryPage.InventoryKey key : list.rows())
 <tr>
-<th scope="row">@if(frame.may(Frame.Section.OBJECTS))<a href="/slots/${key.slot()}/keys?label=${URLEncoder.encode(key.label(), StandardCharsets.UTF_8)}">${key.title()}</a>@else${key.title()}@endif@template.key-extractable(how = key.extractable())<span class="sub">Token ${key.token()}${key.device() == null ? "" : ", in device " + key.device()}</span></th>
+<th scope="row">
+  @template.key-link(frame = frame, slot = key.slot(), label = key.label(), text = key.title())
+  @template.key-extractable(how = key.extractable())
+  <span class="sub">Token ${key.token()}${key.device() == null ? "" : ", in device " + key.device()}</span>
+</th>
 <td data-label="Algorithm">${key.keyType() != null ? key.algorithm() : "needs a login"}</td>
 <td data-label="State">@template.key-availability(now = key.availability())</td>
-<td data-label="Age in days" class="num">${Objects.toString(key.ageDays(), "unknown")}</td>
-<td class="wide-only">@template.ui.time(frame = frame, at = Objects.toString(key.lastUsedAt(), ""))</td>
-<td data-label="Findings">@if(key.findings().isEmpty())${key.keyType() != null ? "none" : "not checked"}@endif@for(String finding : key.findings())@template.ui.badge(text = finding) @endfor</td>
+<td data-label="Age in days" class="num">${Format.or(key.ageDays(), "unknown")}</td>
+<td class="wide-only">@template.ui.time(frame = frame, at = key.lastUsedAt())</td>
+<td data-label="Findings">
+  @for(String finding : key.findings())@template.ui.badge(text = finding) @else${key.keyType() != null ? "none" : "not checked"}@endfor
+</td>
 </tr>
 @endfor
 </tbody>
 </table>
 @template.ui.pager(list = list)
 @endif
-@template.ui.pager(previous = list.value("cursor").isEmpty() ? "" : Query.of(list.path(), list.query(), ""), previousLabel = "First part", next = report.next() == null ? "" : Query.of(list.path(), list.query(), report.next()), nextLabel = "Next part")
+@template.ui.pager(previous = list.value("cursor").isEmpty() ? "" : ListUrls.of(list.path(), list.query(), ""), previousLabel = "First part",
+    next = report.next() == null ? "" : ListUrls.of(list.path(), list.query(), report.next()), nextLabel = "Next part")
 `)

@@ -8,13 +8,16 @@
 <div class="columns">
   <section aria-labelledby="statements">
     <h2 id="statements">Signed statements</h2>
-    <p>An attestation tells a verifier where this key comes from and how it is protected. A usage statement adds the counters of its usage limits. Both are signed with the cluster's <a href="/attestation">attestation key</a>.</p>
+    <p>An attestation tells a verifier where this key comes from and how it is protected. A usage statement adds the counters of its usage limits. Both are
+      signed with the cluster's <a href="/attestation">attestation key</a>.</p>
     @if(loggedIn && frame.may(AdminOperation.KEY_ATTEST))
       <div class="row">
-        @template.ui.dialog(frame = frame, label = "Create attestation", action = shown.forms() + "/attest", cli = "craton-admin key attest" + shown.selection() + " --nonce NONCE", content = @`
+        @template.ui.dialog(frame = frame, label = "Create attestation", action = shown.forms() + "/attest",
+            cli = "craton-admin key attest" + shown.selection() + " --nonce NONCE", content = @`
           @template.ui.field(label = "Nonce (optional)", name = "nonce", pattern = "[!-~]{8,256}", hint = nonce)
         `)
-        @template.ui.dialog(frame = frame, label = "Create usage statement", action = shown.forms() + "/usage-statement", cli = "craton-admin key usage-statement" + shown.selection() + " --nonce NONCE", content = @`
+        @template.ui.dialog(frame = frame, label = "Create usage statement", action = shown.forms() + "/usage-statement",
+            cli = "craton-admin key usage-statement" + shown.selection() + " --nonce NONCE", content = @`
           @template.ui.field(label = "Nonce (optional)", name = "nonce", pattern = "[!-~]{8,256}", hint = nonce)
         `)
       </div>
@@ -27,8 +30,10 @@
     @else
       <p>You can send a copy of this key to a token whose <a href="/slots/${shown.details().slot()}/transfer">transport key</a> the security officer trusts.</p>
       @if(loggedIn && frame.may(AdminOperation.TRANSFER_EXPORT))
-        @template.ui.dialog(frame = frame, label = "Create transfer file", action = shown.forms() + "/transfer", cli = "craton-admin transfer export" + shown.selection() + " --to NAME", content = @`
-          @template.ui.field(label = "Transport key", name = "to", required = true, hint = "Its label or fingerprint. The copy does not follow later changes of this key's state.")
+        @template.ui.dialog(frame = frame, label = "Create transfer file", action = shown.forms() + "/transfer",
+            cli = "craton-admin transfer export" + shown.selection() + " --to NAME", content = @`
+          @template.ui.field(label = "Transport key", name = "to", required = true,
+              hint = "Its label or fingerprint. The copy does not follow later changes of this key's state.")
         `)
       @endif
     @endif

@@ -11,7 +11,8 @@
       @for(ObjectView.Attribute attribute : KeyFormat.attributes(object))
         !{String value = KeyFormat.value(object, attribute);}
         @if(value.length() > 40)
-          @template.ui.fact(name = Format.words(attribute.type()), content = @`@template.ui.code(value = value, what = attribute.type(), shown = value.substring(0, 24) + "…")`)
+          @template.ui.fact(name = Format.words(attribute.type()),
+              content = @`@template.ui.code(value = value, what = attribute.type(), shown = value.substring(0, 24) + "…")`)
         @elseif(!attribute.value().isEmpty() && !value.equals("true") && !value.equals("false"))
           @template.ui.fact(name = Format.words(attribute.type()), value = value)
         @endif

@@ -1,6 +1,5 @@
 @import io.craton.hsm.ops.api.key.KeyEntry
 @import io.craton.hsm.ops.console.key.KeyColumn
-@import io.craton.hsm.ops.console.key.KeyFormat
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @param Frame frame

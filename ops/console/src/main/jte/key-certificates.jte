@@ -42,36 +42,48 @@
         </summary>
         <dl class="facts">
           @template.ui.fact(name = "Issuer", value = certificate.issuer())
-          @template.ui.fact(name = "Valid", content = @`@template.ui.time(frame = frame, at = certificate.notBefore(), style = "date") to @template.ui.time(frame = frame, at = certificate.notAfter(), style = "date")`)
+          @template.ui.fact(name = "Valid", content = @`
+            @template.ui.time(frame = frame, at = certificate.notBefore(), style = "date") to
+            @template.ui.time(frame = frame, at = certificate.notAfter(), style = "date")
+          `)
           @template.ui.fact(name = "Serial number", content = @`@template.ui.code(value = certificate.serial(), what = "the serial number")`)
         </dl>
         @template.ui.text(value = certificate.pem(), what = "certificate " + certificate.serial(), file = "certificate.pem")
         @if(loggedIn && key.keyType() != null && frame.may(AdminOperation.OBJECT_DESTROY))
-          @template.ui.confirm(frame = frame, label = "Destroy certificate", about = subject, action = shown.forms() + "/certificates/" + certificate.object() + "/destroy", loss = "This removes the certificate with serial number " + certificate.serial() + " from the token. The key stays, and the certificate is not revoked.", cli = "craton-admin key destroy" + shown.token() + " --handle " + certificate.object() + " --only " + certificate.object())
+          @template.ui.confirm(frame = frame, label = "Destroy certificate", about = subject,
+              action = shown.forms() + "/certificates/" + certificate.object() + "/destroy",
+              loss = "This removes the certificate with serial number " + certificate.serial() + " from the token."
+                  + " The key stays, and the certificate is not revoked.",
+              cli = "craton-admin key destroy" + shown.token() + " --handle " + certificate.object() + " --only " + certificate.object())
         @endif
       </details>
     @endfor
     @if(loggedIn && key.keyType() != null)
       <div class="row">
         @if(shown.maySign() && frame.may(AdminOperation.KEY_CSR))
-          @template.ui.dialog(frame = frame, label = "Create CSR", title = "Create a certificate signing request", action = shown.forms() + "/csr", cli = "craton-admin key csr" + shown.selection() + " --subject NAME", content = @`
-            @template.ui.field(label = "Subject", name = "subject", required = true, value = "CN=" + key.label().replaceAll("[^A-Za-z0-9 ._*-]", ""), hint = "For example CN=pay.example.com,O=Example,C=DE")
-            @template.ui.field(label = "Alternative names (optional)", name = "names", type = "textarea", hint = "DNS names, IP addresses, email addresses or URIs, one per line. A TLS server needs its DNS names here.")
+          @template.ui.dialog(frame = frame, label = "Create CSR", title = "Create a certificate signing request", action = shown.forms() + "/csr",
+              cli = "craton-admin key csr" + shown.selection() + " --subject NAME", content = @`
+            @template.ui.field(label = "Subject", name = "subject", required = true, value = "CN=" + key.label().replaceAll("[^A-Za-z0-9 ._*-]", ""),
+                hint = "For example CN=pay.example.com,O=Example,C=DE")
+            @template.ui.field(label = "Alternative names (optional)", name = "names", type = "textarea",
+                hint = "DNS names, IP addresses, email addresses or URIs, one per line. A TLS server needs its DNS names here.")
           `)
         @endif
         @if(shown.maySign() && frame.may(AdminOperation.KEY_SELF_SIGN))
-          @template.ui.dialog(frame = frame, label = "Self-sign", title = "Issue a self-signed certificate", submit = "Issue", action = shown.forms() + "/self-sign", cli = "craton-admin key self-sign" + shown.selection() + " --subject NAME", content = @`
+          @template.ui.dialog(frame = frame, label = "Self-sign", title = "Issue a self-signed certificate", submit = "Issue",
+              action = shown.forms() + "/self-sign", cli = "craton-admin key self-sign" + shown.selection() + " --subject NAME", content = @`
             @template.ui.field(label = "Subject", name = "subject", required = true, hint = "For example CN=pay.example.com,O=Example,C=DE")
-            @template.ui.field(label = "Alternative names (optional)", name = "names", type = "textarea", hint = "DNS names, IP addresses, email addresses or URIs, one per line.")
+            @template.ui.field(label = "Alternative names (optional)", name = "names", type = "textarea",
+                hint = "DNS names, IP addresses, email addresses or URIs, one per line.")
             @template.ui.field(label = "Lifetime in days", name = "days", type = "number", value = "365", required = true)
             @template.ui.check(label = "Certificate of a root CA", name = "authority")
           `)
         @endif
-        @if(frame.may(AdminOperation.KEY_IMPORT))
-          @template.ui.dialog(frame = frame, label = "Add certificate", action = shown.forms() + "/certificates", cli = "craton-admin key import" + shown.token() + " FILE", fields = Map.of("key", key.key()), content = @`
-            @template.ui.field(label = "PEM", name = "pem", type = "pem", required = true, placeholder = "-----BEGIN CERTIFICATE-----", hint = "The certificate of this key. Certificates of its chain become objects of their own.")
-          `)
-        @endif
+        @template.ui.dialog(frame = frame, requires = AdminOperation.KEY_IMPORT, label = "Add certificate", action = shown.forms() + "/certificates",
+            cli = "craton-admin key import" + shown.token() + " FILE", fields = Map.of("key", key.key()), content = @`
+          @template.ui.field(label = "PEM", name = "pem", type = "pem", required = true, placeholder = "-----BEGIN CERTIFICATE-----",
+              hint = "The certificate of this key. Certificates of its chain become objects of their own.")
+        `)
       </div>
     @endif
   </section>

@@ -3,6 +3,7 @@
 @import io.craton.hsm.ops.api.key.KeyDetails
 @import io.craton.hsm.ops.console.key.KeyFormat
 @import io.craton.hsm.ops.console.key.ShownKey
+@import io.craton.hsm.ops.console.page.Columns
 @import io.craton.hsm.ops.console.page.Frame
 @import java.util.Map
 @param Frame frame
@@ -11,9 +12,7 @@
   <section aria-labelledby="constraints">
     <h2 id="constraints">Constraints</h2>
     <p class="muted">Applications have set these. They apply to every interface, and to operators.</p>
-    <table class="stack">
-      <thead><tr><th scope="col">Constraint</th><th scope="col">Effect</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
-      <tbody>
+    @template.ui.table(columns = Columns.of("Constraint", "Effect").actions(), content = @`
       @for(KeyDetails.Constraint it : shown.details().constraints())
         <tr>
           <th scope="row">${it.kind()}</th>
@@ -37,7 +36,6 @@
           </td>
         </tr>
       @endfor
-      </tbody>
-    </table>
+    `)
   </section>
 @endif

@@ -6,11 +6,13 @@
 @param Frame frame
 @param ShownKey shown
 @if(shown.entry().deletionAt() != null)
-  @if(frame.may(AdminOperation.KEY_DELETION_CANCEL))
-    @template.ui.action(frame = frame, label = "Cancel deletion", action = shown.forms() + "/cancel-deletion")
-  @endif
+  @template.ui.action(frame = frame, requires = AdminOperation.KEY_DELETION_CANCEL, label = "Cancel deletion", action = shown.forms() + "/cancel-deletion")
 @elseif(frame.may(AdminOperation.KEY_DELETION_SET))
-  @template.ui.confirm(frame = frame, label = "Schedule deletion", about = "of " + KeyFormat.label(shown.entry()), action = shown.forms() + "/schedule-deletion", loss = "All versions of this key will be destroyed, with their public keys and certificates. Until then the key stays usable, and you can cancel the deletion.", cli = "craton-admin key deletion schedule" + shown.selection() + " --after 30d", content = @`
+  @template.ui.confirm(frame = frame, label = "Schedule deletion", about = "of " + KeyFormat.label(shown.entry()),
+      action = shown.forms() + "/schedule-deletion",
+      loss = "All versions of this key will be destroyed, with their public keys and certificates."
+          + " Until then the key stays usable, and you can cancel the deletion.",
+      cli = "craton-admin key deletion schedule" + shown.selection() + " --after 30d", content = @`
     @template.ui.field(label = "Waiting period", name = "after", value = "30d", pattern = "[0-9]+[dhms]", required = true, hint = "For example 12h or 30d.")
   `)
 @endif

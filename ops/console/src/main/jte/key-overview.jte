@@ -6,8 +6,10 @@
 @import io.craton.hsm.ops.api.key.VersionList
 @import io.craton.hsm.ops.console.key.KeyFormat
 @import io.craton.hsm.ops.console.key.ShownKey
+@import io.craton.hsm.ops.console.page.Columns
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
+@import java.util.List
 @param Frame frame
 @param ShownKey shown
 @param KeyLimitView limits
@@ -23,13 +25,19 @@
     @template.ui.fact(name = "State", content = @`@template.ui.badge(text = KeyFormat.state(now.level()), tone = KeyFormat.tone(now)) ${now.explanation()}`)
   @endif
   @if(key.deletionAt() != null)
-    @template.ui.fact(name = "Deletion", content = @`@template.ui.badge(text = "Scheduled", tone = "bad") All versions will be destroyed on @template.ui.time(frame = frame, at = key.deletionAt())`)
+    @template.ui.fact(name = "Deletion", content = @`
+      @template.ui.badge(text = "Scheduled", tone = "bad") All versions will be destroyed on @template.ui.time(frame = frame, at = key.deletionAt())
+    `)
   @endif
   @template.ui.fact(name = "Parts", value = KeyFormat.parts(shown.details()))
   @if(versions != null)
     @for(VersionList.VersionEntry version : versions.versions())
       @if(version.key().equals(key.key()))
-        @template.ui.fact(name = "Version", content = @`${version.version()} (${version.stage()})@if(versions.versions().size() > 1), one of <a href="${shown.link()}?view=versions">${versions.versions().size()} versions</a>@endif@if(versions.schedule() != null); rotated every ${versions.schedule().every()}@endif`)
+        @template.ui.fact(name = "Version", content = @`
+          !{var all = @`, one of <a href="${shown.link()}?view=versions">${versions.versions().size()} versions</a>`;}
+          !{String schedule = versions.schedule() == null ? "" : "; rotated every " + versions.schedule().every();}
+          ${version.version()} (${version.stage()})@if(versions.versions().size() > 1)${all}@endif${schedule}
+        `)
       @endif
     @endfor
   @endif
@@ -38,12 +46,16 @@
   @endif
   !{KeyStateView recorded = shown.details().stateRecord();}
   @if(recorded != null && recorded.changedTo() != null)
-    @template.ui.fact(name = "Last change", content = @`Set to ${recorded.changedTo()} by ${Format.operator(recorded.changedBy())}, @template.ui.time(frame = frame, at = recorded.changedAt()): ${recorded.reason()}`)
+    @template.ui.fact(name = "Last change", content = @`
+      Set to ${recorded.changedTo()} by ${Format.operator(recorded.changedBy())},
+      @template.ui.time(frame = frame, at = recorded.changedAt()): ${recorded.reason()}
+    `)
   @endif
   @if(recorded != null && recorded.deactivatesAt() != null)
     @template.ui.fact(name = "Deactivation", content = @`@template.ui.time(frame = frame, at = recorded.deactivatesAt()): ${recorded.deactivationReason()}`)
   @endif
-  @template.ui.fact(name = "Validity", value = key.validFrom() == null && key.validUntil() == null && shown.details().hasDatedConstraint() ? "See the constraints" : KeyFormat.validity(key))
+  @template.ui.fact(name = "Validity",
+      value = key.validFrom() == null && key.validUntil() == null && shown.details().hasDatedConstraint() ? "See the constraints" : KeyFormat.validity(key))
   @if(key.certifiedUntil() != null)
     @template.ui.fact(name = "Certificate", content = @`<a href="${shown.link()}?view=certificates">Valid until ${key.certifiedUntil()} (UTC)</a>`)
   @endif
@@ -59,10 +71,16 @@
     @template.ui.fact(name = "ID", content = @`@template.ui.code(value = key.id(), what = "the ID", shown = Format.shortened(key.id()))`)
   @endif
   @template.ui.fact(name = "PKCS#11 URI", content = @`@template.ui.code(value = shown.details().uri(), what = "the PKCS#11 URI")`)
-  @template.ui.fact(name = "KMIP identifier", content = @`@template.ui.code(value = shown.details().uniqueId(), what = "the KMIP identifier", shown = Format.shortened(shown.details().uniqueId()))`)
-  @template.ui.fact(name = "Created", content = @`@template.ui.time(frame = frame, at = key.createdAt(), none = "not recorded")@if(key.createdBy() != null) by ${Format.operator(key.createdBy())}@endif`)
+  @template.ui.fact(name = "KMIP identifier",
+      content = @`@template.ui.code(value = shown.details().uniqueId(), what = "the KMIP identifier", shown = Format.shortened(shown.details().uniqueId()))`)
+  @template.ui.fact(name = "Created", content = @`
+    @template.ui.time(frame = frame, at = key.createdAt(), none = "not recorded")@if(key.createdBy() != null) by ${Format.operator(key.createdBy())}@endif
+  `)
   @if(key.keyType() != null)
-    @template.ui.fact(name = "Last used", content = @`@template.ui.time(frame = frame, at = key.lastUsedAt(), none = "no use recorded")@if(key.lastUsedBy() != null) by ${Format.operator(key.lastUsedBy())}@endif`)
+    @template.ui.fact(name = "Last used", content = @`
+      @template.ui.time(frame = frame, at = key.lastUsedAt(), none = "no use recorded")@if(key.lastUsedBy() != null) by
+      ${Format.operator(key.lastUsedBy())}@endif
+    `)
   @endif
 </dl>
 @template.key-constraints(frame = frame, shown = shown)
@@ -80,27 +98,31 @@
       @elseif(shown.details().permittedUsers().isEmpty())
         <p class="muted">No application has a grant to use this key.</p>
       @else
-        <p>@for(int i = 0; i < shown.details().permittedUsers().size(); i++)!{String name = shown.details().permittedUsers().get(i);}${i == 0 ? "" : ", "}@if(frame.may(Frame.Section.APPLICATIONS))<a href="/applications/${KeyFormat.segment(name)}">${name}</a>@else${name}@endif@endfor</p>
+        !{List<String> users = shown.details().permittedUsers();}
+        <p>
+          @for(String name : users)
+            !{String comma = name.equals(users.getLast()) ? "" : ", ";}
+            @if(frame.may(Frame.Section.APPLICATIONS))<a href="/applications/${KeyFormat.segment(name)}">${name}</a>${comma}@else${name}${comma}@endif
+          @endfor
+        </p>
       @endif
-      <p class="muted small">Through PKCS#11, applications also need a PIN for a private key. Operators who manage keys and know the PIN can sign certificate requests.</p>
+      <p class="muted small">Through PKCS#11, applications also need a PIN for a private key. Operators who manage keys and know the PIN can sign
+        certificate requests.</p>
     </section>
     <section aria-labelledby="recent">
       <h2 id="recent">Recent users</h2>
       @if(shown.details().recentUsers().isEmpty())
         <p class="muted">None recorded. A use appears here after about ten seconds.</p>
       @else
-        <table>
-          <thead><tr><th scope="col">Name</th><th scope="col">Last use</th><th scope="col" class="num">Uses</th></tr></thead>
-          <tbody>
+        @template.ui.table(style = "", columns = Columns.of("Name", "Last use").numeric("Uses"), content = @`
           @for(KeyDetails.RecentUser user : shown.details().recentUsers())
             <tr>
-              <th scope="row">${user.kind().equals("operator") ? Format.operator(user.name()) : user.name()}@if(user.kind().equals("operator")) <span class="muted">(operator)</span>@endif</th>
+              <th scope="row">${Format.user(user.kind(), user.name())}@if(user.kind().equals("operator")) <span class="muted">(operator)</span>@endif</th>
               <td>@template.ui.time(frame = frame, at = user.lastUsedAt(), style = "ago")</td>
               <td class="num">${Format.count(user.uses())}</td>
             </tr>
           @endfor
-          </tbody>
-        </table>
+        `)
       @endif
       @if(frame.may(AdminOperation.AUDIT_KEY_USAGE))
         <p><a href="/audit/usage?slot=${shown.details().slot()}&amp;handle=${key.key()}">Who used this key, according to the audit log</a></p>

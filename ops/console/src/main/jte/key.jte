@@ -21,7 +21,9 @@
 !{KeyEntry key = shown.entry();}
 !{String path = shown.link();}
 !{boolean hasPublicPart = shown.details().publicKey() != null || !shown.details().certificates().isEmpty();}
-@template.layout(frame = frame, lead = KeyFormat.kind(key) + " in token " + shown.details().token() + ".", parents = List.of(shown.list(), shown.details().token()), badges = @`@if(!KeyFormat.expiry(key).isEmpty()) @template.ui.badge(text = KeyFormat.expiry(key), tone = "warn")@endif`, actions = @`
+@template.layout(frame = frame, lead = KeyFormat.kind(key) + " in token " + shown.details().token() + ".",
+    parents = List.of(shown.list(), shown.details().token()),
+    badges = @`@if(!KeyFormat.expiry(key).isEmpty()) @template.ui.badge(text = KeyFormat.expiry(key), tone = "warn")@endif`, actions = @`
   @if(loggedIn)
     @template.ui.menu(label = "Change state", about = "of " + KeyFormat.label(key), content = @`
       @template.key-state(frame = frame, shown = shown)
@@ -30,7 +32,8 @@
     @template.key-export(frame = frame, shown = shown)
   @endif
   @if(loggedIn && key.keyType() != null && frame.may(AdminOperation.KEY_TAG))
-    @template.ui.dialog(frame = frame, label = "Edit tags", about = "of " + KeyFormat.label(key), submit = "Save", action = shown.forms() + "/tags", fields = Map.of("replace", "true"), cli = "craton-admin key tags" + shown.selection() + " --replace --set TEXT", content = @`
+    @template.ui.dialog(frame = frame, label = "Edit tags", about = "of " + KeyFormat.label(key), submit = "Save", action = shown.forms() + "/tags",
+        fields = Map.of("replace", "true"), cli = "craton-admin key tags" + shown.selection() + " --replace --set TEXT", content = @`
       @template.ui.field(label = "Tags", name = "set", value = key.tagsInWords(), hint = TagNotation.HINT)
     `)
   @endif
@@ -43,7 +46,9 @@
     `)
   @endif
   @if(loggedIn && frame.may(AdminOperation.OBJECT_DESTROY))
-    @template.ui.confirm(frame = frame, label = "Destroy", about = KeyFormat.label(key), action = shown.forms() + "/destroy", loss = shown.details().loss(), type = KeyFormat.confirmation(key), cli = "craton-admin key destroy" + shown.selection(), fields = Map.of("with", KeyFormat.otherObjects(shown.details())))
+    @template.ui.confirm(frame = frame, label = "Destroy", about = KeyFormat.label(key), action = shown.forms() + "/destroy", loss = shown.details().loss(),
+        type = KeyFormat.confirmation(key), cli = "craton-admin key destroy" + shown.selection(),
+        fields = Map.of("with", KeyFormat.otherObjects(shown.details())))
   @endif
 `, content = @`
 @template.ui.tabs(label = "Views of this key", current = view.isEmpty() ? path : path + "?view=" + view, tabs = Stream.of(

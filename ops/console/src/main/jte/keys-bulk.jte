@@ -1,7 +1,6 @@
 <%-- The actions for several keys. All can be undone, and all need the same permission as the list. --%>
 @import io.craton.hsm.core.object.TagNotation
 @import io.craton.hsm.ops.console.page.Frame
-@import java.util.Map
 @param Frame frame
 @param String slot
 !{String path = "/slots/" + slot + "/selected-keys/";}
@@ -16,7 +15,9 @@
     ${reason}
   `)
   @template.ui.dialog(frame = frame, label = "Activate", about = "the selected keys", action = path + "activate", content = reason)
-  @template.ui.confirm(frame = frame, label = "Schedule deletion", about = "of the selected keys", action = path + "schedule-deletion", type = "delete", loss = "All versions of these keys will be destroyed, including versions that you have not selected. Until then they stay usable, and you can cancel each deletion.", content = @`
+  @template.ui.confirm(frame = frame, label = "Schedule deletion", about = "of the selected keys", action = path + "schedule-deletion", type = "delete",
+      loss = "All versions of these keys will be destroyed, including versions that you have not selected."
+          + " Until then they stay usable, and you can cancel each deletion.", content = @`
     @template.ui.field(label = "Waiting period", name = "after", value = "30d", pattern = "[0-9]+[dhms]", required = true, hint = "For example 12h or 30d.")
   `)
 `)

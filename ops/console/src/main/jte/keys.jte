@@ -6,8 +6,8 @@
 @import io.craton.hsm.ops.console.key.KeyFormat
 @import io.craton.hsm.ops.console.page.CommandLines
 @import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.console.page.ListUrls
 @import io.craton.hsm.ops.console.page.Listing
-@import io.craton.hsm.ops.console.page.Query
 @import java.util.List
 @param Frame frame
 @param String slot
@@ -32,11 +32,16 @@
     @template.ui.field(label = "Exact label", name = "label", type = "search", value = list.value("label"))
   @endif
   @template.ui.field(label = "Label or ID", name = "search", type = "search", value = list.value("search"))
-  @template.ui.select(label = "Kind", name = "kind", value = list.value("kind"), options = List.of("", "All", "key-pair", "Key pair", "secret-key", "Secret key", "private-key", "Private key only", "public-key", "Public key only", "certificate", "Certificate only", "data", "Secret"))
+  @template.ui.select(label = "Kind", name = "kind", value = list.value("kind"),
+      options = List.of("", "All", "key-pair", "Key pair", "secret-key", "Secret key", "private-key", "Private key only", "public-key", "Public key only",
+          "certificate", "Certificate only", "data", "Secret"))
   @template.ui.select(label = "Type", name = "keyType", value = list.value("keyType"), options = KeyChoices.keyTypes())
-  @template.ui.select(label = "Usage", name = "usage", value = list.value("usage"), options = List.of("", "All", "sign", "Sign", "verify", "Verify", "encrypt", "Encrypt", "decrypt", "Decrypt", "wrap", "Wrap", "unwrap", "Unwrap", "derive", "Derive"))
+  @template.ui.select(label = "Usage", name = "usage", value = list.value("usage"),
+      options = List.of("", "All", "sign", "Sign", "verify", "Verify", "encrypt", "Encrypt", "decrypt", "Decrypt", "wrap", "Wrap",
+          "unwrap", "Unwrap", "derive", "Derive"))
   @template.ui.select(label = "State", name = "state", value = list.value("state"), options = KeyChoices.states())
-  @template.ui.select(label = "Unused for", name = "unusedDays", value = list.value("unusedDays"), options = List.of("", "Any time", "7", "7 days", "30", "30 days", "90", "90 days", "365", "A year"))
+  @template.ui.select(label = "Unused for", name = "unusedDays", value = list.value("unusedDays"),
+      options = List.of("", "Any time", "7", "7 days", "30", "30 days", "90", "90 days", "365", "A year"))
   @template.ui.field(label = "Tags", name = "tags", type = "search", value = list.value("tags"))
   <input type="hidden" name="sort" value="${list.value("sort")}">
   @template.ui.menu(about = "of the list", label = "Columns", content = @`
@@ -55,23 +60,40 @@
 @if(list.rows().isEmpty() && found.next() != null)
   @template.ui.empty(title = "No matching keys so far", text = "Select Next to search more of the token.")
 @elseif(list.rows().isEmpty())
-  @template.ui.empty(title = filtered ? "No matching keys" : "No keys", text = !loggedIn ? "To see private keys, close the token and open it with its user PIN." : filtered ? "Change or clear the filters." : "Generate or import a key.")
+  @template.ui.empty(title = filtered ? "No matching keys" : "No keys",
+      text = !loggedIn ? "To see private keys, close the token and open it with its user PIN." : filtered ? "Change or clear the filters."
+          : "Generate or import a key.")
 @else
   <table class="stack">
     <thead><tr>
       @if(isSorted)@template.ui.th(list = list, column = "label", label = "Label")@else<th scope="col">Label</th>@endif
       @for(KeyColumn column : columns)
         !{String style = (column.isWideOnly() ? "wide-only" : "") + (column == KeyColumn.USES ? " num" : "");}
-        @if(!isSorted || column.sort().isEmpty())<th scope="col" class="${style}">${column.title()}</th>@else@template.ui.th(list = list, column = column.sort(), label = column.title(), style = style)@endif
+        @if(!isSorted || column.sort().isEmpty())
+          <th scope="col" class="${style}">${column.title()}</th>
+        @else
+          @template.ui.th(list = list, column = column.sort(), label = column.title(), style = style)
+        @endif
       @endfor
     </tr></thead>
     <tbody>
     @for(KeyEntry key : list.rows())
       !{boolean isUnique = list.rows().stream().filter(it -> it.label().equals(key.label())).count() == 1;}
       <tr>
-        <th scope="row">@if(loggedIn)@template.ui.pick(id = key.key(), name = KeyFormat.label(key))@endif<a href="${list.path()}/${KeyFormat.address(key, isSorted && isUnique)}">${KeyFormat.label(key)}</a>@template.key-extractable(how = key.extractable())@if(!KeyFormat.expiry(key).isEmpty()) @template.ui.badge(text = KeyFormat.expiry(key), tone = "warn")@endif<span class="sub">${KeyFormat.kind(key)}@if(!isUnique && !key.label().isEmpty()), handle ${key.key()}@endif@if(key.deletionAt() != null), deletion scheduled@endif</span>@for(String text : key.tags().isEmpty() ? List.<String>of() : List.of(key.tagsInWords()))<span class="sub">${Printable.shortened(text)}</span>@endfor</th>
+        <th scope="row">
+          @if(loggedIn)@template.ui.pick(id = key.key(), name = KeyFormat.label(key))@endif
+          <a href="${list.path()}/${KeyFormat.address(key, isSorted && isUnique)}">${KeyFormat.label(key)}</a>
+          @template.key-extractable(how = key.extractable())
+          @if(!KeyFormat.expiry(key).isEmpty()) @template.ui.badge(text = KeyFormat.expiry(key), tone = "warn")@endif
+          !{String handle = isUnique || key.label().isEmpty() ? "" : ", handle " + key.key();}
+          <span class="sub">${KeyFormat.kind(key)}${handle}@if(key.deletionAt() != null), deletion scheduled@endif</span>
+          @if(!key.tags().isEmpty())<span class="sub">${Printable.shortened(key.tagsInWords())}</span>@endif
+        </th>
         @for(KeyColumn column : columns)
-          <td data-label="${column.title()}" class="${column.isWideOnly() && (column != KeyColumn.STATE || key.availability().reasons().isEmpty()) ? "wide-only" : ""}${column == KeyColumn.USES ? " num" : ""}">@template.key-cell(frame = frame, key = key, column = column)</td>
+          !{boolean isWideOnly = column.isWideOnly() && (column != KeyColumn.STATE || key.availability().reasons().isEmpty());}
+          <td data-label="${column.title()}" class="${isWideOnly ? "wide-only" : ""}${column == KeyColumn.USES ? " num" : ""}">
+            @template.key-cell(frame = frame, key = key, column = column)
+          </td>
         @endfor
       </tr>
     @endfor
@@ -79,5 +101,6 @@
   </table>
   @if(loggedIn)@template.keys-bulk(frame = frame, slot = slot)@endif
 @endif
-@template.ui.pager(list = isSorted ? list : null, path = list.path(), query = list.query(), size = list.size(), next = found.next() == null ? "" : Query.of(list.path(), list.query(), found.next()))
+@template.ui.pager(list = isSorted ? list : null, path = list.path(), query = list.query(), size = list.size(),
+    next = found.next() == null ? "" : ListUrls.of(list.path(), list.query(), found.next()))
 `)

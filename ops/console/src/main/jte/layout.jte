@@ -27,17 +27,23 @@
 <body>
 <a class="skip" href="#main">Skip to content</a>
 <header class="top">
-  <button type="button" class="icon menu" id="menu" aria-label="Menu" aria-controls="nav" aria-expanded="false"><svg viewBox="0 0 16 16" aria-hidden="true"><path d="M2 4h12M2 8h12M2 12h12"/></svg></button>
+  <button type="button" class="icon menu" id="menu" aria-label="Menu" aria-controls="nav" aria-expanded="false"><svg viewBox="0 0 16 16" aria-hidden="true">
+    <path d="M2 4h12M2 8h12M2 12h12"/></svg></button>
   <a class="brand" href="/"><span class="mark" aria-hidden="true"></span>Craton HSM</a>
   <span class="where">${frame.cluster()} <span class="muted">on ${frame.node()}</span></span>
   <form class="find" role="search" aria-label="Whole cluster" method="get" action="/search">
     @template.ui.icon(name = "search")
-    <input id="find" type="search" name="q" value="${searched}" aria-label="Find keys, applications and operators" placeholder="Find keys, applications and operators" aria-keyshortcuts="Control+K" maxlength="256" autocomplete="off" autocapitalize="off" spellcheck="false">
+    <input id="find" type="search" name="q" value="${searched}" aria-label="Find keys, applications and operators"
+        placeholder="Find keys, applications and operators" aria-keyshortcuts="Control+K" maxlength="256" autocomplete="off"
+        autocapitalize="off" spellcheck="false">
     <kbd class="wide-only" aria-hidden="true">Ctrl K</kbd>
   </form>
-  <button type="button" class="plain zone" command="show-modal" commandfor="time-zone" aria-haspopup="dialog"><span class="unseen">Time zone: </span>${frame.times().zone().getId()}</button>
+  <button type="button" class="plain zone" command="show-modal" commandfor="time-zone"
+      aria-haspopup="dialog"><span class="unseen">Time zone: </span>${frame.times().zone().getId()}</button>
   <div class="actions who">
-    <button type="button" class="plain opens" popovertarget="account">@template.ui.icon(name = "operators")<span class="unseen">Account: </span><span class="name">${frame.operator().id().name()}</span></button>
+    <button type="button" class="plain opens"
+        popovertarget="account">@template.ui.icon(name = "operators")<span class="unseen">Account:
+      </span><span class="name">${frame.operator().id().name()}</span></button>
     <div id="account" popover>
       <p class="muted small">Signed in as ${frame.operator().id().name()}, through ${frame.operator().id().provider()}</p>
       <button type="button" command="show-modal" commandfor="time-zone" aria-haspopup="dialog">Time zone</button>
@@ -52,7 +58,9 @@
       @if(!group.getKey().isEmpty())<p>${group.getKey()}</p>@endif
       <ul>
         @for(Section section : group.getValue())
-          <li><a href="${section.path()}" data-key="${section.key()}" aria-current="${section == frame.section() ? "page" : null}">@template.ui.icon(name = section.icon())${section.title()}</a><span class="count" data-count="${section.path()}" hidden></span></li>
+          <li><a href="${section.path()}" data-key="${section.key()}"
+              aria-current="${section == frame.section() ? "page" : null}">@template.ui.icon(name = section.icon())${section.title()}</a><span class="count"
+              data-count="${section.path()}" hidden></span></li>
         @endfor
       </ul>
     @endfor
@@ -74,7 +82,9 @@
       @if(badges != null)${badges}@endif
     </div>
     @if(actions != null)<div class="row">${actions}</div>@endif
-    @if(!lead.isEmpty())<p class="muted">${lead} <a href="${Documentation.address(frame.section().guide())}" target="_blank" rel="noopener">Learn more</a></p>@endif
+    @if(!lead.isEmpty())
+      <p class="muted">${lead} <a href="${Documentation.address(frame.section().guide())}" target="_blank" rel="noopener">Learn more</a></p>
+    @endif
   </div>
   @if(frame.notice().isPresent())
     @template.ui.notice(notice = frame.notice().get())

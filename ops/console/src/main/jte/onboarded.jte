@@ -4,7 +4,7 @@
 @import io.craton.hsm.ops.api.application.ClientInterface
 @import io.craton.hsm.ops.api.application.ClientKind
 @import io.craton.hsm.ops.api.application.Onboarding.Registered
-@import io.craton.hsm.ops.console.ApplicationLinks
+@import io.craton.hsm.ops.console.ApplicationFormat
 @import io.craton.hsm.ops.console.page.Frame
 @import java.util.Map
 @param Frame frame
@@ -16,13 +16,15 @@
 @param String directory
 @param boolean isNew
 @param NewCredential secret = null
-@template.layout(frame = frame, lead = files.isEmpty() ? "" : "Put the files into " + directory + " on the application's machine, and let only its user read them.", actions = @`<a class="button quiet" href="${ApplicationLinks.page(name)}">Go to ${name}</a>`, content = @`
+@template.layout(frame = frame,
+    lead = files.isEmpty() ? "" : "Put the files into " + directory + " on the application's machine, and let only its user read them.",
+    actions = @`<a class="button quiet" href="${ApplicationFormat.page(name)}">Go to ${name}</a>`, content = @`
 @template.application-files(files = files, isNew = isNew, pending = pending)
 @if(secret != null)
   !{SecretKind kind = client.api().secret().orElseThrow();}
   <section aria-labelledby="secret">
     <h2 id="secret">${kind.title()}</h2>
-    <p>This is the content of <code>${kind.fileName()}</code>. It expires on @template.ui.time(frame = frame, at = secret.expiresAt().toString()).</p>
+    <p>This is the content of <code>${kind.fileName()}</code>. It expires on @template.ui.time(frame = frame, at = secret.expiresAt()).</p>
     @template.ui.text(value = kind.file(secret.id(), secret.secret()), what = "the " + kind.noun())
   </section>
 @endif

@@ -12,13 +12,15 @@
     @if(!group.hits().isEmpty())
       <ul class="plain hits">
         @for(SearchPages.Hit hit : group.hits())
-          <li>@template.ui.icon(name = group.section().icon())<a href="${hit.link()}">${Printable.of(hit.name())}</a><span>${Printable.of(hit.detail())}</span></li>
+          <li>
+            @template.ui.icon(name = group.section().icon())<a href="${hit.link()}">${Printable.of(hit.name())}</a><span>${Printable.of(hit.detail())}</span>
+          </li>
         @endfor
       </ul>
     @elseif(group.gaps().isEmpty())
       <p class="muted">No match.</p>
     @endif
-    @for(String gap : group.gaps())<p>@template.ui.badge(text = "incomplete", tone = "warn") ${gap}</p>@endfor
+    @template.ui.gaps(gaps = group.gaps())
   </section>
 @endfor
 `)

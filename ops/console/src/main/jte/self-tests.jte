@@ -1,37 +1,40 @@
-@import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.api.cluster.ClusterApi
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
 @import java.util.ArrayList
 @import java.util.List
 @param Frame frame
-@param JsonNode report
-@param JsonNode backends
-@param Listing<JsonNode> list
-!{JsonNode nodes = report.path("nodes");}
+@param ClusterApi.SelfTests report
+@param List<ClusterApi.BackendTests> backends
+@param Listing<ClusterApi.KnownAnswer> list
+!{List<ClusterApi.NodeTests> nodes = report.nodes();}
 !{String chosen = list.rows().isEmpty() ? "" : list.value("backend");}
 !{List<String> tabs = new ArrayList<>(List.of("/self-tests", "Summary"));}
-!{backends.valueStream().filter(each -> !each.path("tests").isEmpty()).map(each -> each.path("name").asText()).forEach(name -> tabs.addAll(List.of("/self-tests?backend=" + name, name)));}
+!{backends.stream().filter(each -> !each.tests().isEmpty()).forEach(each -> tabs.addAll(List.of("/self-tests?backend=" + each.name(), each.name())));}
 @template.layout(frame = frame, lead = "Every node runs known-answer tests at startup. A backend that fails them is not used.", actions = @`
-@if(frame.may(AdminOperation.SELF_TEST_RUN))
-  @template.ui.action(frame = frame, label = "Run again on " + frame.node(), action = "/self-tests/run")
-@endif
+@template.ui.action(frame = frame, requires = AdminOperation.SELF_TEST_RUN, label = "Run again on " + frame.node(), action = "/self-tests/run")
 `, content = @`
 @template.ui.tabs(label = "Backends", tabs = tabs, current = chosen.isEmpty() ? "/self-tests" : "/self-tests?backend=" + chosen)
 @if(chosen.isEmpty())
   <table class="stack" aria-label="Results">
     <thead><tr><th scope="col">Backend</th><th scope="col">Result</th><th scope="col" class="wide-only">Version</th><th scope="col">Tested</th></tr></thead>
-    @for(JsonNode node : nodes)
+    @for(ClusterApi.NodeTests node : nodes)
       <tbody>
-        <tr class="group"><th scope="rowgroup" colspan="4">${node.path("node").asText()} @if(!node.path("answers").asBoolean())@template.ui.badge(text = "unreachable", tone = "bad")@endif</th></tr>
-        @for(JsonNode backend : node.path("backends"))
-          !{boolean usable = backend.path("usable").asBoolean();}
+        <tr class="group">
+          <th scope="rowgroup" colspan="4">${node.node()} @if(!node.answers())@template.ui.badge(text = "unreachable", tone = "bad")@endif</th>
+        </tr>
+        @for(ClusterApi.BackendTests backend : node.backends())
+          !{boolean usable = backend.usable();}
           <tr>
-            <th scope="row">${backend.path("name").asText()}</th>
-            <td>@template.ui.badge(text = usable ? "passed" : "not used", tone = usable ? "good" : "bad") ${usable ? backend.path("tests").size() + " tests" : backend.path("detail").asText()}</td>
-            <td class="wide-only">${backend.path("version").asText()}</td>
-            <td data-label="Tested">@template.ui.time(frame = frame, at = backend.path("tested").asText())</td>
+            <th scope="row">${backend.name()}</th>
+            <td>
+              @template.ui.badge(text = usable ? "passed" : "not used", tone = usable ? "good" : "bad")
+              ${usable ? backend.tests().size() + " tests" : backend.detail()}
+            </td>
+            <td class="wide-only">${backend.version()}</td>
+            <td data-label="Tested">@template.ui.time(frame = frame, at = backend.tested())</td>
           </tr>
         @endfor
       </tbody>
@@ -40,12 +43,12 @@
   <section aria-labelledby="untested">
     <h2 id="untested">Not tested</h2>
     <ul class="list">
-      @for(JsonNode each : report.path("notTested"))
-        <li>${each.asText()}</li>
+      @for(String each : report.notTested())
+        <li>${each}</li>
       @endfor
     </ul>
   </section>
-  !{boolean approved = report.path("approvedOnly").asBoolean();}
+  !{boolean approved = report.approvedOnly();}
   <section aria-labelledby="approved-mode">
     <h2 id="approved-mode">Approved mode</h2>
     <p>${approved ? "Approved mode is on: non-approved mechanisms are rejected." : "Approved mode is off: non-approved mechanisms are allowed."}</p>
@@ -54,9 +57,13 @@
         <summary>Turn approved mode on</summary>
         <p class="loss">Secret and private keys from outside of approved mode can then no longer be used.</p>
         <ol class="checklist">
-          @template.ui.step(title = "Set the profile on every node", text = "Add this line to /etc/craton-hsm/node.conf.", content = @`@template.ui.code(value = "crypto { profile = fips }", what = "the setting")`)
-          @template.ui.step(title = "Restart all nodes", text = "Do not wait for the first one. The cluster is unavailable until a majority has the new profile.", content = @`@template.ui.code(value = "sudo systemctl restart craton-hsm", what = "the command that restarts a node")`)
-          @template.ui.step(title = "Replace the stored secrets", text = "They were generated in standard mode. Begin with the cluster key.", content = @`<a class="button quiet" href="/nodes/cluster-key">Go to the cluster key</a>`)
+          @template.ui.step(title = "Set the profile on every node", text = "Add this line to /etc/craton-hsm/node.conf.",
+              content = @`@template.ui.code(value = "crypto { profile = fips }", what = "the setting")`)
+          @template.ui.step(title = "Restart all nodes",
+              text = "Do not wait for the first one. The cluster is unavailable until a majority has the new profile.",
+              content = @`@template.ui.code(value = "sudo systemctl restart craton-hsm", what = "the command that restarts a node")`)
+          @template.ui.step(title = "Replace the stored secrets", text = "They were generated in standard mode. Begin with the cluster key.",
+              content = @`<a class="button quiet" href="/nodes/cluster-key">Go to the cluster key</a>`)
         </ol>
         @template.ui.guide(page = "docs/fips/approved-mode.md", about = "approved mode")
       </details>
@@ -65,22 +72,22 @@
 @else
   <table class="stack" aria-label="Known-answer tests of ${chosen}">
     <thead><tr><th scope="col">Test</th><th scope="col" class="wide-only">Test vector source</th>
-      @for(JsonNode node : nodes)
-        <th scope="col" class="num">${node.path("node").asText()}</th>
+      @for(ClusterApi.NodeTests node : nodes)
+        <th scope="col" class="num">${node.node()}</th>
       @endfor
     </tr></thead>
     <tbody>
-      @for(JsonNode test : list.rows())
+      @for(ClusterApi.KnownAnswer test : list.rows())
         <tr>
-          <th scope="row">${test.path("name").asText()}</th>
-          <td class="wide-only">${test.path("source").asText()}</td>
-          @for(JsonNode node : nodes)
-            !{JsonNode here = Format.named(Format.named(node.path("backends"), chosen).path("tests"), test.path("name").asText());}
-            <td class="num" data-label="${node.path("node").asText()}">
-              @if(here.isMissingNode())
+          <th scope="row">${test.name()}</th>
+          <td class="wide-only">${test.source()}</td>
+          @for(ClusterApi.NodeTests node : nodes)
+            !{var here = Format.testsOf(node.backends(), chosen).stream().filter(it -> it.name().equals(test.name())).findFirst().orElse(null);}
+            <td class="num" data-label="${node.node()}">
+              @if(here == null)
                 –
-              @elseif(here.path("passed").asBoolean())
-                ${Format.micros(here.path("micros").asDouble())}
+              @elseif(here.passed())
+                ${Format.micros(here.micros())}
               @else
                 @template.ui.badge(text = "failed", tone = "bad")
               @endif

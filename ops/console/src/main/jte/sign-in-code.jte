@@ -6,7 +6,7 @@
 @param Optional<String> problem
 @param String formToken
 @param boolean enrolling
-@template.alone(title = "One-time code", cluster = cluster, node = node, assets = assets, problem = problem, content = @`
+@template.standalone(title = "One-time code", cluster = cluster, node = node, assets = assets, problem = problem, content = @`
 <form class="fields" method="post" action="/sign-in/code">
   <input type="hidden" name="form-token" value="${formToken}">
   <input type="hidden" name="enrolling" value="${String.valueOf(enrolling)}">

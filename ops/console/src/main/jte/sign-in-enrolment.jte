@@ -7,7 +7,7 @@
 @param String svg
 @param String secret
 @param String formToken
-@template.alone(title = "Set up one-time codes", cluster = cluster, node = node, assets = assets, problem = problem, content = @`
+@template.standalone(title = "Set up one-time codes", cluster = cluster, node = node, assets = assets, problem = problem, content = @`
 <ol class="steps">
   <li>Scan this QR code with an authenticator app, or enter the secret shown below it.</li>
   <li>Enter the six digits that the app shows.</li>

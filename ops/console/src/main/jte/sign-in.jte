@@ -11,7 +11,7 @@
 @param Optional<Operator> certificate
 @param boolean certificateRefused
 @param String formToken
-@template.alone(title = "Sign in", cluster = cluster, node = node, assets = assets, problem = problem, content = @`
+@template.standalone(title = "Sign in", cluster = cluster, node = node, assets = assets, problem = problem, content = @`
 @if(certificate.isPresent())
   <form class="fields" method="post" action="/sign-in/certificate">
     <p>Your browser presented a client certificate for</p>
@@ -57,6 +57,7 @@
   <button type="submit">Sign in</button>
 </form>
 @if(certificate.isEmpty() && !certificateRefused)
-  <p class="muted small">Your browser presented no client certificate. To sign in with one, import it into the browser, close the browser, and open this page again.</p>
+  <p class="muted small">Your browser presented no client certificate. To sign in with one, import it into the browser, close the browser, and open this
+    page again.</p>
 @endif
 `)

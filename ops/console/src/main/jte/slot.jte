@@ -1,6 +1,7 @@
 @import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.ops.api.token.SlotView
 @import io.craton.hsm.ops.console.TokenRow
+@import io.craton.hsm.ops.console.page.Columns
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import java.util.List
@@ -14,7 +15,7 @@
     <a class="button quiet" href="/slots/${row.slot()}/keys">Keys</a>
   @endif
   @if(row.exists())
-    @template.slotActions(frame = frame, row = row, statefulSigning = statefulSigning)
+    @template.slot-actions(frame = frame, row = row, statefulSigning = statefulSigning)
   @endif
 `, content = @`
 @if(!row.exists())
@@ -37,7 +38,11 @@
     <section aria-labelledby="access">
       <h2 id="access">Access</h2>
       <dl class="facts">
-        @template.ui.fact(name = "Mode", value = token.unattended() ? "Unattended. Keys rotate on schedule while nobody is logged in, and each application can have its own PIN. The cluster key with a disk or a backup opens its keys without a PIN." : "Attended. Its private keys can be used and rotated only while somebody is logged in.")
+        @template.ui.fact(name = "Mode",
+            value = token.unattended()
+                ? "Unattended. Keys rotate on schedule while nobody is logged in, and each application can have its own PIN."
+                + " The cluster key with a disk or a backup opens its keys without a PIN."
+                : "Attended. Its private keys can be used and rotated only while somebody is logged in.")
         @template.ui.fact(name = "User PIN", value = token.userPin().words())
         @template.ui.fact(name = "SO PIN", value = token.soPin().words())
         @template.ui.fact(name = "New PINs", value = "at least " + token.minPinLength() + " bytes")
@@ -63,7 +68,8 @@
         @if(token.unattended())
           <a class="button" href="/slots/${row.slot()}/device-keys">Adopt a key</a>
         @else
-          @template.ui.dialog(frame = frame, label = "Adopt a key", submit = "List the keys", action = "/slots/" + row.slot() + "/open", fields = Map.of("adopt", "true"), cli = row.cli("device keys"), content = @`
+          @template.ui.dialog(frame = frame, label = "Adopt a key", submit = "List the keys", action = "/slots/" + row.slot() + "/open",
+              fields = Map.of("adopt", "true"), cli = row.cli("device keys"), content = @`
             @template.ui.field(label = "User PIN", name = "pin", type = "password", required = true)
           `)
         @endif
@@ -73,27 +79,26 @@
   @if(!token.applicationPins().isEmpty())
     <section aria-labelledby="pins">
       <h2 id="pins">PINs of applications</h2>
-      <table class="stack">
-        <thead><tr><th scope="col">Application</th><th scope="col">PIN</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
-        <tbody>
-          @for(SlotView.ApplicationPin pin : token.applicationPins().stream().limit(20).toList())
-            !{String name = pin.application();}
-            !{String path = "/slots/" + row.slot() + "/application-pin";}
-            <tr>
-              <th scope="row">${name}</th>
-              <td>${pin.words()}</td>
-              <td class="do">
-                @if(frame.may(AdminOperation.PIN_REVOKE) && !pin.revoked())
-                  @template.ui.confirm(frame = frame, label = "Revoke", about = "the PIN of " + name, action = path + "/revoke", loss = "Its logins end on all nodes. It cannot log in again until it has a new PIN.", cli = row.cli("pin revoke", name), fields = Map.of("application", name))
-                @endif
-                @if(frame.may(AdminOperation.PIN_REMOVE))
-                  @template.ui.confirm(frame = frame, label = "Remove", about = "the PIN of " + name, action = path + "/remove", loss = "Its logins end on all nodes. It can then log in with the user PIN.", cli = row.cli("pin remove", name), fields = Map.of("application", name))
-                @endif
-              </td>
-            </tr>
-          @endfor
-        </tbody>
-      </table>
+      @template.ui.table(columns = Columns.of("Application", "PIN").actions(), content = @`
+        @for(SlotView.ApplicationPin pin : token.applicationPins().stream().limit(20).toList())
+          !{String name = pin.application();}
+          !{String path = "/slots/" + row.slot() + "/application-pin";}
+          <tr>
+            <th scope="row">${name}</th>
+            <td>${pin.words()}</td>
+            <td class="do">
+              @if(frame.may(AdminOperation.PIN_REVOKE) && !pin.revoked())
+                @template.ui.confirm(frame = frame, label = "Revoke", about = "the PIN of " + name, action = path + "/revoke",
+                    loss = "Its logins end on all nodes. It cannot log in again until it has a new PIN.", cli = row.cli("pin revoke", name),
+                    fields = Map.of("application", name))
+              @endif
+              @template.ui.confirm(frame = frame, requires = AdminOperation.PIN_REMOVE, label = "Remove", about = "the PIN of " + name,
+                  action = path + "/remove", loss = "Its logins end on all nodes. It can then log in with the user PIN.", cli = row.cli("pin remove", name),
+                  fields = Map.of("application", name))
+            </td>
+          </tr>
+        @endfor
+      `)
       @if(token.applicationPins().size() > 20)
         <p class="muted">There are more. The command at the top of the page lists all.</p>
       @endif
@@ -102,22 +107,19 @@
   @if(!token.userPin().owners().isEmpty() || !token.soPin().owners().isEmpty())
     <section aria-labelledby="failures">
       <h2 id="failures">Wrong PINs since the last login</h2>
-      <table class="stack">
-        <thead><tr><th scope="col">Entered by</th><th scope="col">PIN</th><th scope="col">Failed</th><th scope="col">Attempts left</th><th scope="col">Next attempt</th></tr></thead>
-        <tbody>
-          @for(boolean isUser : List.of(true, false))
-            @for(SlotView.PinOwner owner : (isUser ? token.userPin() : token.soPin()).owners().stream().limit(8).toList())
-              <tr>
-                <th scope="row">${owner.name()}</th>
-                <td>${isUser ? "User PIN" : "SO PIN"}</td>
-                <td data-label="Failed">${owner.failures()}</td>
-                <td data-label="Attempts left">${owner.attemptsLeft()}</td>
-                <td data-label="Next attempt">${TokenRow.nextAttempt(owner)}</td>
-              </tr>
-            @endfor
+      @template.ui.table(columns = Columns.of("Entered by", "PIN", "Failed", "Attempts left", "Next attempt"), content = @`
+        @for(boolean isUser : List.of(true, false))
+          @for(SlotView.PinOwner owner : (isUser ? token.userPin() : token.soPin()).owners().stream().limit(8).toList())
+            <tr>
+              <th scope="row">${owner.name()}</th>
+              <td>${isUser ? "User PIN" : "SO PIN"}</td>
+              <td data-label="Failed">${owner.failures()}</td>
+              <td data-label="Attempts left">${owner.attemptsLeft()}</td>
+              <td data-label="Next attempt">${TokenRow.nextAttempt(owner)}</td>
+            </tr>
           @endfor
-        </tbody>
-      </table>
+        @endfor
+      `)
       @if(token.userPin().owners().size() > 8 || token.soPin().owners().size() > 8)
         <p class="muted">There are more. The command at the top of the page lists all.</p>
       @endif

@@ -1,21 +1,24 @@
 @import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.console.TokenRow
+@import io.craton.hsm.ops.console.page.Columns
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
-@import io.craton.hsm.ops.console.TokenRow
 @import java.util.List
 @param Frame frame
 @param Listing<TokenRow> tokens
 @param Long empty
-@param List<String> places
+@param List<String> keyStores
 @template.layout(frame = frame, lead = empty == 0 && frame.may(AdminOperation.TOKEN_CREATE) ? "The cluster has no room for another token." : "", actions = @`
   @if(empty > 0 && frame.may(AdminOperation.TOKEN_CREATE))
-    @template.ui.dialog(frame = frame, label = "Create token", action = "/slots/create", style = "primary", submit = "Create", cli = "craton-admin token create --label LABEL" + (places.size() > 2 ? " --device " + places.get(2) : ""), content = @`
+    @template.ui.dialog(frame = frame, label = "Create token", action = "/slots/create", style = "primary", submit = "Create",
+        cli = "craton-admin token create --label LABEL" + (keyStores.size() > 2 ? " --device " + keyStores.get(2) : ""), content = @`
       @template.ui.field(label = "Label", name = "label", required = true, hint = "Applications find the token by its label. At most 32 bytes.")
-      @if(places.size() > 2)
-        @template.ui.select(label = "Keep keys in", name = "device", options = places, hint = "This cannot be changed later.")
+      @if(keyStores.size() > 2)
+        @template.ui.select(label = "Keep keys in", name = "device", options = keyStores, hint = "This cannot be changed later.")
       @endif
-      @template.ui.select(label = "Mode", name = "unattended", options = List.of("true", "Unattended", "false", "Attended"), hint = "Only a PIN opens the keys of an attended token, and only PKCS#11 can use them. Choose it for a root CA.")
+      @template.ui.select(label = "Mode", name = "unattended", options = List.of("true", "Unattended", "false", "Attended"),
+          hint = "Only a PIN opens the keys of an attended token, and only PKCS#11 can use them. Choose it for a root CA.")
       @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true, hint = "The security officer's PIN. It can set a new user PIN.")
       @template.ui.field(label = "User PIN", name = "userPin", type = "password", required = true, hint = "PKCS#11 applications log in with it.")
       @template.ui.field(label = "Minimum PIN length", name = "minPinLength", type = "number", hint = "Optional, 6 to 64 bytes.")
@@ -25,21 +28,18 @@
 @if(tokens.rows().isEmpty())
   @template.ui.empty(title = "No tokens", text = "A token holds keys. A security officer can create one.")
 @else
-  <table class="stack">
-    <thead><tr><th scope="col">Token</th><th scope="col">State</th><th scope="col">Mode</th><th scope="col">Contents</th><th scope="col" class="wide-only">Applications with access</th><th scope="col">Sessions</th></tr></thead>
-    <tbody>
-      @for(TokenRow row : tokens.rows())
-        <tr>
-          <th scope="row"><a href="/slots/${row.slot()}">${row.name()}</a></th>
-          <td>@template.ui.badge(text = row.state().text(), tone = row.state().tone())</td>
-          <td data-label="Mode">${!row.exists() ? "" : row.token().unattended() ? "Unattended" : "Attended"}</td>
-          <td>${row.exists() ? row.token().contentsInWords() : "Its leader does not answer."}</td>
-          <td class="wide-only">${row.exists() ? Format.count(row.token().grants().all().size()) : ""}</td>
-          <td data-label="Sessions">${row.exists() ? Format.count(row.token().sessions()) : "unknown"}</td>
-        </tr>
-      @endfor
-    </tbody>
-  </table>
+  @template.ui.table(columns = Columns.of("Token", "State", "Mode", "Contents").wideOnly("Applications with access").and("Sessions"), content = @`
+    @for(TokenRow row : tokens.rows())
+      <tr>
+        <th scope="row"><a href="/slots/${row.slot()}">${row.name()}</a></th>
+        <td>@template.ui.badge(text = row.state().text(), tone = row.state().tone())</td>
+        <td data-label="Mode">${!row.exists() ? "" : row.token().unattended() ? "Unattended" : "Attended"}</td>
+        <td>${row.exists() ? row.token().contentsInWords() : "Its leader does not answer."}</td>
+        <td class="wide-only">${row.exists() ? Format.count(row.token().grants().all().size()) : ""}</td>
+        <td data-label="Sessions">${row.exists() ? Format.count(row.token().sessions()) : "unknown"}</td>
+      </tr>
+    @endfor
+  `)
   @template.ui.pager(list = tokens)
 @endif
 `)

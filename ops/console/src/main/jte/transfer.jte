@@ -9,15 +9,20 @@
 @param Transfers.TransportKeyList found
 !{int shown = 6;}
 !{String token = CommandLines.token(found.token(), slot);}
-@template.layout(frame = frame, lead = "Token " + found.token() + ". The target generates a transport key, the security officer of the source trusts it, and the source wraps keys for it.", actions = @`
+@template.layout(frame = frame,
+    lead = "Token " + found.token() + ". The target generates a transport key, the security officer of the source trusts it, and the source wraps keys for it.",
+    actions = @`
   @if(loggedIn && frame.may(AdminOperation.TRANSFER_PREPARE))
-    @template.ui.dialog(frame = frame, label = "Generate transport key", submit = "Generate", action = "/slots/" + slot + "/transfer/prepare", style = found.own().isEmpty() ? "primary" : "quiet", cli = "craton-admin transfer prepare" + token, content = @`
+    @template.ui.dialog(frame = frame, label = "Generate transport key", submit = "Generate", action = "/slots/" + slot + "/transfer/prepare",
+        style = found.own().isEmpty() ? "primary" : "quiet", cli = "craton-admin transfer prepare" + token, content = @`
       @template.ui.field(label = "Label", name = "label", value = "transport", required = true)
     `)
     @if(!found.own().isEmpty())
-      @template.ui.dialog(frame = frame, label = "Import transfer file", submit = "Import", action = "/slots/" + slot + "/transfer/import", style = "primary", cli = "craton-admin transfer import" + token + " FILE", content = @`
+      @template.ui.dialog(frame = frame, label = "Import transfer file", submit = "Import", action = "/slots/" + slot + "/transfer/import", style = "primary",
+          cli = "craton-admin transfer import" + token + " FILE", content = @`
         @template.ui.field(label = "Transfer file", name = "transfer", type = "pem", required = true, placeholder = "-----BEGIN CRATON KEY TRANSFER-----")
-        @template.ui.field(label = "CA of the source (optional)", name = "authority", type = "pem", hint = "The CA of its attestation key. Without it, the sender is not verified.")
+        @template.ui.field(label = "CA of the source (optional)", name = "authority", type = "pem",
+            hint = "The CA of its attestation key. Without it, the sender is not verified.")
         @template.ui.check(label = "Make the key non-extractable", name = "extractable", value = "false")
       `)
     @endif
@@ -29,7 +34,8 @@
     <section aria-labelledby="${kind}">
       <h2 id="${kind}">${kind.equals("own") ? "Own transport keys" : "Trusted transport keys"}</h2>
       @if(keys.isEmpty())
-        <p class="muted">${kind.equals("trusted") ? "No trusted transport key. A security officer adds one on the page of the token." : loggedIn ? "No transport key." : "Open the token with its user PIN to see its transport keys."}</p>
+        <p class="muted">${kind.equals("trusted") ? "No trusted transport key. A security officer adds one on the page of the token."
+                : loggedIn ? "No transport key." : "Open the token with its user PIN to see its transport keys."}</p>
       @endif
       @for(Transfers.TransportKey key : keys.stream().limit(shown).toList())
         !{String label = key.label();}

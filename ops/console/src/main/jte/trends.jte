@@ -1,13 +1,14 @@
-@import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.ops.api.cluster.ClusterApi
 @import io.craton.hsm.ops.api.inventory.UsageView
+@import io.craton.hsm.ops.api.token.TokenApi
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import java.util.List
 @import java.util.Optional
 @param Frame frame
-@param JsonNode traffic
+@param Optional<ClusterApi.TrafficView> traffic
 @param Optional<UsageView> usage
-@param JsonNode slots
+@param Optional<TokenApi.Slots> slots
 !{List<UsageView.BusyKey> keys = usage.map(UsageView::keys).orElse(List.of());}
 !{List<UsageView.BusyUser> users = usage.map(UsageView::applications).orElse(List.of());}
 !{String unused = usage.isEmpty() ? "The statistics are unavailable." : "No key was used.";}
@@ -40,7 +41,7 @@
       <ol class="ranking">
         @for(UsageView.BusyUser user : users)
           <li>
-            <span>${user.kind().equals("operator") ? Format.operator(user.name()) : user.name()} @if(user.kind().equals("operator"))<small class="muted">operator</small>@endif</span>
+            <span>${Format.user(user.kind(), user.name())} @if(user.kind().equals("operator"))<small class="muted">operator</small>@endif</span>
             <span>${Format.count(user.uses())}</span>
             <progress aria-hidden="true" value="${user.uses()}" max="${users.getFirst().uses()}"></progress>
           </li>
@@ -48,5 +49,5 @@
       </ol>
     @endif
   </section>
-  @template.tokenProblems(slots = slots)
+  @template.token-problems(slots = slots)
 </div>

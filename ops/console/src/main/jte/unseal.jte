@@ -1,5 +1,5 @@
+@import io.craton.hsm.ops.api.cluster.ClusterKeyApi
 @import io.craton.hsm.ops.console.page.Assets
-@import com.fasterxml.jackson.databind.JsonNode
 @import java.util.List
 @import java.util.Optional
 @param String cluster
@@ -9,8 +9,9 @@
 @param String waitingFor
 @param String done
 @param boolean needsMore
-@param List<JsonNode> recipients
-@template.alone(title = waitingFor.isEmpty() ? "Unseal nodes" : "This node is sealed", cluster = cluster, node = node, assets = assets, problem = problem, content = @`
+@param List<ClusterKeyApi.Recipient> recipients
+@template.standalone(title = waitingFor.isEmpty() ? "Unseal nodes" : "This node is sealed", cluster = cluster, node = node, assets = assets,
+    problem = problem, content = @`
 @if(!done.isEmpty())
   <div class="notice good" role="status"><strong>${done}</strong></div>
 @endif
@@ -21,8 +22,8 @@
   @if(!recipients.isEmpty())
     <p>This node can pass the secret to these nodes, if they are sealed and have their recorded keys:</p>
     <ul>
-      @for(JsonNode recipient : recipients)
-        <li><strong>${recipient.path("node").asText()}</strong> at ${recipient.path("host").asText()}</li>
+      @for(ClusterKeyApi.Recipient recipient : recipients)
+        <li><strong>${recipient.node()}</strong> at ${recipient.host()}</li>
       @endfor
     </ul>
   @endif

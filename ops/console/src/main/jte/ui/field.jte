@@ -1,4 +1,5 @@
-<%-- A labelled input. The types "textarea" and "pem" have several lines; "pem" can also be loaded from a file. "suggestions" alternates values and their texts. --%>
+<%-- A labelled input. The types "textarea" and "pem" have several lines; "pem" can also be loaded from a file.
+     "suggestions" alternates values and their texts. --%>
 @import io.craton.hsm.ops.console.page.ElementIds
 @import java.util.List
 @param String label
@@ -15,14 +16,19 @@
 <div class="field">
   <label for="${id}">${label}</label>
   @if(type.equals("textarea") || type.equals("pem"))
-    <textarea id="${id}" name="${name}" rows="4" required="${required}" placeholder="${placeholder}" aria-describedby="${described}" spellcheck="false">${value}</textarea>
+    <textarea id="${id}" name="${name}" rows="4" required="${required}" placeholder="${placeholder}" aria-describedby="${described}"
+        spellcheck="false">${value}</textarea>
     @if(type.equals("pem"))
       <input type="file" data-load="${id}" aria-label="Load from a file">
     @endif
   @else
-    <input id="${id}" name="${name}" type="${type}" value="${value}" required="${required}" placeholder="${placeholder}" pattern="${pattern}" aria-describedby="${described}" autocomplete="${type.equals("password") ? "one-time-code" : "off"}" autocapitalize="off" spellcheck="false" list="${suggestions.isEmpty() ? null : id + "-list"}">
+    <input id="${id}" name="${name}" type="${type}" value="${value}" required="${required}" placeholder="${placeholder}" pattern="${pattern}"
+        aria-describedby="${described}" autocomplete="${type.equals("password") ? "one-time-code" : "off"}" autocapitalize="off" spellcheck="false"
+        list="${suggestions.isEmpty() ? null : id + "-list"}">
     @if(!suggestions.isEmpty())
-      <datalist id="${id}-list">@for(int i = 0; i + 1 < suggestions.size(); i += 2)<option value="${suggestions.get(i)}" label="${suggestions.get(i + 1)}"></option>@endfor</datalist>
+      <datalist id="${id}-list">
+        @for(int i = 0; i + 1 < suggestions.size(); i += 2)<option value="${suggestions.get(i)}" label="${suggestions.get(i + 1)}"></option>@endfor
+      </datalist>
     @endif
   @endif
   @if(!hint.isEmpty())

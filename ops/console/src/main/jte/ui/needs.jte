@@ -6,4 +6,8 @@
 @param Frame frame
 @param AdminOperation operation
 @param Content content
-@if(frame.may(operation))${content}@else<span class="muted small">Requires the role ${PermissionTable.rolesWith(operation.permission().orElseThrow())}</span>@endif
+@if(frame.may(operation))
+  ${content}
+@else
+  <span class="muted small">Requires the role ${PermissionTable.rolesWith(operation.permission().orElseThrow())}</span>
+@endif

@@ -1,7 +1,7 @@
 <%-- Links to other pages of a list: pass "list", or the URLs if the API pages with a cursor.
      In that case, "path", "query" and "size" offer a choice of the page size. --%>
+@import io.craton.hsm.ops.console.page.ListUrls
 @import io.craton.hsm.ops.console.page.Listing
-@import io.craton.hsm.ops.console.page.Query
 @import java.util.Map
 @param Listing<?> list = null
 @param String previous = ""
@@ -20,7 +20,8 @@
     @if(rows > 0)
       @template.ui.menu(label = rows + " per page", about = "of the list", content = @`
         @for(int choice : Listing.SIZES)
-          <a href="${Query.with(list == null ? path : list.path(), list == null ? query : list.query(), "size", Integer.toString(choice))}">${choice} per page</a>
+          !{String url = ListUrls.with(list == null ? path : list.path(), list == null ? query : list.query(), "size", Integer.toString(choice));}
+          <a href="${url}">${choice} per page</a>
         @endfor
       `)
     @endif

@@ -60,17 +60,34 @@ class SourceRulesTest {
         assertThat(matching(Pattern.compile("\"unexpected reply"), _ -> true)).containsExactly("Asks.java");
     }
 
+    @Test
+    void showsRecordsInTheConsoleAndJmxAndNoJsonTrees() throws IOException {
+        assertThat(matching(
+                        Pattern.compile("JsonNode"),
+                        file -> file.toString().matches(".*/hsm/ops/(console|jmx)/.*|.*\\.jte")))
+                .isEmpty();
+    }
+
+    @Test
+    void keepsTheLinesOfTemplatesWithin160Columns() throws IOException {
+        assertThat(matching(
+                        Pattern.compile("^.{161}", Pattern.MULTILINE),
+                        file -> file.toString().endsWith(".jte")))
+                .isEmpty();
+    }
+
     private static List<String> matching(Pattern forbidden, Predicate<Path> isCovered) throws IOException {
         List<String> found = new ArrayList<>();
         int covered = 0;
         for (Path module : Repository.modules()) {
-            Path sources = module.resolve("src/main/java");
+            Path sources = module.resolve("src/main");
             if (!Files.isDirectory(sources)) {
                 continue;
             }
             try (Stream<Path> all = Files.walk(sources)) {
-                for (Path file :
-                        all.filter(Files::isRegularFile).filter(isCovered).toList()) {
+                for (Path file : all.filter(it -> it.toString().matches(".*\\.(java|jte)"))
+                        .filter(isCovered)
+                        .toList()) {
                     covered++;
                     if (forbidden.matcher(Files.readString(file)).find()) {
                         found.add(file.getFileName().toString());

@@ -1,16 +1,16 @@
 package io.craton.hsm.ops.http;
 
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.core.token.TokenLimits;
-import io.craton.hsm.ops.api.token.TokenBackupApi;
-import io.craton.hsm.ops.api.token.TokenHeaders;
-import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.listener.ClientEndPoint;
 import io.craton.hsm.listener.HttpsServer;
 import io.craton.hsm.listener.ListenerSettings;
 import io.craton.hsm.listener.SecurityHeaders;
+import io.craton.hsm.ops.api.token.TokenBackupApi;
+import io.craton.hsm.ops.api.token.TokenHeaders;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.TokenCredential;
 import io.javalin.config.JavalinConfig;
@@ -185,15 +185,15 @@ public final class ApiListener implements AutoCloseable {
     }
 
     private static void answer(Context context, ApiResponse response) {
+        byte[] body = response.body();
         context.attribute(ANSWERED, true);
         context.status(response.status());
         context.contentType(response.contentType());
         SecurityHeaders.ALL.forEach(context::header);
         response.headers().forEach(context::header);
         // Open metrics may be of any length, and must not cost their reader its connection.
-        var _ = HttpsServer.client(context)
-                .charge(Math.min(response.body().length, OpenConnections.MAX_BYTES_EACH / 2));
-        context.result(response.body());
+        var _ = HttpsServer.client(context).charge(Math.min(body.length, OpenConnections.MAX_BYTES_EACH / 2));
+        context.result(body);
     }
 
     /** Stops listening and waits up to two seconds for requests in progress. */

@@ -21,7 +21,6 @@ import io.craton.hsm.ops.route.RequestLogin;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteAudit;
 import io.craton.hsm.ops.route.RouteResult;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
@@ -74,7 +73,7 @@ final class Dispatcher {
     /** Checks a request whose body has not been read. Empty if its sender may use the route; {@link #serve} checks again. */
     Optional<ApiResponse> refusalOfSender(Route<?, ?> route, ApiRequest request) {
         String id = requestId();
-        return Optional.of(admit(route, request, id, _ -> new ApiResponse(CONTINUE, "", new byte[0], Map.of())))
+        return Optional.of(admit(route, request, id, _ -> new ApiResponse(CONTINUE, new Empty(), Map.of())))
                 .filter(answer -> answer.status() != CONTINUE)
                 .map(answer -> answer.with("X-Request-Id", id));
     }
@@ -298,26 +297,20 @@ final class Dispatcher {
     private static <R> ApiResponse written(Route<?, R> route, RouteResult<R> answer, String id) {
         return switch (answer) {
             case RouteResult.Value<R>(R value) ->
-                json(
+                new ApiResponse(
                         value instanceof Health health && !health.ok()
                                 ? ProblemKind.UNAVAILABLE.httpStatus()
                                 : route.status(),
-                        value);
+                        value,
+                        Map.of());
             case RouteResult.Refused<R>(Problem problem) -> problem(problem, id);
-            case RouteResult.Pending<R>(PendingApproval approval) -> json(PendingApproval.STATUS, approval);
+            case RouteResult.Pending<R>(PendingApproval approval) ->
+                new ApiResponse(PendingApproval.STATUS, approval, Map.of());
             case RouteResult.Approved<R> approved -> written(route, approved.answer(), id);
         };
     }
 
-    private static <R> ApiResponse json(int status, R value) {
-        return switch (value) {
-            case Route.Text text ->
-                new ApiResponse(status, text.contentType(), text.text().getBytes(StandardCharsets.UTF_8), Map.of());
-            case Object other -> new ApiResponse(status, "application/json", RequestJson.write(other), Map.of());
-        };
-    }
-
     private static ApiResponse problem(Problem problem, String id) {
-        return new ApiResponse(problem.status(), Problem.CONTENT_TYPE, RequestJson.write(problem.about(id)), Map.of());
+        return new ApiResponse(problem.status(), problem.about(id), Map.of());
     }
 }

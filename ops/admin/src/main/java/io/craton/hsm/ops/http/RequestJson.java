@@ -66,7 +66,7 @@ final class RequestJson {
         try {
             return JSON.writeValueAsBytes(value);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot write a response as JSON", e);
+            throw new IllegalStateException("cannot write JSON", e);
         }
     }
 

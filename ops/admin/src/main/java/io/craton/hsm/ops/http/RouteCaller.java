@@ -1,11 +1,12 @@
 package io.craton.hsm.ops.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Problem;
 import io.craton.hsm.ops.api.operator.PendingApproval;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.route.OperatorInterface;
@@ -13,8 +14,8 @@ import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.TokenCredential;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +23,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Calls API routes from inside this process, for the console and JMX. Permissions, limits, validation and
- * auditing are the same as over HTTPS. Thread-safe.
+ * Calls API routes from inside this process, for the console and JMX. Requests go through the same {@link Dispatcher}
+ * and parser as over HTTPS, so permissions, limits, validation, approvals and auditing are the same. Thread-safe.
  */
 public final class RouteCaller {
     private static final ScopedValue<Operator> CALLER = ScopedValue.newInstance();
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<AdminOperation, Route<?, ?>> routes = new EnumMap<>(AdminOperation.class);
     private final Dispatcher dispatcher;
@@ -37,13 +37,8 @@ public final class RouteCaller {
         this(routes, trail, OperatorInterface.CONSOLE);
     }
 
-    /** For operators who are already authenticated. */
     public RouteCaller(List<Route<?, ?>> routes, OperatorTrail trail, OperatorInterface through) {
-        this(routes, trail, through, (_, _) -> new Decision.Known(CALLER.get()));
-    }
-
-    /** For callers that {@code gate} authenticates. */
-    public RouteCaller(List<Route<?, ?>> routes, OperatorTrail trail, OperatorInterface through, CallerGate gate) {
+        CallerGate gate = (_, _) -> CALLER.isBound() ? new Decision.Known(CALLER.get()) : Decision.Anonymous.ANONYMOUS;
         this.dispatcher = new Dispatcher(gate, trail, through);
         routes.forEach(route -> this.routes.put(route.operation(), route));
     }
@@ -69,121 +64,92 @@ public final class RouteCaller {
     }
 
     /**
-     * The address and credentials of a caller that is not authenticated yet.
-     *
-     * @param source the client's address
-     * @param chain the client's certificates from the TLS handshake; empty if it presented none
-     * @param authorization the value of the header of that name; a secret
+     * @param request must contain no secret; see {@link #submit} for those
+     * @param path the values of the path variables, in order
      */
-    public record UnauthenticatedCaller(String source, List<X509Certificate> chain, Optional<String> authorization) {
-        @Override
-        public String toString() {
-            return "UnauthenticatedCaller[" + source + "]";
-        }
-    }
-
-    /** The result of a call. */
-    public sealed interface Reply {
-        record Answered(JsonNode value) implements Reply {}
-
-        /**
-         * The call failed or is waiting for approval.
-         *
-         * @param requestId identifies the request in the node's log
-         */
-        record Refused(int status, String title, String detail, String requestId) implements Reply {}
-
-        default Optional<JsonNode> answer() {
-            return this instanceof Answered(JsonNode value) ? Optional.of(value) : Optional.empty();
-        }
+    public <Q extends Record, R extends Record> Reply<R> call(
+            Caller caller, Endpoint<Q, R> endpoint, Q request, Object... path) {
+        return submit(caller, endpoint, endpoint.operation().parametersOf(path), json(request));
     }
 
     /**
-     * @param parameters the values of the path variables, by name
-     * @param body JSON, wiped; ignored by routes that take none
+     * Calls with fields that have not been parsed yet, such as those of a form. They may be secret.
+     *
+     * @param path the values of the path variables, by name
+     * @param json the fields of the request; wiped
      */
-    public Reply ask(
-            Caller caller,
-            AdminOperation operation,
-            Map<String, String> parameters,
-            Map<String, String> query,
-            byte[] body) {
-        UnauthenticatedCaller peer = new UnauthenticatedCaller(caller.source(), caller.chain(), Optional.empty());
-        return ScopedValue.where(CALLER, caller.operator())
-                .call(() -> ask(peer, operation, parameters, query, body, caller.credential()));
+    public <R extends Record> Reply<R> submit(
+            Caller caller, Endpoint<?, R> endpoint, Map<String, String> path, byte[] json) {
+        return reply(serve(caller, endpoint.operation(), path, json), endpoint.response());
     }
 
-    private Reply ask(
-            UnauthenticatedCaller caller,
+    /** The same for an operation that is known only at run time. */
+    public Reply<Record> submit(Caller caller, AdminOperation operation, Map<String, String> path, byte[] json) {
+        return reply(serve(caller, operation, path, json), Record.class);
+    }
+
+    /** The same for an operation that needs no sign-in. */
+    public <R extends Record> Reply<R> submitAnonymously(String source, Endpoint<?, R> endpoint, byte[] json) {
+        return reply(
+                serve(source, List.of(), TokenCredential.WithoutPin.ROLE, endpoint.operation(), Map.of(), json),
+                endpoint.response());
+    }
+
+    /** Encodes a record or a map that contains no secret. */
+    public static byte[] json(Object fields) {
+        return RequestJson.write(fields);
+    }
+
+    private ApiResponse serve(Caller caller, AdminOperation operation, Map<String, String> path, byte[] json) {
+        return ScopedValue.where(CALLER, caller.operator())
+                .call(() -> serve(caller.source(), caller.chain(), caller.credential(), operation, path, json));
+    }
+
+    private ApiResponse serve(
+            String source,
+            List<X509Certificate> chain,
+            TokenCredential credential,
             AdminOperation operation,
-            Map<String, String> parameters,
-            Map<String, String> query,
-            byte[] body,
-            TokenCredential credential) {
+            Map<String, String> path,
+            byte[] json) {
         Route<?, ?> route = routes.get(operation);
         if (route == null) {
-            return reply(dispatcher.unknown(
-                    caller.source(), ProblemKind.NOT_FOUND, "This node does not support the operation."));
+            Arrays.fill(json, (byte) 0);
+            return dispatcher.unknown(source, ProblemKind.NOT_FOUND, "This node does not support the operation.");
         }
-        ApiRequest request = new ApiRequest(
-                caller.source(),
-                caller.chain(),
-                caller.authorization(),
-                false,
-                Optional.of("application/json"),
-                Optional.empty(),
-                parameters,
-                query.entrySet().stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, entry -> List.of(entry.getValue()))),
-                body,
-                credential);
-        return reply(dispatcher.serve(route, request));
+        return dispatcher.serve(
+                route,
+                new ApiRequest(
+                        source,
+                        chain,
+                        Optional.empty(),
+                        false,
+                        Optional.of("application/json"),
+                        Optional.empty(),
+                        path,
+                        operation.method().hasBody() ? Map.of() : query(json),
+                        json,
+                        credential));
     }
 
-    /** Calls an operation that has no parameters. */
-    public Reply get(Caller caller, AdminOperation operation) {
-        return get(caller, operation, Map.of(), Map.of());
-    }
-
-    /** Calls a read operation. */
-    public Reply get(
-            Caller caller, AdminOperation operation, Map<String, String> parameters, Map<String, String> query) {
-        return ask(caller, operation, parameters, query, new byte[0]);
-    }
-
-    /** Calls a read operation for a caller that the gate must authenticate. */
-    public Reply get(UnauthenticatedCaller caller, AdminOperation operation, Map<String, String> query) {
-        return ask(caller, operation, Map.of(), query, new byte[0], TokenCredential.WithoutPin.ROLE);
-    }
-
-    /** Calls an operation that needs no sign-in. Wipes {@code body}. */
-    public Reply post(UnauthenticatedCaller caller, AdminOperation operation, byte[] body) {
-        return ask(caller, operation, Map.of(), Map.of(), body, TokenCredential.WithoutPin.ROLE);
-    }
-
-    private static Reply reply(ApiResponse response) {
+    /** Requests without a body have no secret fields. */
+    private static Map<String, List<String>> query(byte[] json) {
         try {
-            JsonNode value = response.contentType().contains("json")
-                    ? JSON.readTree(response.body())
-                    : JSON.getNodeFactory().textNode(new String(response.body(), StandardCharsets.UTF_8));
-            String requestId = response.headers().getOrDefault("X-Request-Id", "");
-            if (response.status() == PendingApproval.STATUS) {
-                return new Reply.Refused(
-                        response.status(),
-                        PendingApproval.TITLE,
-                        value.path("words").asText(),
-                        requestId);
-            }
-            // A failed health check has an error status but a normal body.
-            return response.status() < 300 || !response.contentType().startsWith("application/problem+json")
-                    ? new Reply.Answered(value)
-                    : new Reply.Refused(
-                            response.status(),
-                            value.path("title").asText(),
-                            value.path("detail").asText(),
-                            requestId);
+            Map<String, String> fields =
+                    ApiJson.MAPPER.readerForMapOf(String.class).readValue(json);
+            return fields.entrySet().stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, it -> List.of(it.getValue())));
         } catch (IOException e) {
-            throw new UncheckedIOException("the API response is not JSON", e);
+            throw new UncheckedIOException("the fields of a query must be plain values", e);
         }
+    }
+
+    private static <R> Reply<R> reply(ApiResponse response, Class<R> type) {
+        String id = response.headers().getOrDefault("X-Request-Id", "");
+        return switch (response.content()) {
+            case Problem problem -> new Reply.Refused<>(problem.status(), problem.title(), problem.detail(), id);
+            case PendingApproval approval -> new Reply.Pending<>(approval, id);
+            case Object value -> new Reply.Answered<>(type.cast(value));
+        };
     }
 }

@@ -31,18 +31,6 @@ public final class SessionGate implements CallerGate {
 
     @Override
     public Decision identify(List<X509Certificate> chain, Optional<String> authorization) {
-        return identify(chain, authorization, this::use);
-    }
-
-    /** Like {@link #identify}, but does not reset the idle timeout of the sign-in. */
-    public Decision look(List<X509Certificate> chain, Optional<String> authorization) {
-        return identify(chain, authorization, this::look);
-    }
-
-    private Decision identify(
-            List<X509Certificate> chain,
-            Optional<String> authorization,
-            BiFunction<List<X509Certificate>, SessionToken, Decision> ask) {
         if (authorization.isEmpty()) {
             return certificates.identify(chain, authorization);
         }
@@ -55,7 +43,7 @@ public final class SessionGate implements CallerGate {
                     new SignInRefusal(Reason.MALFORMED, "the Authorization header has no sign-in token"));
         }
         try (SessionToken presented = token.get()) {
-            return ask.apply(chain, presented);
+            return use(chain, presented);
         }
     }
 
@@ -67,11 +55,6 @@ public final class SessionGate implements CallerGate {
     /** Like {@link #use}, but does not reset the idle timeout. */
     public Decision look(List<X509Certificate> chain, SessionToken token) {
         return decide(chain, token, OperatorSignInService::look);
-    }
-
-    /** The revision of the operator settings. When it changes, earlier decisions may no longer hold. */
-    public long revision() {
-        return signIns.get().map(OperatorSignInService::revision).orElse(0L);
     }
 
     /** Identifies the caller by the client certificate alone. */

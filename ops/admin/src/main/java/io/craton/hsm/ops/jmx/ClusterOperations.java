@@ -1,18 +1,18 @@
 package io.craton.hsm.ops.jmx;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.audit.OperatorTrail;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.HasMessage;
+import io.craton.hsm.ops.api.cluster.NodeApi;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.OperatorInterface;
 import io.craton.hsm.ops.route.Route;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -30,46 +30,50 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterOperations {
     /** {@link CallGuard} logs the arguments, so an operation that carries a secret must not be listed. */
-    static final Map<String, AdminOperation> EXPOSED = Map.of(
-            "transferLeadership", AdminOperation.GROUP_TRANSFER_LEADERSHIP,
-            "drain", AdminOperation.NODE_DRAIN,
-            "addNode", AdminOperation.NODE_ADD,
-            "removeNode", AdminOperation.NODE_REMOVE);
+    static final Map<String, Endpoint<?, ?>> EXPOSED = Map.of(
+            "transferLeadership", NodeApi.TRANSFER_LEADERSHIP,
+            "drain", NodeApi.DRAIN,
+            "addNode", NodeApi.ADD,
+            "removeNode", NodeApi.REMOVE);
 
     private record Parameter(String name, Class<?> type) {}
 
-    private final SortedMap<String, Route<?, ?>> routes = new TreeMap<>();
+    private final SortedMap<String, Endpoint<?, ?>> endpoints = new TreeMap<>();
     private final RouteCaller api;
 
     ClusterOperations(List<Route<?, ?>> apiRoutes, OperatorTrail trail) {
-        EXPOSED.forEach((name, operation) -> apiRoutes.stream()
-                .filter(route -> route.operation() == operation)
-                .forEach(route -> routes.put(name, route)));
-        this.api = new RouteCaller(List.copyOf(routes.values()), trail, OperatorInterface.JMX);
+        List<Route<?, ?>> exposed = new ArrayList<>();
+        EXPOSED.forEach((name, endpoint) -> apiRoutes.stream()
+                .filter(route -> route.operation() == endpoint.operation())
+                .forEach(route -> {
+                    exposed.add(route);
+                    endpoints.put(name, endpoint);
+                }));
+        this.api = new RouteCaller(exposed, trail, OperatorInterface.JMX);
     }
 
     boolean contains(String name) {
-        return routes.containsKey(name);
+        return endpoints.containsKey(name);
     }
 
     MBeanOperationInfo[] info() {
-        return routes.entrySet().stream()
+        return endpoints.entrySet().stream()
                 .map(it -> info(it.getKey(), it.getValue()))
                 .toArray(MBeanOperationInfo[]::new);
     }
 
-    private static MBeanOperationInfo info(String name, Route<?, ?> route) {
-        MBeanParameterInfo[] signature = parameters(route).stream()
+    private static MBeanOperationInfo info(String name, Endpoint<?, ?> endpoint) {
+        MBeanParameterInfo[] signature = parameters(endpoint).stream()
                 .map(it -> new MBeanParameterInfo(it.name(), MetricBean.typeName(it.type()), it.name()))
                 .toArray(MBeanParameterInfo[]::new);
-        String result = route.response() == Empty.class ? "void" : String.class.getName();
-        return new MBeanOperationInfo(name, route.operation().title(), signature, result, MBeanOperationInfo.ACTION);
+        String result = endpoint.response() == Empty.class ? "void" : String.class.getName();
+        return new MBeanOperationInfo(name, endpoint.operation().title(), signature, result, MBeanOperationInfo.ACTION);
     }
 
-    private static List<Parameter> parameters(Route<?, ?> route) {
+    private static List<Parameter> parameters(Endpoint<?, ?> endpoint) {
         return Stream.concat(
-                        route.operation().variables().stream().map(name -> new Parameter(name, String.class)),
-                        Stream.of(route.request().getRecordComponents())
+                        endpoint.operation().variables().stream().map(name -> new Parameter(name, String.class)),
+                        Stream.of(endpoint.request().getRecordComponents())
                                 .map(it -> new Parameter(it.getName(), it.getType())))
                 .toList();
     }
@@ -84,33 +88,32 @@ final class ClusterOperations {
      */
     @Nullable
     String invoke(RouteCaller.Caller caller, String name, List<?> arguments) {
-        Route<?, ?> route = routes.get(name);
-        if (route == null) {
+        Endpoint<?, ?> endpoint = endpoints.get(name);
+        if (endpoint == null) {
             throw new IllegalArgumentException("no such operation");
         }
-        List<Parameter> parameters = parameters(route);
-        Map<String, String> path = new HashMap<>();
-        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        List<Parameter> parameters = parameters(endpoint);
         if (arguments.size() != parameters.size()) {
             throw wrongArguments(name, parameters);
         }
+        Map<String, Object> values = new LinkedHashMap<>();
         for (int i = 0; i < parameters.size(); i++) {
-            Parameter parameter = parameters.get(i);
-            Object argument = arguments.get(i);
-            if (!parameter.type().isInstance(argument)) {
+            if (!parameters.get(i).type().isInstance(arguments.get(i))) {
                 throw wrongArguments(name, parameters);
             }
-            if (i < route.operation().variables().size()) {
-                path.put(parameter.name(), String.valueOf(argument));
-            } else {
-                body.putPOJO(parameter.name(), argument);
-            }
+            values.put(parameters.get(i).name(), arguments.get(i));
         }
-        byte[] json = body.toString().getBytes(StandardCharsets.UTF_8);
-        return switch (api.ask(caller, route.operation(), path, Map.of(), json)) {
-            case Reply.Answered(JsonNode value) -> value.path("words").textValue();
-            case Reply.Refused refused -> throw exception(refused);
+        return switch (call(caller, endpoint, values)) {
+            case Reply.Answered<?>(Object value) -> value instanceof HasMessage message ? message.words() : null;
+            case Reply.Unanswered<?> refused -> throw exception(refused);
         };
+    }
+
+    private <Q extends Record> Reply<?> call(
+            RouteCaller.Caller caller, Endpoint<Q, ?> endpoint, Map<String, Object> values) {
+        Object[] path =
+                endpoint.operation().variables().stream().map(values::remove).toArray();
+        return api.call(caller, endpoint, ApiJson.MAPPER.convertValue(values, endpoint.request()), path);
     }
 
     private static IllegalArgumentException wrongArguments(String name, List<Parameter> parameters) {
@@ -119,7 +122,7 @@ final class ClusterOperations {
                 .collect(Collectors.joining(", ", "wrong arguments: expected " + name + "(", ")")));
     }
 
-    private static RuntimeException exception(Reply.Refused refused) {
+    private static RuntimeException exception(Reply.Unanswered<?> refused) {
         String message = refused.detail() + " (request " + refused.requestId() + ")";
         int status = refused.status();
         if (status == ProblemKind.NOT_ALLOWED.httpStatus()) {

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.http.IdempotencyKeys.Found;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class IdempotencyKeysTest {
     private static final OperatorId ANNE = new OperatorId("certificate", "anne");
     private static final OperatorId BOB = new OperatorId("certificate", "bob");
-    private static final ApiResponse DONE = new ApiResponse(200, "application/json", new byte[] {'1'}, Map.of());
+    private static final ApiResponse DONE = new ApiResponse(200, new Empty(), Map.of());
 
     private final IdempotencyKeys keys = new IdempotencyKeys();
     private final byte[] request = keys.digest("POST /a", new byte[] {1});
@@ -62,7 +63,7 @@ class IdempotencyKeysTest {
     @Test
     void doesNotKeepAnAnswerThatAsksToTryAgain() {
         keys.begin(ANNE, key("k"), request, 0);
-        keys.finish(ANNE, "k", new ApiResponse(503, "application/problem+json", new byte[0], Map.of()));
+        keys.finish(ANNE, "k", new ApiResponse(503, new Empty(), Map.of()));
         assertThat(keys.begin(ANNE, key("k"), request, 0)).isEqualTo(Found.First.FIRST);
     }
 

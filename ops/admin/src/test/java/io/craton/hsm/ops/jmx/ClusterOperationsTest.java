@@ -15,6 +15,7 @@ import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.Authentication;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.cluster.NodeApi;
 import io.craton.hsm.ops.api.operator.PendingApproval;
 import io.craton.hsm.ops.config.NodeFiles;
@@ -175,8 +176,6 @@ class ClusterOperationsTest {
         assertAudited("node.drain", AuditEntry.SUCCESS);
     }
 
-    record Removal(Boolean force) {}
-
     @Test
     void doesNotReportAPendingApprovalAsSuccess() {
         PendingApproval pending =
@@ -193,6 +192,7 @@ class ClusterOperationsTest {
     @Test
     void exposesNoOperationThatCarriesASecretOrIsPublic() {
         assertThat(ClusterOperations.EXPOSED.values())
+                .map(Endpoint::operation)
                 .noneMatch(it -> it.carriesSecret() || it.permission().isEmpty());
     }
 
@@ -204,6 +204,7 @@ class ClusterOperationsTest {
             String parameters =
                     Stream.of(info.getSignature()).map(it -> it.getName()).collect(joining(", "));
             String id = Objects.requireNonNull(ClusterOperations.EXPOSED.get(info.getName()))
+                    .operation()
                     .id();
             section.item(
                     0,

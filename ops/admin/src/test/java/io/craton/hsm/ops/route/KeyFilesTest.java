@@ -14,7 +14,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.http.JsonCaller.Reply;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

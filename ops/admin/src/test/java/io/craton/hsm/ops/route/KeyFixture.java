@@ -36,8 +36,9 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.attest.AttestationService;
+import io.craton.hsm.ops.http.JsonCaller;
+import io.craton.hsm.ops.http.JsonCaller.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.key.InventoryResource;
 import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.key.UsageResource;
@@ -82,6 +83,7 @@ public final class KeyFixture implements AutoCloseable {
             "192.0.2.1");
 
     public final RouteCaller api;
+    public final JsonCaller json;
 
     public KeyFixture() {
         this(new Fixture(), 0, "demo", Optional.empty());
@@ -102,6 +104,7 @@ public final class KeyFixture implements AutoCloseable {
         this.fixture = fixture;
         this.slot = slot;
         api = new RouteCaller(routes(fixture), new MemoryTrail().operators());
+        json = new JsonCaller(api);
         device.ifPresentOrElse(
                 it -> fixture.node.initialize(new SlotId(slot), label, it),
                 () -> fixture.node.initialize(new SlotId(slot), label));
@@ -137,7 +140,7 @@ public final class KeyFixture implements AutoCloseable {
     }
 
     public Reply asSecurityOfficer(AdminOperation operation, Map<String, ?> fields) {
-        return api.ask(
+        return json.ask(
                 new RouteCaller.Caller(SECURITY_OFFICER, "192.0.2.2"),
                 operation,
                 Map.of("slot", Integer.toString(slot)),
@@ -185,8 +188,8 @@ public final class KeyFixture implements AutoCloseable {
         RouteCaller.Caller caller =
                 this.caller.offering(operation.logsIn() ? offered : TokenCredential.WithoutPin.ROLE);
         return operation.method().hasBody()
-                ? api.ask(caller, operation, path, Map.of(), json(fields))
-                : api.ask(
+                ? json.ask(caller, operation, path, Map.of(), json(fields))
+                : json.ask(
                         caller,
                         operation,
                         path,
@@ -226,7 +229,7 @@ public final class KeyFixture implements AutoCloseable {
 
     /** Like {@link #call}, for a body with numbers. */
     public Reply post(AdminOperation operation, String key, String json) {
-        return api.ask(
+        return this.json.ask(
                 caller.offering(offered),
                 operation,
                 path(operation, key),

@@ -18,8 +18,9 @@ import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.token.TokenApi.PinPolicyRequest;
 import io.craton.hsm.ops.api.token.TokenApi.TokenChanged;
 import io.craton.hsm.ops.api.token.TokenHeaders;
+import io.craton.hsm.ops.http.JsonCaller;
+import io.craton.hsm.ops.http.JsonCaller.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.key.InventoryResource;
 import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.token.SlotResource;
@@ -57,7 +58,7 @@ class KeysByRoleTest {
             .flatMap(List::stream)
             .<Route<?, ?>>map(new TokenResolver(fixture)::before)
             .toList();
-    private final RouteCaller api = new RouteCaller(routes, trail.operators());
+    private final JsonCaller api = new JsonCaller(routes, trail.operators());
 
     @BeforeEach
     void createTokens() {

@@ -13,8 +13,9 @@ import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeFiles;
+import io.craton.hsm.ops.http.JsonCaller;
+import io.craton.hsm.ops.http.JsonCaller.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.operators.CertificateProvider;
 import io.craton.hsm.ops.operators.MemorySettings;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
@@ -97,7 +98,7 @@ public final class SettingsNode implements AutoCloseable {
 
     /** Each call has its own rate limit. */
     private Reply ask(RouteCaller.Caller caller, AdminOperation operation, Map<String, String> path, String body) {
-        return new RouteCaller(routes, trail.operators())
+        return new JsonCaller(routes, trail.operators())
                 .ask(caller, operation, path, Map.of(), body.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -1,19 +1,29 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.KeyCondition;
 import io.craton.hsm.core.access.Right;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.SecretKind;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.application.ApplicationApi;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
+import io.craton.hsm.ops.api.application.ApplicationApi.GrantRequest;
+import io.craton.hsm.ops.api.application.ApplicationApi.KeyFilter;
+import io.craton.hsm.ops.api.application.ApplicationApi.LimitSettings;
+import io.craton.hsm.ops.api.application.ApplicationApi.NewCredential;
+import io.craton.hsm.ops.api.application.ApplicationEntry;
+import io.craton.hsm.ops.api.application.ApplicationEntry.Rule;
 import io.craton.hsm.ops.api.application.ClientKind;
+import io.craton.hsm.ops.api.application.ClientSettings;
+import io.craton.hsm.ops.api.application.JwtIssuerApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.BulkChange;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.FormResult;
+import io.craton.hsm.ops.console.page.Format;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Listing;
@@ -22,13 +32,14 @@ import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,8 +51,11 @@ final class ApplicationPages implements Area {
     /** The rows have several lines. */
     private static final int ROWS = 10;
 
-    private static final List<String> LIMITS =
-            List.of("signaturesPerSecond", "operationsPerSecond", "connections", "sessions", "requestMegabytes");
+    private static final Map<String, Comparator<ApplicationEntry>> ORDERS = Map.of(
+            "name",
+            Listing.byText(ApplicationEntry::name),
+            "changed",
+            Comparator.comparing(ApplicationEntry::changedAt));
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -56,117 +70,86 @@ final class ApplicationPages implements Area {
         routes.page(LIST, this::list);
         routes.page(ONE, this::show);
         new OnboardingForms(api, writer).addTo(routes);
-        routes.change(Change.of(ONE + "/settings", AdminOperation.APPLICATION_SET, ONE, "Settings saved.")
-                .withBody(ApplicationPages::settings));
-        routes.change(Change.of(ONE + "/credentials", AdminOperation.APPLICATION_SET, ONE, "Credential added.")
-                .withBody(form -> Map.of("addCredentials", List.of(credential(form)))));
-        routes.change(Change.of(ONE + "/credentials/remove", AdminOperation.APPLICATION_SET, ONE, "Credential removed.")
-                .withBody(form -> Map.of("removeCredentials", List.of(form.text("credential")))));
+        routes.change(Change.of(ONE + "/settings", ApplicationApi.SET, ONE, "Settings saved.")
+                .withRequest(ApplicationPages::settings));
+        routes.change(Change.of(ONE + "/credentials", ApplicationApi.SET, ONE, "Credential added.")
+                .withRequest(form -> ApplicationChange.ofCredentials(List.of(credential(form)), null)));
+        routes.change(Change.of(ONE + "/credentials/remove", ApplicationApi.SET, ONE, "Credential removed.")
+                .withRequest(form -> ApplicationChange.ofCredentials(null, List.of(form.text("credential")))));
         for (SecretKind kind : SecretKind.values()) {
             String path = ONE + "/" + kind.command() + "s";
-            Change creation = Change.of(path, kind.creation(), ONE, "").with(List.of("days"), List.of("days"));
+            Change<?, NewCredential> creation = Change.of(path, ApplicationApi.creation(kind), ONE, "");
             routes.form(path, (request, parameters) -> createSecret(kind, creation, request, parameters));
-            routes.change(Change.of(path + "/revoke", AdminOperation.APPLICATION_SET, ONE, kind.title() + " revoked.")
-                    .withBody(form -> Map.of("removeCredentials", List.of(kind.prefix() + form.text("id")))));
+            routes.change(Change.of(path + "/revoke", ApplicationApi.SET, ONE, kind.title() + " revoked.")
+                    .withRequest(
+                            form -> ApplicationChange.ofCredentials(null, List.of(kind.prefix() + form.text("id")))));
         }
-        routes.change(Change.of(ONE + "/grant", AdminOperation.APPLICATION_GRANT, ONE, "Access granted.")
-                .withBody(form -> Map.of("grant", canonical(grant(form)))));
-        routes.change(Change.of(ONE + "/ungrant", AdminOperation.APPLICATION_UNGRANT, ONE, "Grant removed.")
-                .with("grant"));
-        routes.change(Change.of(ONE + "/revoke", AdminOperation.APPLICATION_REVOKE, ONE, "Application revoked."));
-        routes.change(Change.of(ONE + "/delete", AdminOperation.APPLICATION_DELETE, LIST, "Application deleted."));
-        Change revocation = Change.of("/selected-applications/revoke", AdminOperation.APPLICATION_REVOKE, LIST, "");
+        routes.change(Change.of(ONE + "/grant", ApplicationApi.GRANT, ONE, "Access granted.")
+                .withRequest(form -> new GrantRequest(canonical(grant(form)))));
+        routes.change(Change.of(ONE + "/ungrant", ApplicationApi.UNGRANT, ONE, "Grant removed."));
+        routes.change(Change.of(ONE + "/revoke", ApplicationApi.REVOKE, ONE, "Application revoked."));
+        routes.change(Change.of(ONE + "/delete", ApplicationApi.DELETE, LIST, "Application deleted."));
+        Change<?, ?> revocation = Change.of("/selected-applications/revoke", ApplicationApi.REVOKE, LIST, "");
         BulkChange bulk =
                 new BulkChange(revocation, "name", Section.APPLICATIONS, "Revoke applications", "application revoke");
         routes.form(revocation.path(), (request, _) -> bulk.make(api, writer, request, Map.of()));
     }
 
     Page list(SignedInRequest request, PageParameters parameters) {
-        Map<String, String> filter = new HashMap<>();
-        parameters.queryParam("key").ifPresent(label -> filter.put("keyLabel", label));
+        Optional<String> key = parameters.queryParam("key");
         String command = "craton-admin application list"
-                + parameters
-                        .queryParam("key")
-                        .map(label -> " --key " + CommandLines.quoted(label))
-                        .orElse("");
+                + key.map(label -> " --key " + CommandLines.quoted(label)).orElse("");
         Frame frame = writer.frame(request, Section.APPLICATIONS, "Applications", command);
         String part = parameters.queryParam("name").orElse("").toLowerCase(Locale.ROOT);
-        return writer.answered(
-                api.get(request.caller(), AdminOperation.APPLICATION_LIST_REGISTERED, Map.of(), filter),
-                frame,
-                found -> {
-                    List<JsonNode> rows = found.path("applications")
-                            .valueStream()
-                            .filter(row -> row.path("name")
-                                    .asText()
-                                    .toLowerCase(Locale.ROOT)
-                                    .contains(part))
-                            .toList();
-                    Listing<JsonNode> list = Listing.of(
-                            LIST,
-                            parameters,
-                            rows,
-                            Map.of("name", Listing.byText("name"), "changed", Listing.byText("changedAt")),
-                            "name",
-                            ROWS);
-                    return writer.page(
-                            "applications.jte",
-                            frame,
-                            Map.of(
-                                    "list",
-                                    list,
-                                    "issuers",
-                                    issuers(request),
-                                    "choices",
-                                    GrantChoices.read(api, request.caller(), frame)));
-                });
+        KeyFilter filter = new KeyFilter(null, key.orElse(null), null);
+        return writer.answered(api.call(request.caller(), ApplicationApi.LIST, filter), frame, found -> {
+            List<ApplicationEntry> rows = found.applications().stream()
+                    .filter(row -> row.name().toLowerCase(Locale.ROOT).contains(part))
+                    .toList();
+            Listing<ApplicationEntry> list = Listing.of(LIST, parameters, rows, ORDERS, "name", ROWS);
+            GrantChoices choices = GrantChoices.read(api, request.caller(), frame);
+            return writer.page(
+                    "applications.jte", frame, Map.of("list", list, "issuers", issuers(request), "choices", choices));
+        });
     }
 
     Page show(SignedInRequest request, PageParameters parameters) {
         String name = parameters.pathParam("name");
         Frame frame = writer.frame(
-                request, Section.APPLICATIONS, "Application " + name, ApplicationLinks.command("show", name));
-        return writer.answered(
-                api.get(
-                        request.caller(),
-                        AdminOperation.APPLICATION_SHOW,
-                        Map.of("name", name),
-                        Map.of("keys", "true")),
-                frame,
-                application -> writer.page(
-                        "application.jte",
-                        frame,
-                        Map.of(
-                                "application",
-                                application,
-                                "grants",
-                                Listing.of(
-                                        ApplicationLinks.page(name),
-                                        parameters,
-                                        application.path("grants"),
-                                        Map.of(),
-                                        "",
-                                        ROWS / 2),
-                                "issuers",
-                                issuers(request),
-                                "choices",
-                                GrantChoices.read(api, request.caller(), frame))));
+                request, Section.APPLICATIONS, "Application " + name, ApplicationFormat.command("show", name));
+        Reply<ApplicationEntry> reply =
+                api.call(request.caller(), ApplicationApi.SHOW, new ApplicationQuery(true), name);
+        return writer.answered(reply, frame, application -> {
+            Listing<Rule> grants =
+                    Listing.of(ApplicationFormat.page(name), parameters, application.grants(), Map.of(), "", ROWS / 2);
+            GrantChoices choices = GrantChoices.read(api, request.caller(), frame);
+            return writer.page(
+                    "application.jte",
+                    frame,
+                    Map.of(
+                            "application",
+                            application,
+                            "grants",
+                            grants,
+                            "issuers",
+                            issuers(request),
+                            "choices",
+                            choices));
+        });
     }
 
     /** The JWT issuers as the options of a field. */
     private List<String> issuers(SignedInRequest request) {
-        return api.get(request.caller(), AdminOperation.JWT_ISSUER_LIST).answer().stream()
-                .flatMap(found -> found.path("issuers").valueStream())
-                .map(issuer -> issuer.path("name").asText())
-                .flatMap(name -> Stream.of(name, name))
-                .toList();
+        return Format.options(api.call(request.caller(), JwtIssuerApi.LIST, new Empty()).answer().stream()
+                .flatMap(found -> found.issuers().stream())
+                .map(JwtIssuerApi.JwtIssuerEntry::name));
     }
 
     /** The secret is only in the response to the form, and never in the session or at an address. */
     private FormResult createSecret(
-            SecretKind kind, Change creation, SignedInRequest request, PageParameters parameters) {
-        Reply reply = creation.ask(api, request, parameters.path());
-        if (!(reply instanceof Reply.Answered(JsonNode created))) {
+            SecretKind kind, Change<?, NewCredential> creation, SignedInRequest request, PageParameters parameters) {
+        Reply<NewCredential> reply = creation.ask(api, request, parameters.path());
+        if (!(reply instanceof Reply.Answered(NewCredential created))) {
             return creation.result(reply, parameters.path());
         }
         String name = parameters.pathParam("name");
@@ -174,12 +157,12 @@ final class ApplicationPages implements Area {
                 request,
                 Section.APPLICATIONS,
                 "New " + kind.noun() + " of " + name,
-                ApplicationLinks.command(kind.command() + " create", name));
+                ApplicationFormat.command(kind.command() + " create", name));
         // The secret must be shown even if this fails.
-        JsonNode settings = api.get(request.caller(), AdminOperation.APPLICATION_SHOW, Map.of("name", name), Map.of())
+        Optional<ClientSettings> settings = api.call(
+                        request.caller(), ApplicationApi.SHOW, new ApplicationQuery(null), name)
                 .answer()
-                .orElse(MissingNode.getInstance())
-                .path("settings");
+                .map(ApplicationEntry::settings);
         return new FormResult.Shown(writer.page(
                 "new-credential.jte",
                 frame,
@@ -253,20 +236,26 @@ final class ApplicationPages implements Area {
         return name + "=\"" + value.replace("\"", "\"\"") + '"';
     }
 
-    /** An empty field removes the limit. Anything but a number is passed on for the API to refuse. */
-    private static Map<String, Object> settings(Form form) {
-        Map<String, Object> body = new HashMap<>(Map.of("description", form.text("description")));
+    private static ApplicationChange settings(Form form) {
         // Only a change of the interfaces may need approval.
-        if (!String.join(",", form.texts("interfaces")).equals(form.text("shownInterfaces"))) {
-            body.put("interfaces", form.texts("interfaces"));
-        }
-        if (!form.text("profile").isEmpty()) {
-            body.put("profile", form.text("profile"));
-        }
-        for (String limit : LIMITS) {
-            String text = form.text(limit).isBlank() ? "0" : form.text(limit).strip();
-            body.put(limit, text.matches("\\d{1,9}") ? (Object) Integer.valueOf(text) : text);
-        }
-        return body;
+        boolean isSame = String.join(",", form.texts("interfaces")).equals(form.text("shownInterfaces"));
+        LimitSettings limits = new LimitSettings(
+                limit(form, "signaturesPerSecond"),
+                limit(form, "operationsPerSecond"),
+                limit(form, "connections"),
+                limit(form, "sessions"),
+                limit(form, "requestMegabytes"));
+        return new ApplicationChange(
+                form.text("description"),
+                isSame ? null : form.texts("interfaces"),
+                null,
+                null,
+                limits,
+                form.has("profile") ? form.text("profile") : null);
+    }
+
+    /** An empty field removes the limit. */
+    private static int limit(Form form, String name) {
+        return form.text(name).isBlank() ? 0 : form.number(name);
     }
 }

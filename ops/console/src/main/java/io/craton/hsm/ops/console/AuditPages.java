@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.formats.record.AuditRecord;
 import io.craton.hsm.formats.record.RecordFormat;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.audit.AuditApi;
+import io.craton.hsm.ops.api.audit.AuditApi.ClusterRecords;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.Frame;
@@ -15,8 +15,8 @@ import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.Cursor;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The records of all nodes and their export. Thread-safe. */
@@ -136,22 +137,26 @@ final class AuditPages implements Area {
         List<AuditRecord> records = new ArrayList<>();
         while (true) {
             query.put("limit", Integer.toString(Math.min(Cursor.MAX_LIMIT, limit - records.size())));
-            Reply reply = api.get(request.caller(), AdminOperation.AUDIT_SEARCH_CLUSTER, Map.of(), query);
-            JsonNode found = reply.answer().orElse(MissingNode.getInstance());
-            found.path("records")
-                    .forEach(entry -> AuditRecord.parse(
-                                    entry.path("line").asText().getBytes(StandardCharsets.UTF_8))
+            Reply<ClusterRecords> reply =
+                    api.submit(request.caller(), AuditApi.SEARCH_CLUSTER, Map.of(), RouteCaller.json(query));
+            reply.answer().stream()
+                    .flatMap(found -> found.records().stream())
+                    .forEach(entry -> AuditRecord.parse(entry.line().getBytes(StandardCharsets.UTF_8))
                             .ifPresent(records::add));
-            if (!found.has("next") || records.size() >= limit || System.nanoTime() - from > time.toNanos()) {
-                return writer.answered(reply, frame, last -> page.apply(FoundRecords.of(records, last)));
+            Optional<String> next = reply.answer().map(ClusterRecords::next);
+            if (next.isEmpty() || records.size() >= limit || System.nanoTime() - from > time.toNanos()) {
+                return writer.answered(
+                        reply,
+                        frame,
+                        last -> page.apply(
+                                new FoundRecords(records, FoundRecords.gaps(last.nodes()), next.orElse(""))));
             }
-            query.put("cursor", found.path("next").asText());
+            query.put("cursor", next.get());
         }
     }
 
-    /** Returns a missing node if the tree is unavailable, for example without a quorum. The records are still shown. */
-    private JsonNode tree(SignedInRequest request) {
-        Reply reply = api.get(request.caller(), AdminOperation.AUDIT_STATUS);
-        return reply.answer().orElse(MissingNode.getInstance());
+    /** Empty if the tree is unavailable, for example without a quorum. The records are still shown. */
+    private Optional<AuditApi.TreeStatus> tree(SignedInRequest request) {
+        return api.call(request.caller(), AuditApi.STATUS, new Empty()).answer();
     }
 }

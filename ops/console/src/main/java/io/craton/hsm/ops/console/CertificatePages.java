@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.operator.CertificateApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.Frame;
@@ -32,26 +32,28 @@ final class CertificatePages implements Area {
     @Override
     public void addTo(Routes routes) {
         routes.page(PATH, this::certificates);
-        routes.change(Change.of(PATH + "/enrol", AdminOperation.OPERATOR_CERTIFICATE_CREATE, PATH, "")
-                .with("name", "certificate"));
-        routes.change(Change.of(PATH + "/revoke", AdminOperation.OPERATOR_CERTIFICATE_REVOKE, PATH, "")
-                .with("name", "serial"));
+        routes.change(Change.of(PATH + "/enrol", CertificateApi.CREATE, PATH, ""));
+        routes.change(Change.of(PATH + "/revoke", CertificateApi.REVOKE, PATH, ""));
     }
 
     private Page certificates(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.OPERATORS, "Operators", "craton-admin operator certificate list");
         boolean revoked =
                 parameters.queryParam("show").filter("revoked"::equals).isPresent();
-        return writer.answered(api.get(request.caller(), AdminOperation.OPERATOR_CERTIFICATE_LIST), frame, found -> {
-            List<JsonNode> rows = found.path(revoked ? "revocations" : "certificates")
-                    .valueStream()
-                    .filter(row -> !row.path("state").asText().equals("revoked"))
-                    .toList()
-                    .reversed();
+        return writer.answered(api.call(request.caller(), CertificateApi.LIST, new Empty()), frame, found -> {
+            List<CertificateApi.EnrolledEntry> enrolled = found.certificates().reversed().stream()
+                    .filter(row -> row.state() != CertificateApi.CertificateState.REVOKED)
+                    .toList();
             return writer.page(
                     "operator-certificates.jte",
                     frame,
-                    Map.of("revoked", revoked, "list", Listing.of(PATH, parameters, rows, Map.of(), "", PAGE_SIZE)));
+                    Map.of(
+                            "revoked",
+                            revoked,
+                            "enrolled",
+                            Listing.of(PATH, parameters, enrolled, Map.of(), "", PAGE_SIZE),
+                            "revocations",
+                            Listing.of(PATH, parameters, found.revocations().reversed(), Map.of(), "", PAGE_SIZE)));
         });
     }
 }

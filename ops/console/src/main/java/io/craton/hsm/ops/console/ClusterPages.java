@@ -1,8 +1,11 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterApi.BackendTests;
+import io.craton.hsm.ops.api.cluster.ClusterApi.KnownAnswer;
+import io.craton.hsm.ops.api.cluster.NodeApi;
+import io.craton.hsm.ops.api.operator.CertificateApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -37,29 +40,23 @@ final class ClusterPages implements Area {
         routes.page("/self-tests", this::selfTests);
         routes.change(Change.of(
                 "/self-tests/run",
-                AdminOperation.SELF_TEST_RUN,
+                ClusterApi.RUN_SELF_TESTS,
                 "/self-tests",
                 "The self-tests of this node have run again."));
+        routes.change(Change.of("/nodes/upgrade", ClusterApi.UPGRADE, "/nodes/upgrade", "Cluster upgraded."));
+        routes.change(Change.of("/nodes/{node}/drain", NodeApi.DRAIN, "/nodes", "Drain setting changed."));
         routes.change(
-                Change.of("/nodes/upgrade", AdminOperation.CLUSTER_UPGRADE, "/nodes/upgrade", "Cluster upgraded."));
-        routes.change(Change.of("/nodes/{node}/drain", AdminOperation.NODE_DRAIN, "/nodes", "Drain setting changed.")
-                .with(List.of("draining"), List.of("draining")));
-        routes.change(Change.of(
-                        "/groups/{group}/leader",
-                        AdminOperation.GROUP_TRANSFER_LEADERSHIP,
-                        "/nodes",
-                        "Leadership transferred.")
-                .with("node"));
-        routes.change(Change.of("/nodes/add", AdminOperation.NODE_ADD, "/nodes", "")
-                .with(List.of("name", "host", "raftPort", "actorPort"), List.of("raftPort", "actorPort")));
-        routes.change(Change.of("/nodes/{node}/remove", AdminOperation.NODE_REMOVE, "/nodes", "")
-                .withBody(form -> Map.of("force", form.text("force").equals("true"))));
+                Change.of("/groups/{group}/leader", NodeApi.TRANSFER_LEADERSHIP, "/nodes", "Leadership transferred."));
+        routes.change(Change.of("/nodes/add", NodeApi.ADD, "/nodes", ""));
+        routes.change(Change.of("/nodes/{node}/remove", NodeApi.REMOVE, "/nodes", "")
+                .withRequest(
+                        form -> new NodeApi.RemoveRequest(form.text("force").equals("true"))));
     }
 
     private Page cluster(SignedInRequest request, String template) {
         Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.CLUSTER);
         return writer.answered(
-                api.get(request.caller(), AdminOperation.CLUSTER_SHOW),
+                api.call(request.caller(), ClusterApi.SHOW, new Empty()),
                 frame,
                 value -> writer.page(template, frame, Map.of("cluster", value)));
     }
@@ -67,10 +64,10 @@ final class ClusterPages implements Area {
     private Page certificates(SignedInRequest request) {
         Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.CERTIFICATES);
         return writer.answered(
-                api.get(request.caller(), AdminOperation.CLUSTER_SHOW),
+                api.call(request.caller(), ClusterApi.SHOW, new Empty()),
                 frame,
                 value -> writer.answered(
-                        api.get(request.caller(), AdminOperation.CLIENT_CERTIFICATE_LIST),
+                        api.call(request.caller(), CertificateApi.CLIENT_CERTIFICATE_LIST, new Empty()),
                         frame,
                         clients -> writer.page(
                                 "node-certificates.jte", frame, Map.of("cluster", value, "clients", clients))));
@@ -79,30 +76,16 @@ final class ClusterPages implements Area {
     /** The tests of a backend are listed from the first reachable node, since all nodes run the same tests. */
     private Page selfTests(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.SELF_TESTS, "Self-tests", CommandLines.SELF_TESTS);
-        return writer.answered(api.get(request.caller(), AdminOperation.SELF_TEST_LIST), frame, value -> {
-            JsonNode backends = firstReachable(value.path("nodes")).path("backends");
-            JsonNode tests = Format.named(
-                            backends, parameters.queryParam("backend").orElse(""))
-                    .path("tests");
-            return writer.page(
-                    "self-tests.jte",
-                    frame,
-                    Map.of(
-                            "report",
-                            value,
-                            "backends",
-                            backends,
-                            "list",
-                            Listing.of("/self-tests", parameters, tests, Map.of(), "")));
+        return writer.answered(api.call(request.caller(), ClusterApi.SELF_TESTS, new Empty()), frame, value -> {
+            List<BackendTests> backends = value.nodes().stream()
+                    .filter(ClusterApi.NodeTests::answers)
+                    .findFirst()
+                    .map(ClusterApi.NodeTests::backends)
+                    .orElse(List.of());
+            List<KnownAnswer> tests =
+                    Format.testsOf(backends, parameters.queryParam("backend").orElse(""));
+            Listing<KnownAnswer> list = Listing.of("/self-tests", parameters, tests, Map.of(), "");
+            return writer.page("self-tests.jte", frame, Map.of("report", value, "backends", backends, "list", list));
         });
-    }
-
-    private static JsonNode firstReachable(JsonNode nodes) {
-        for (JsonNode node : nodes) {
-            if (node.path("answers").asBoolean()) {
-                return node;
-            }
-        }
-        return MissingNode.getInstance();
     }
 }

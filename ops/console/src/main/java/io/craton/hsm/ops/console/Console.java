@@ -4,13 +4,13 @@ import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.listener.HttpsServer;
 import io.craton.hsm.listener.ListenerSettings;
 import io.craton.hsm.ops.console.page.Assets;
+import io.craton.hsm.ops.console.page.ConsoleResponses;
 import io.craton.hsm.ops.console.page.CsrfGuard;
 import io.craton.hsm.ops.console.page.Documentation;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.Page;
 import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
-import io.craton.hsm.ops.console.page.ResponseHeaders;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
@@ -49,7 +49,7 @@ public final class Console implements AutoCloseable {
         this.assets = assets;
         this.status = new LiveStatus();
         this.writer = new PageWriter(node, cluster, assets);
-        this.unseal = new UnsealPage(api, writer::alone, () -> "");
+        this.unseal = new UnsealPage(api, writer::standalone, () -> "");
         this.dashboard = new DashboardPages(api, writer);
         this.routes = Areas.routes(api, writer, dashboard);
         this.authenticator = new ConsoleAuthenticator(gate, node);
@@ -89,7 +89,7 @@ public final class Console implements AutoCloseable {
         config.routes.addHttpHandler(
                 HandlerType.POST,
                 "/sign-out",
-                context -> change(context, _ -> ResponseHeaders.redirect(context, authenticator.signOut(context))));
+                context -> change(context, _ -> ConsoleResponses.redirect(context, authenticator.signOut(context))));
         config.routes.addHttpHandler(HandlerType.GET, "/events", this::events);
         routes.pages()
                 .forEach((path, page) -> config.routes.addHttpHandler(
@@ -102,7 +102,7 @@ public final class Console implements AutoCloseable {
                         path,
                         context -> change(
                                 context,
-                                request -> ResponseHeaders.result(
+                                request -> ConsoleResponses.result(
                                         context,
                                         request.session(),
                                         form.handle(request, PageParameters.of(context))))));
@@ -110,24 +110,24 @@ public final class Console implements AutoCloseable {
         config.routes.error(405, context -> page(context, writer::notFound));
         config.routes.exception(
                 OperatorStateUnavailableException.class,
-                (e, context) -> ResponseHeaders.text(context, 503, "The request failed: " + e.getMessage() + "."));
+                (e, context) -> ConsoleResponses.text(context, 503, "The request failed: " + e.getMessage() + "."));
         config.routes.exception(RuntimeException.class, this::failed);
     }
 
     private void addSignIn(JavalinConfig config) {
-        String provider = ResponseHeaders.SIGN_IN + "/oidc/{provider}";
-        config.routes.addHttpHandler(HandlerType.GET, ResponseHeaders.SIGN_IN, signIn::methods);
-        config.routes.addHttpHandler(HandlerType.POST, ResponseHeaders.SIGN_IN + "/password", signIn::password);
-        config.routes.addHttpHandler(HandlerType.POST, ResponseHeaders.SIGN_IN + "/certificate", signIn::certificate);
-        config.routes.addHttpHandler(HandlerType.POST, ResponseHeaders.SIGN_IN + "/code", signIn::code);
-        config.routes.addHttpHandler(HandlerType.POST, ResponseHeaders.SIGN_IN + "/enrolment", signIn::enrolment);
+        String provider = ConsoleResponses.SIGN_IN + "/oidc/{provider}";
+        config.routes.addHttpHandler(HandlerType.GET, ConsoleResponses.SIGN_IN, signIn::methods);
+        config.routes.addHttpHandler(HandlerType.POST, ConsoleResponses.SIGN_IN + "/password", signIn::password);
+        config.routes.addHttpHandler(HandlerType.POST, ConsoleResponses.SIGN_IN + "/certificate", signIn::certificate);
+        config.routes.addHttpHandler(HandlerType.POST, ConsoleResponses.SIGN_IN + "/code", signIn::code);
+        config.routes.addHttpHandler(HandlerType.POST, ConsoleResponses.SIGN_IN + "/enrolment", signIn::enrolment);
         config.routes.addHttpHandler(HandlerType.POST, provider, signIn::provider);
         config.routes.addHttpHandler(HandlerType.GET, provider + "/return", signIn::callback);
     }
 
     private void failed(RuntimeException failure, Context context) {
         LOG.error("console request failed: {} {}", context.method(), context.path(), failure);
-        ResponseHeaders.text(context, 500, "Internal error. See the node's log for details.");
+        ConsoleResponses.text(context, 500, "Internal error. See the node's log for details.");
     }
 
     /** Automatic polling does not count as activity, so it does not keep the sign-in alive. */
@@ -135,15 +135,15 @@ public final class Console implements AutoCloseable {
         authenticator
                 .authenticate(context, !PageParameters.isPolling(context))
                 .ifPresentOrElse(
-                        request -> ResponseHeaders.html(context, render.apply(request)),
-                        () -> ResponseHeaders.toSignIn(context));
+                        request -> ConsoleResponses.html(context, render.apply(request)),
+                        () -> ConsoleResponses.toSignIn(context));
     }
 
     /** Checks the form's token and origin, and then lets {@code make} make the change and respond. */
     private void change(Context context, Consumer<SignedInRequest> make) throws IOException {
         Optional<SignedInRequest> request = authenticator.authenticate(context, true);
         if (request.isEmpty()) {
-            ResponseHeaders.toSignIn(context);
+            ConsoleResponses.toSignIn(context);
             return;
         }
         try (Form form = CsrfGuard.read(context).orElseGet(Form::new)) {
@@ -153,17 +153,17 @@ public final class Console implements AutoCloseable {
                 LOG.warn(
                         "rejected a console form from {}: wrong form token or origin",
                         request.get().operator().id());
-                ResponseHeaders.html(context, writer.refusedForm(request.get()));
+                ConsoleResponses.html(context, writer.refusedForm(request.get()));
             }
         }
     }
 
     private void events(Context context) throws IOException {
         if (authenticator.authenticate(context, true).isEmpty()) {
-            ResponseHeaders.text(context, 401, "Not signed in.");
+            ConsoleResponses.text(context, 401, "Not signed in.");
             return;
         }
-        ResponseHeaders.headers(context);
+        ConsoleResponses.headers(context);
         status.stream(context, () -> authenticator.authenticate(context, false), dashboard::live);
     }
 

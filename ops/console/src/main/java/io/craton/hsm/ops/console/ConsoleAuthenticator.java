@@ -7,10 +7,10 @@ import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.listener.HttpsServer;
+import io.craton.hsm.ops.console.page.ConsoleResponses;
 import io.craton.hsm.ops.console.page.ConsoleSession;
-import io.craton.hsm.ops.console.page.ResponseHeaders;
 import io.craton.hsm.ops.console.page.SignedInRequest;
-import io.craton.hsm.ops.console.page.Times;
+import io.craton.hsm.ops.console.page.TimeFormat;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.SessionGate;
@@ -61,7 +61,7 @@ final class ConsoleAuthenticator implements AutoCloseable {
             Optional<SignedInRequest> known = authenticate(token, chain(context.req()), context.ip(), keepsAlive);
             known.ifPresent(_ -> HttpsServer.client(context).identified());
             return known.map(request ->
-                    request.with(Cookies.ZONE.text(context).map(Times::in).orElse(Times.UTC)));
+                    request.with(Cookies.ZONE.text(context).map(TimeFormat::in).orElse(TimeFormat.UTC)));
         }
     }
 
@@ -110,7 +110,7 @@ final class ConsoleAuthenticator implements AutoCloseable {
     String signOut(Context context) {
         endPrevious(context);
         Cookies.SESSION.clear(context);
-        return ResponseHeaders.SIGN_IN;
+        return ConsoleResponses.SIGN_IN;
     }
 
     private void endPrevious(Context context) {

@@ -1,12 +1,21 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.backup.BackupApi;
+import io.craton.hsm.ops.api.cluster.AlertView;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterApi.TrafficView;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
+import io.craton.hsm.ops.api.cluster.ClusterView;
+import io.craton.hsm.ops.api.cluster.Health;
 import io.craton.hsm.ops.api.inventory.InventoryApi;
+import io.craton.hsm.ops.api.inventory.UsageView;
+import io.craton.hsm.ops.api.operator.ApprovalRuleApi;
+import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.console.maintenance.Checklist;
 import io.craton.hsm.ops.console.page.Area;
-import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
@@ -16,10 +25,11 @@ import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The dashboard and the list of all alerts. A part whose data is unavailable says so; the others are still shown. Thread-safe. */
 public final class DashboardPages implements Area {
@@ -27,7 +37,7 @@ public final class DashboardPages implements Area {
     private static final String DEFAULT_HOURS = "6";
 
     /** The busiest keys and applications of yesterday and today. */
-    private static final Map<String, String> BUSIEST = Map.of("days", "2", "limit", "5");
+    private static final InventoryApi.UsageRequest BUSIEST = new InventoryApi.UsageRequest(2, 5);
 
     /** An alert takes much more room than a row of a table. */
     private static final int ALERTS_PER_PAGE = 8;
@@ -57,40 +67,36 @@ public final class DashboardPages implements Area {
             return checklist(request);
         }
         String hours = parameters.queryParam("hours").filter(HOURS::contains).orElse(DEFAULT_HOURS);
-        Map<String, Object> traffic =
-                Map.of("hours", hours, "traffic", read(request, AdminOperation.TRAFFIC_SHOW, Map.of("hours", hours)));
+        Map<String, Object> traffic = Map.of("hours", hours, "traffic", traffic(request, Integer.parseInt(hours)));
         if (!parameters.part()) {
             Frame frame = writer.frame(request, Section.DASHBOARD, "Dashboard", CommandLines.STATUS);
             return writer.page("dashboard.jte", frame, PageWriter.with(traffic, Map.of("live", live(request))));
         }
         // These parts ask the tokens' leaders, which takes long without a quorum, so the page loads them afterwards.
+        Optional<UsageView> usage =
+                api.call(request.caller(), InventoryApi.BUSIEST, BUSIEST).answer();
         return writer.page(
                 "trends.jte",
                 writer.fragment(request, Section.DASHBOARD),
-                PageWriter.with(
-                        traffic,
-                        Map.of(
-                                "usage",
-                                api.get(request.caller(), InventoryApi.BUSIEST.operation(), Map.of(), BUSIEST)
-                                        .answer()
-                                        .map(answer -> Change.read(InventoryApi.BUSIEST, answer)),
-                                "slots",
-                                read(request, AdminOperation.TOKEN_LIST, Map.of()))));
+                PageWriter.with(traffic, Map.of("usage", usage, "slots", read(request, TokenApi.LIST))));
     }
 
+    /** Empty if all steps are done, and during an outage, when the alerts matter more. */
     private Page checklist(SignedInRequest request) {
-        Checklist checklist = new Checklist(
-                read(request, AdminOperation.CLUSTER_KEY_PROTECTION_SHOW, Map.of()),
-                read(request, AdminOperation.BACKUP_LIST, Map.of()),
-                read(request, AdminOperation.APPROVAL_RULE_LIST, Map.of()));
-        return writer.page(
-                "checklist.jte", writer.fragment(request, Section.DASHBOARD), Map.of("checklist", checklist));
+        return read(request, ClusterKeyApi.PROTECTION_SHOW)
+                .flatMap(protection -> read(request, BackupApi.LIST)
+                        .flatMap(backups -> read(request, ApprovalRuleApi.LIST)
+                                .map(rules -> new Checklist(protection, backups, rules.secondApprover()))))
+                .filter(checklist -> checklist.done() < Checklist.STEPS)
+                .map(checklist -> writer.page(
+                        "checklist.jte", writer.fragment(request, Section.DASHBOARD), Map.of("checklist", checklist)))
+                .orElseGet(() -> new Page(200, ""));
     }
 
     /** Renders the part of the dashboard that {@link LiveStatus} updates. */
     String live(SignedInRequest request) {
-        return switch (api.get(request.caller(), AdminOperation.CLUSTER_SHOW)) {
-            case Reply.Answered(JsonNode cluster) ->
+        return switch (api.call(request.caller(), ClusterApi.SHOW, new Empty())) {
+            case Reply.Answered(ClusterView cluster) ->
                 writer.part(
                         "live.jte",
                         Map.of(
@@ -99,31 +105,30 @@ public final class DashboardPages implements Area {
                                 "cluster",
                                 cluster,
                                 "alerts",
-                                read(request, AdminOperation.ALERT_LIST, Map.of()),
+                                read(request, ClusterApi.ALERTS),
                                 "sealed",
-                                read(request, AdminOperation.HEALTH_SEALED, Map.of()),
-                                "current",
-                                read(request, AdminOperation.TRAFFIC_SHOW, Map.of())
-                                        .path("current")));
-            case Reply.Refused it -> writer.part("away.jte", Map.of("title", it.title(), "detail", it.detail()));
+                                read(request, Health.endpoint(AdminOperation.HEALTH_SEALED)),
+                                "traffic",
+                                traffic(request, 1).map(TrafficView::current)));
+            case Reply.Unanswered<ClusterView> it ->
+                writer.part("status-unavailable.jte", Map.of("title", it.title(), "detail", it.detail()));
         };
     }
 
     private Page alerts(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.ALERTS, "Alerts", CommandLines.ALERTS);
-        return writer.answered(
-                api.get(request.caller(), AdminOperation.ALERT_LIST),
-                frame,
-                value -> writer.page(
-                        "alerts.jte",
-                        frame,
-                        Map.of(
-                                "list",
-                                Listing.of(
-                                        "/alerts", parameters, value.path("alerts"), Map.of(), "", ALERTS_PER_PAGE))));
+        return writer.answered(api.call(request.caller(), ClusterApi.ALERTS, new Empty()), frame, found -> {
+            Listing<AlertView> list = Listing.of("/alerts", parameters, found.alerts(), Map.of(), "", ALERTS_PER_PAGE);
+            return writer.page("alerts.jte", frame, Map.of("list", list));
+        });
     }
 
-    private JsonNode read(SignedInRequest request, AdminOperation operation, Map<String, String> query) {
-        return api.get(request.caller(), operation, Map.of(), query).answer().orElse(MissingNode.getInstance());
+    private Optional<TrafficView> traffic(SignedInRequest request, int hours) {
+        return api.call(request.caller(), ClusterApi.TRAFFIC, new ClusterApi.TrafficQuery(hours))
+                .answer();
+    }
+
+    private <R extends Record> Optional<R> read(SignedInRequest request, Endpoint<Empty, R> endpoint) {
+        return api.call(request.caller(), endpoint, new Empty()).answer();
     }
 }

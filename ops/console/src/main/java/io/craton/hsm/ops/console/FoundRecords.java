@@ -1,18 +1,17 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.formats.query.LogCoverage;
 import io.craton.hsm.formats.record.AuditRecord;
 import io.craton.hsm.ops.console.page.Chart;
 import io.craton.hsm.ops.console.page.Format;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The audit records on one page of the console.
+ * One page of the results of an audit search.
  *
  * @param gaps why records may be missing
  * @param next the cursor of the next page; empty on the last
@@ -20,16 +19,9 @@ import java.util.stream.Collectors;
 public record FoundRecords(List<AuditRecord> records, List<String> gaps, String next) {
     private static final int MAX_DETAIL_CHARS = 56;
 
-    /** @param last the last response of the API */
-    static FoundRecords of(List<AuditRecord> records, JsonNode last) {
-        return new FoundRecords(records, gaps(last), last.path("next").asText());
-    }
-
-    /** The gaps of all nodes in a response of the API. */
-    public static List<String> gaps(JsonNode response) {
-        List<String> gaps = new ArrayList<>();
-        response.path("nodes").forEach(node -> node.path("gaps").forEach(gap -> gaps.add(gap.asText())));
-        return gaps;
+    /** The gaps in the logs of all nodes. */
+    public static List<String> gaps(List<LogCoverage> nodes) {
+        return nodes.stream().flatMap(node -> node.gaps().stream()).toList();
     }
 
     /** The records over time. There must be at least one. */

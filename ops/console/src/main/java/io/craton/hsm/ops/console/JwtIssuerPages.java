@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.console;
 
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.application.JwtIssuerApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.Frame;
@@ -33,25 +34,23 @@ final class JwtIssuerPages implements Area {
     @Override
     public void addTo(Routes routes) {
         routes.page(LIST, this::list);
-        Change save = Change.of(LIST, AdminOperation.JWT_ISSUER_SET, LIST, "JWT issuer saved.")
-                .with("issuer", "audience", "jwksUrl", "jwks", "authorities");
+        Change<?, ?> save = Change.of(LIST, JwtIssuerApi.SET, LIST, "JWT issuer saved.");
         routes.form(
                 LIST,
                 (request, _) -> save.make(
                         api, request, Map.of("name", request.form().text("name").strip())));
-        routes.change(
-                Change.of(LIST + "/{name}/remove", AdminOperation.JWT_ISSUER_REMOVE, LIST, "JWT issuer removed."));
+        routes.change(Change.of(LIST + "/{name}/remove", JwtIssuerApi.REMOVE, LIST, "JWT issuer removed."));
     }
 
     private Page list(SignedInRequest request, PageParameters parameters) {
         Frame frame =
                 writer.frame(request, Section.APPLICATIONS, "JWT issuers", "craton-admin application jwt-issuer list");
         return writer.answered(
-                api.get(request.caller(), AdminOperation.JWT_ISSUER_LIST),
+                api.call(request.caller(), JwtIssuerApi.LIST, new Empty()),
                 frame,
                 found -> writer.page(
                         "jwt-issuers.jte",
                         frame,
-                        Map.of("list", Listing.of(LIST, parameters, found.path("issuers"), Map.of(), "", ROWS))));
+                        Map.of("list", Listing.of(LIST, parameters, found.issuers(), Map.of(), "", ROWS))));
     }
 }

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.api.cluster.MechanismView;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,8 +29,8 @@ public enum MechanismFamily {
         this.names = Pattern.compile(names);
     }
 
-    public static MechanismFamily of(JsonNode mechanism) {
-        return named(mechanism.path("name").asText());
+    public static MechanismFamily of(MechanismView.Entry mechanism) {
+        return named(mechanism.name());
     }
 
     public static MechanismFamily named(String mechanism) {
@@ -44,7 +44,7 @@ public enum MechanismFamily {
         return title;
     }
 
-    public List<JsonNode> among(List<JsonNode> mechanisms) {
+    public List<MechanismView.Entry> among(List<MechanismView.Entry> mechanisms) {
         return mechanisms.stream().filter(each -> of(each) == this).toList();
     }
 }

@@ -1,7 +1,8 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.MechanismView;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.Frame;
@@ -42,10 +43,10 @@ final class MechanismPages implements Area {
         boolean inUse = path.equals(IN_USE);
         Frame frame = writer.frame(
                 request, Section.MECHANISMS, "Mechanisms", CommandLines.MECHANISMS + (inUse ? " --in-use" : ""));
-        return writer.answered(api.get(request.caller(), AdminOperation.MECHANISM_LIST), frame, value -> {
-            List<JsonNode> all = value.path("mechanisms").valueStream().toList();
-            List<JsonNode> shown = all.stream()
-                    .filter(each -> inUse ? !each.path("uses").isEmpty() : matches(each, parameters))
+        return writer.answered(api.call(request.caller(), ClusterApi.MECHANISMS, new Empty()), frame, value -> {
+            List<MechanismView.Entry> all = value.mechanisms();
+            List<MechanismView.Entry> shown = all.stream()
+                    .filter(each -> inUse ? !each.uses().isEmpty() : matches(each, parameters))
                     .sorted(Comparator.comparing(MechanismFamily::of))
                     .toList();
             return writer.page(
@@ -55,10 +56,10 @@ final class MechanismPages implements Area {
         });
     }
 
-    private static boolean matches(JsonNode mechanism, PageParameters parameters) {
+    private static boolean matches(MechanismView.Entry mechanism, PageParameters parameters) {
         Optional<String> part =
                 parameters.queryParam("name").map(text -> text.strip().toUpperCase(Locale.ROOT));
-        return part.map(("CKM_" + mechanism.path("name").asText())::contains).orElse(true)
+        return part.map(("CKM_" + mechanism.name())::contains).orElse(true)
                 && parameters
                         .queryParam("family")
                         .map(MechanismFamily.of(mechanism).name()::equals)

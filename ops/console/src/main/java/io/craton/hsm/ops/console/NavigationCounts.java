@@ -1,9 +1,12 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.operator.ApprovalApi;
+import io.craton.hsm.ops.api.operator.ApprovalEntry;
 import io.craton.hsm.ops.console.page.Area;
-import io.craton.hsm.ops.console.page.Change;
+import io.craton.hsm.ops.console.page.Format;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Page;
 import io.craton.hsm.ops.console.page.Routes;
@@ -24,28 +27,30 @@ record NavigationCounts(RouteCaller api) implements Area {
         routes.page(
                 "/counts",
                 (request, _) -> new Page(
-                        200, new String(Change.json(counts(request)), StandardCharsets.UTF_8), "application/json", ""));
+                        200,
+                        new String(RouteCaller.json(counts(request)), StandardCharsets.UTF_8),
+                        "application/json",
+                        ""));
     }
 
     /** By the path of their section. */
     private Map<String, Count> counts(SignedInRequest request) {
         Map<String, Count> counts = new HashMap<>();
-        read(request, AdminOperation.ALERT_LIST).ifPresent(found -> {
-            String tone = found.path("severity").asText().equals("critical") ? "bad" : "warn";
-            counts.put(Section.ALERTS.path(), new Count(found.path("alerts").size(), "active", tone));
+        read(request, ClusterApi.ALERTS).ifPresent(found -> {
+            counts.put(
+                    Section.ALERTS.path(), new Count(found.alerts().size(), "active", Format.tone(found.severity())));
         });
-        read(request, AdminOperation.APPROVAL_LIST).ifPresent(found -> {
-            long open = found.path("approvals")
-                    .valueStream()
-                    .filter(it -> it.path("open").asBoolean())
-                    .count();
+        read(request, ApprovalApi.LIST).ifPresent(found -> {
+            long open = found.approvals().stream().filter(ApprovalEntry::open).count();
             counts.put(Section.APPROVALS.path(), new Count(open, "open", ""));
         });
         return counts;
     }
 
     /** A refused request would leave an audit record with every poll. */
-    private Optional<JsonNode> read(SignedInRequest request, AdminOperation operation) {
-        return request.may(operation) ? api.get(request.caller(), operation).answer() : Optional.empty();
+    private <R extends Record> Optional<R> read(SignedInRequest request, Endpoint<Empty, R> endpoint) {
+        return request.may(endpoint.operation())
+                ? api.call(request.caller(), endpoint, new Empty()).answer()
+                : Optional.empty();
     }
 }

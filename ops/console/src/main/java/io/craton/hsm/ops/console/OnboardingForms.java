@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ClientProfile;
@@ -18,19 +17,19 @@ import io.craton.hsm.ops.api.application.ClientKind;
 import io.craton.hsm.ops.api.application.Onboarding;
 import io.craton.hsm.ops.api.application.Onboarding.Plan;
 import io.craton.hsm.ops.api.application.Onboarding.Registered;
-import io.craton.hsm.ops.api.operator.PendingApproval;
 import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.FormResult;
+import io.craton.hsm.ops.console.page.Format;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Notice;
 import io.craton.hsm.ops.console.page.Page;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
@@ -58,15 +57,15 @@ final class OnboardingForms {
     /** A request was refused, or waits for approval. */
     private static final class Stopped extends Exception {
         private static final long serialVersionUID = 1L;
-        private final transient Reply.Refused reply;
+        private final transient Reply.Unanswered<?> reply;
 
-        Stopped(Reply.Refused reply) {
+        Stopped(Reply.Unanswered<?> reply) {
             super(reply.detail());
             this.reply = reply;
         }
 
         boolean isPending() {
-            return reply.status() == PendingApproval.STATUS;
+            return reply instanceof Reply.Pending;
         }
     }
 
@@ -104,13 +103,13 @@ final class OnboardingForms {
                     : FormResult.of(e.reply, "", ApplicationPages.LIST);
         } catch (IllegalArgumentException e) {
             return new FormResult.Rejected(
-                    "Invalid request", ApplicationLinks.capitalised(e.getMessage() + "."), ApplicationPages.LIST);
+                    "Invalid request", Format.capitalized(e.getMessage() + "."), ApplicationPages.LIST);
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("cannot create a certificate", e);
         }
     }
 
-    /** One form, and what its result shows. */
+    /** One submission of a form, which collects the files and values for the result page. */
     private final class Submission implements Onboarding.Calls<Stopped> {
         private final SignedInRequest request;
         private final Form form;
@@ -153,7 +152,7 @@ final class OnboardingForms {
                 model.putAll(
                         Map.of("client", client, "registered", registered, "directory", directory, "isNew", isNew));
             }
-            return page("onboarded.jte", "Connect " + name, ApplicationLinks.command("show", name));
+            return page("onboarded.jte", "Connect " + name, ApplicationFormat.command("show", name));
         }
 
         Page renew() throws Stopped, IOException, GeneralSecurityException {
@@ -164,7 +163,7 @@ final class OnboardingForms {
             return page(
                     "new-certificate.jte",
                     "New certificate of " + name,
-                    ApplicationLinks.command("certificate", name, "--out", name));
+                    ApplicationFormat.command("certificate", name, "--out", name));
         }
 
         private ApplicationCertificate certificate(ClientProfile profile)
@@ -226,15 +225,7 @@ final class OnboardingForms {
         @Override
         public <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q body, Object... path)
                 throws Stopped {
-            AdminOperation operation = endpoint.operation();
-            return Change.read(
-                    endpoint,
-                    answer(api.ask(
-                            request.caller(),
-                            operation,
-                            operation.parametersOf(path),
-                            Map.of(),
-                            operation.method().hasBody() ? Change.json(body) : new byte[0])));
+            return answer(api.call(request.caller(), endpoint, body, path));
         }
 
         @Override
@@ -263,17 +254,14 @@ final class OnboardingForms {
 
         @Override
         public Stopped refusal(String reason) {
-            return new Stopped(new Reply.Refused(
-                    HttpURLConnection.HTTP_CONFLICT,
-                    "Cannot onboard " + name,
-                    ApplicationLinks.capitalised(reason) + ".",
-                    ""));
+            return new Stopped(new Reply.Refused<>(
+                    HttpURLConnection.HTTP_CONFLICT, "Cannot onboard " + name, Format.capitalized(reason) + ".", ""));
         }
 
-        private static JsonNode answer(Reply reply) throws Stopped {
+        private static <R> R answer(Reply<R> reply) throws Stopped {
             return switch (reply) {
-                case Reply.Answered(JsonNode value) -> value;
-                case Reply.Refused refused -> throw new Stopped(refused);
+                case Reply.Answered<R>(R value) -> value;
+                case Reply.Unanswered<R> other -> throw new Stopped(other);
             };
         }
     }

@@ -1,14 +1,19 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.ApprovalPreset;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.PageRequest;
 import io.craton.hsm.ops.api.operator.ApprovalRuleApi;
 import io.craton.hsm.ops.api.operator.ApprovalRuleApi.Rule;
 import io.craton.hsm.ops.api.operator.ApprovalRuleApi.RuleChange;
+import io.craton.hsm.ops.api.operator.OperatorApi;
+import io.craton.hsm.ops.api.operator.OperatorApi.Operators;
+import io.craton.hsm.ops.api.operator.OperatorEntry;
+import io.craton.hsm.ops.api.operator.ProviderApi;
+import io.craton.hsm.ops.api.operator.ProviderApi.TestResult;
+import io.craton.hsm.ops.api.operator.RoleApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -23,9 +28,10 @@ import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.console.page.TextResult;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
-import java.util.HashMap;
+import io.craton.hsm.ops.route.Cursor;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,33 +43,11 @@ final class OperatorPages implements Area {
     private static final String PROVIDERS = "/operators/providers";
     private static final String RULES = "/operators/rules";
 
-    private static final TextResult NEW_PASSWORD = new TextResult(
+    private static final TextResult<OperatorApi.NewPassword> NEW_PASSWORD = new TextResult<>(
             "Break-glass password",
             "Keep this password in a safe place. It cannot be shown again.",
-            answer -> answer.path("password").asText(),
+            OperatorApi.NewPassword::password,
             "break-glass.password");
-
-    /** The fields of the provider form. */
-    private static final List<String> PROVIDER_FIELDS = List.of(
-            "provider",
-            "kind",
-            "servers",
-            "security",
-            "accountDn",
-            "peopleBase",
-            "nameAttribute",
-            "objectClass",
-            "groupsBase",
-            "memberAttribute",
-            "maxDepth",
-            "issuer",
-            "clientId",
-            "redirect",
-            "nameClaim",
-            "groupsClaim",
-            "scopes",
-            "authorities",
-            "secret");
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -80,103 +64,84 @@ final class OperatorPages implements Area {
         routes.page("/operators/permissions", this::permissions);
         routes.page(PROVIDERS, this::providers);
         routes.page(RULES, this::rules);
-        for (AdminOperation operation : List.of(
-                AdminOperation.OPERATOR_UNLOCK,
-                AdminOperation.OPERATOR_RESET_SECOND_FACTOR,
-                AdminOperation.OPERATOR_END_SESSIONS)) {
-            routes.change(change(operation, "/operators").with("provider", "name"));
-        }
-        routes.change(change(AdminOperation.ROLE_GRANT, ROLES).withBody(OperatorPages::assignment));
-        routes.change(change(AdminOperation.ROLE_REVOKE, ROLES).withBody(OperatorPages::assignment));
-        Change test = Change.of(
-                        "/providers/{provider}/test", AdminOperation.PROVIDER_TEST, PROVIDERS, "The provider works.")
-                .with("user");
+        routes.change(change(OperatorApi.UNLOCK, "/operators"));
+        routes.change(change(OperatorApi.RESET_SECOND_FACTOR, "/operators"));
+        routes.change(change(OperatorApi.END_SESSIONS, "/operators"));
+        routes.change(change(RoleApi.GRANT, ROLES).withRequest(OperatorPages::assignment));
+        routes.change(change(RoleApi.REVOKE, ROLES).withRequest(OperatorPages::assignment));
+        Change<?, TestResult> test =
+                Change.of("/providers/{provider}/test", ProviderApi.TEST, PROVIDERS, "The provider works.");
         routes.form(
                 test.path(),
                 (request, parameters) -> test.result(withGroups(test.ask(api, request, parameters.path())), Map.of()));
         routes.form(PROVIDERS + "/save", (request, _) -> saveProvider(request));
-        routes.change(change(AdminOperation.PROVIDER_REMOVE, PROVIDERS).with("provider"));
-        Change rotation = change(AdminOperation.BREAK_GLASS_ROTATE, PROVIDERS);
+        routes.change(change(ProviderApi.REMOVE, PROVIDERS));
+        Change<?, OperatorApi.NewPassword> rotation = change(OperatorApi.BREAK_GLASS_ROTATE, PROVIDERS);
         routes.form(
                 rotation.path(),
                 (request, _) -> NEW_PASSWORD.show(
                         api, writer, request, rotation, Map.of(), "craton-admin operator break-glass rotate"));
-        routes.change(change(AdminOperation.BREAK_GLASS_DISABLE, PROVIDERS));
-        routes.change(change(AdminOperation.SIGN_IN_POLICY_SET, RULES).withBody(OperatorPages::policy));
-        routes.change(change(AdminOperation.APPROVAL_RULE_SET, RULES).withBody(OperatorPages::ruleChange));
+        routes.change(change(OperatorApi.BREAK_GLASS_DISABLE, PROVIDERS));
+        routes.change(change(OperatorApi.SET_SIGN_IN_POLICY, RULES).withRequest(OperatorPages::policy));
+        routes.change(change(ApprovalRuleApi.SET, RULES).withRequest(OperatorPages::ruleChange));
     }
 
-    private static Change change(AdminOperation operation, String next) {
-        return Change.of(operation.path().replace("/api/v1", ""), operation, next, "");
+    private static <Q extends Record, R extends Record> Change<Q, R> change(Endpoint<Q, R> endpoint, String next) {
+        return Change.of(endpoint.operation().path().replace("/api/v1", ""), endpoint, next, "");
     }
 
-    /** Adds the groups of a tested user to the words that the page shows. */
-    private static Reply withGroups(Reply reply) {
-        if (reply instanceof Reply.Answered(ObjectNode check)
-                && !check.path("groups").isEmpty()) {
-            String groups = check.path("groups")
-                    .valueStream()
-                    .map(it -> it.path("group").asText())
-                    .collect(Collectors.joining("; "));
-            check.put("words", check.path("words").asText() + " Groups: " + groups);
+    /** Adds the groups of a tested user to the message that the page shows. */
+    private static Reply<TestResult> withGroups(Reply<TestResult> reply) {
+        if (!(reply instanceof Reply.Answered(TestResult test)) || test.groups().isEmpty()) {
+            return reply;
         }
-        return reply;
+        String groups =
+                test.groups().stream().map(ProviderApi.GroupRoles::group).collect(Collectors.joining("; "));
+        return new Reply.Answered<>(new TestResult(test.ok(), test.words() + " Groups: " + groups, test.groups()));
     }
 
-    private static Map<String, Object> assignment(Form form) {
-        Map<String, Object> body = new HashMap<>(Map.of(
-                "provider",
+    private static RoleApi.Assignment assignment(Form form) {
+        boolean isGroup = form.text("type").equals("group");
+        List<String> tokens = form.texts("tokens");
+        return new RoleApi.Assignment(
                 form.text("provider"),
-                form.text("type").equals("group") ? "group" : "name",
-                form.text("assignee"),
-                "roles",
-                form.texts("roles")));
-        List<String> tokens =
-                form.texts("tokens").stream().filter(label -> !label.isEmpty()).toList();
-        if (!tokens.isEmpty()) {
-            body.put("tokens", tokens);
-        }
-        return body;
+                isGroup ? form.text("assignee") : null,
+                isGroup ? null : form.text("assignee"),
+                form.texts("roles"),
+                tokens.isEmpty() ? null : tokens);
     }
 
     /** The form has a preset, or an effect and a number. */
-    private static Map<String, Object> ruleChange(Form form) {
-        String token = form.text("token").isEmpty() ? null : form.text("token");
-        int approvers = form.text("approvers").matches("\\d") ? Integer.parseInt(form.text("approvers")) : -1;
-        return Map.of(
-                "rules",
-                ApprovalPreset.withLabel(form.text("preset"))
-                        .map(preset -> RuleChange.of(preset, token).rules())
-                        .orElseGet(() -> List.of(new Rule(form.text("effect"), token, approvers))));
+    private static RuleChange ruleChange(Form form) {
+        String token = form.has("token") ? form.text("token") : null;
+        return ApprovalPreset.withLabel(form.text("preset"))
+                .map(preset -> RuleChange.of(preset, token))
+                .orElseGet(
+                        () -> new RuleChange(List.of(new Rule(form.text("effect"), token, form.number("approvers")))));
     }
 
-    private static Map<String, Object> policy(Form form) {
-        return Map.of(
-                "idleMinutes", form.text("idleMinutes"),
-                "absoluteMinutes", form.text("absoluteMinutes"),
-                "secondFactorRoles", form.texts("roles"),
-                "certificateSecondFactor", form.text("certificateSecondFactor"));
+    private static OperatorApi.PolicyChange policy(Form form) {
+        return new OperatorApi.PolicyChange(
+                form.number("idleMinutes"),
+                form.number("absoluteMinutes"),
+                form.texts("roles"),
+                form.text("certificateSecondFactor"));
     }
 
     /** Tests the connection first, and keeps the form open if the test fails. */
     private FormResult saveProvider(SignedInRequest request) {
         if (request.form().text("skipTest").isEmpty()) {
-            Reply test = providerChange(AdminOperation.PROVIDER_TEST_SETTINGS).ask(api, request, Map.of());
-            if (!(test instanceof Reply.Answered(JsonNode check))) {
-                return FormResult.of(test, "", PROVIDERS);
+            Reply<TestResult> reply =
+                    change(ProviderApi.TEST_SETTINGS, PROVIDERS).ask(api, request, Map.of());
+            if (!(reply instanceof Reply.Answered(TestResult test))) {
+                return FormResult.of(reply, "", PROVIDERS);
             }
-            if (!check.path("ok").asBoolean()) {
+            if (!test.ok()) {
                 return new FormResult.Rejected(
-                        "The connection test failed; nothing was saved",
-                        check.path("words").asText(),
-                        PROVIDERS);
+                        "The connection test failed; nothing was saved", test.words(), PROVIDERS);
             }
         }
-        return providerChange(AdminOperation.PROVIDER_SET).make(api, request, Map.of());
-    }
-
-    private static Change providerChange(AdminOperation operation) {
-        return change(operation, PROVIDERS).with(PROVIDER_FIELDS, List.of("maxDepth"));
+        return change(ProviderApi.SET, PROVIDERS).make(api, request, Map.of());
     }
 
     private Frame frame(SignedInRequest request, String command) {
@@ -187,54 +152,51 @@ final class OperatorPages implements Area {
         Frame frame = frame(request, CommandLines.OPERATORS);
         String part = parameters.queryParam("name").orElse("").toLowerCase(Locale.ROOT);
         return writer.answered(allOperators(request), frame, all -> {
-            List<JsonNode> rows = all.valueStream()
-                    .filter(row ->
-                            row.path("name").asText().toLowerCase(Locale.ROOT).contains(part))
+            List<OperatorEntry> rows = all.operators().stream()
+                    .filter(row -> row.name().toLowerCase(Locale.ROOT).contains(part))
                     .toList();
-            Listing<JsonNode> list =
-                    Listing.of("/operators", parameters, rows, Map.of("name", Listing.byText("name")), "name");
+            Listing<OperatorEntry> list = Listing.of(
+                    "/operators", parameters, rows, Map.of("name", Listing.byText(OperatorEntry::name)), "name");
             return writer.page("operators.jte", frame, Map.of("list", list));
         });
     }
 
     /** Empty unless the operator may manage them. The limits of the sign-in state bound their number. */
-    private Reply allOperators(SignedInRequest request) {
-        ArrayNode all = JsonNodeFactory.instance.arrayNode();
-        Map<String, String> query = new HashMap<>(Map.of("limit", "1000"));
-        for (boolean more = request.may(AdminOperation.OPERATOR_LIST); more; ) {
-            Reply reply = api.get(request.caller(), AdminOperation.OPERATOR_LIST, Map.of(), query);
-            if (!(reply instanceof Reply.Answered(JsonNode page))) {
+    private Reply<Operators> allOperators(SignedInRequest request) {
+        List<OperatorEntry> all = new ArrayList<>();
+        String cursor = null;
+        for (boolean more = request.may(AdminOperation.OPERATOR_LIST); more; more = cursor != null) {
+            Reply<Operators> reply =
+                    api.call(request.caller(), OperatorApi.LIST, new PageRequest(cursor, Cursor.MAX_LIMIT));
+            if (!(reply instanceof Reply.Answered(Operators page))) {
                 return reply;
             }
-            page.path("operators").forEach(all::add);
-            more = page.has("next");
-            query.put("cursor", page.path("next").asText());
+            all.addAll(page.operators());
+            cursor = page.next();
         }
-        return new Reply.Answered(all);
+        return new Reply.Answered<>(new Operators(all, null));
     }
 
     private Page roles(SignedInRequest request, PageParameters parameters) {
         Frame frame = frame(request, "craton-admin operator roles");
         return writer.answered(
-                api.get(request.caller(), AdminOperation.PROVIDER_LIST),
+                api.call(request.caller(), ProviderApi.LIST, new Empty()),
                 frame,
                 providers -> writer.answered(
-                        api.get(request.caller(), AdminOperation.ROLE_LIST),
+                        api.call(request.caller(), RoleApi.LIST, new Empty()),
                         frame,
                         roles -> writer.page(
                                 "operator-roles.jte",
                                 frame,
                                 Map.of(
-                                        "providers", providers.path("providers"),
-                                        "list",
-                                                Listing.of(
-                                                        ROLES, parameters, roles.path("assignments"), Map.of(), "")))));
+                                        "providers", providers.providers(),
+                                        "list", Listing.of(ROLES, parameters, roles.assignments(), Map.of(), "")))));
     }
 
     private Page permissions(SignedInRequest request, PageParameters parameters) {
         Frame frame = frame(request, "craton-admin operator roles --permissions");
         return writer.answered(
-                api.get(request.caller(), AdminOperation.ROLE_LIST),
+                api.call(request.caller(), RoleApi.LIST, new Empty()),
                 frame,
                 roles -> writer.page("operator-permissions.jte", frame, Map.of("roles", roles)));
     }
@@ -242,26 +204,20 @@ final class OperatorPages implements Area {
     private Page providers(SignedInRequest request, PageParameters parameters) {
         Frame frame = frame(request, "craton-admin operator provider list");
         return writer.answered(
-                api.get(request.caller(), AdminOperation.PROVIDER_LIST),
+                api.call(request.caller(), ProviderApi.LIST, new Empty()),
                 frame,
-                found -> writer.page("operator-providers.jte", frame, Map.of("providers", found.path("providers"))));
+                found -> writer.page("operator-providers.jte", frame, Map.of("providers", found.providers())));
     }
 
     private Page rules(SignedInRequest request, PageParameters parameters) {
         Frame frame = frame(request, "craton-admin approval rules");
         return writer.answered(
-                api.get(request.caller(), AdminOperation.SIGN_IN_POLICY_SHOW),
+                api.call(request.caller(), OperatorApi.SIGN_IN_POLICY, new Empty()),
                 frame,
                 policy -> writer.answered(
-                        api.get(request.caller(), AdminOperation.APPROVAL_RULE_LIST),
+                        api.call(request.caller(), ApprovalRuleApi.LIST, new Empty()),
                         frame,
                         rules -> writer.page(
-                                "operator-rules.jte",
-                                frame,
-                                Map.of(
-                                        "policy",
-                                        policy,
-                                        "rules",
-                                        Change.read(ApprovalRuleApi.LIST, rules).rules()))));
+                                "operator-rules.jte", frame, Map.of("policy", policy, "rules", rules.rules()))));
     }
 }

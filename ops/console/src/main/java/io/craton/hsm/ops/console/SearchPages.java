@@ -1,22 +1,24 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.PageRequest;
+import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.inventory.InventoryApi;
+import io.craton.hsm.ops.api.operator.OperatorApi;
 import io.craton.hsm.ops.console.page.Area;
-import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.Format;
 import io.craton.hsm.ops.console.page.Frame.Section;
+import io.craton.hsm.ops.console.page.ListUrls;
 import io.craton.hsm.ops.console.page.Page;
 import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
-import io.craton.hsm.ops.console.page.Query;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.Cursor;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,8 +64,7 @@ public final class SearchPages implements Area {
 
     private Group keys(SignedInRequest request, String text) {
         boolean mayOpen = request.may(AdminOperation.KEY_LIST);
-        return ask(request, Section.OBJECTS, AdminOperation.KEY_FIND, Map.of("search", text), answer -> {
-            InventoryApi.KeyMatches found = Change.read(InventoryApi.FIND, answer);
+        return ask(request, Section.OBJECTS, InventoryApi.FIND, new InventoryApi.FindRequest(text), found -> {
             Stream<Hit> hits = found.keys().stream()
                     .map(key -> new Hit(
                             key.label().isEmpty() ? "Unnamed key" : Printable.shortened(key.label()),
@@ -74,48 +75,35 @@ public final class SearchPages implements Area {
     }
 
     private Group applications(SignedInRequest request, String text) {
-        return ask(request, Section.APPLICATIONS, AdminOperation.APPLICATION_LIST_REGISTERED, Map.of(), answer -> {
-            Stream<Hit> all = answer.path("applications")
-                    .valueStream()
-                    .map(it -> new Hit(
-                            it.path("name").asText(),
-                            it.path("description").asText(),
-                            ApplicationLinks.page(it.path("name").asText())));
+        ApplicationApi.KeyFilter anyKey = new ApplicationApi.KeyFilter(null, null, null);
+        return ask(request, Section.APPLICATIONS, ApplicationApi.LIST, anyKey, answer -> {
+            Stream<Hit> all = answer.applications().stream()
+                    .map(it -> new Hit(it.name(), it.description(), ApplicationFormat.page(it.name())));
             return matching(Section.APPLICATIONS, all, text, List.of());
         });
     }
 
     private Group operators(SignedInRequest request, String text) {
-        Map<String, String> query = Map.of("limit", Integer.toString(Cursor.MAX_LIMIT));
-        return ask(request, Section.OPERATORS, AdminOperation.OPERATOR_LIST, query, answer -> {
-            Stream<Hit> all = answer.path("operators")
-                    .valueStream()
+
+        return ask(request, Section.OPERATORS, OperatorApi.LIST, new PageRequest(null, Cursor.MAX_LIMIT), answer -> {
+            Stream<Hit> all = answer.operators().stream()
                     .map(it -> new Hit(
-                            Format.operator(it.path("provider").asText() + ":"
-                                    + it.path("name").asText()),
-                            Format.words(Format.joined(it.path("roles"))),
-                            Query.with(
-                                    Section.OPERATORS.path(),
-                                    Map.of(),
-                                    "name",
-                                    it.path("name").asText())));
+                            Format.operator(it.provider() + ":" + it.name()),
+                            Format.words(Format.joined(it.roles())),
+                            ListUrls.with(Section.OPERATORS.path(), Map.of(), "name", it.name())));
             String gap = "Only the first " + Cursor.MAX_LIMIT + " operators were searched.";
-            return matching(Section.OPERATORS, all, text, answer.has("next") ? List.of(gap) : List.of());
+            return matching(Section.OPERATORS, all, text, answer.next() != null ? List.of(gap) : List.of());
         });
     }
 
-    private Group ask(
-            SignedInRequest request,
-            Section section,
-            AdminOperation operation,
-            Map<String, String> query,
-            Function<JsonNode, Group> read) {
-        if (!request.may(operation)) {
+    private <Q extends Record, R extends Record> Group ask(
+            SignedInRequest request, Section section, Endpoint<Q, R> endpoint, Q query, Function<R, Group> read) {
+        if (!request.may(endpoint.operation())) {
             return new Group(section, List.of(), List.of("Not searched: your roles do not allow it."));
         }
-        return switch (api.get(request.caller(), operation, Map.of(), query)) {
-            case Reply.Answered it -> read.apply(it.value());
-            case Reply.Refused it -> new Group(section, List.of(), List.of("Not searched. " + it.detail()));
+        return switch (api.call(request.caller(), endpoint, query)) {
+            case Reply.Answered<R>(R found) -> read.apply(found);
+            case Reply.Unanswered<R> it -> new Group(section, List.of(), List.of("Not searched. " + it.detail()));
         };
     }
 

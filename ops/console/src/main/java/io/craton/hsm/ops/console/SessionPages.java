@@ -1,9 +1,13 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.PageRequest;
+import io.craton.hsm.ops.api.application.SessionApi;
+import io.craton.hsm.ops.api.application.SessionApi.ClientProcess;
+import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -16,16 +20,18 @@ import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The page of a token's sessions. Thread-safe. */
 final class SessionPages implements Area {
-    private static final String MAX_PROCESSES = "1000";
+    private static final int MAX_PROCESSES = 1_000;
     private static final int ROWS = 15;
+    private static final Map<String, Comparator<ClientProcess>> ORDERS =
+            Map.of("name", Listing.byText(ClientProcess::name));
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -40,12 +46,12 @@ final class SessionPages implements Area {
         routes.page("/sessions", this::sessions);
         routes.change(Change.of(
                 "/slots/{slot}/applications/{application}/evict",
-                AdminOperation.APPLICATION_EVICT,
+                SessionApi.EVICT,
                 "/sessions?slot={slot}",
                 "Application evicted: its sessions are closed and it is logged out."));
         routes.change(Change.of(
                 "/slots/{slot}/sessions/{session}/close",
-                AdminOperation.SESSION_CLOSE,
+                SessionApi.CLOSE,
                 "/sessions?slot={slot}",
                 "Session closed."));
     }
@@ -64,63 +70,58 @@ final class SessionPages implements Area {
         Frame frame = writer.frame(
                 request, Section.SESSIONS, "Sessions", CommandLines.of("session applications", Map.of("slot", slot)));
         return writer.answered(
-                api.get(request.caller(), AdminOperation.TOKEN_LIST),
+                api.call(request.caller(), TokenApi.LIST, new Empty()),
                 frame,
-                slots -> writer.answered(
-                        api.get(
-                                request.caller(),
-                                AdminOperation.APPLICATION_LIST,
-                                Map.of("slot", slot),
-                                Map.of("limit", MAX_PROCESSES)),
-                        frame,
-                        found -> writer.page(
-                                "sessions.jte",
-                                frame.titled(
-                                        "Sessions",
-                                        "craton-admin session applications" + CommandLines.token(slots, slot)),
-                                Map.of(
-                                        "token",
-                                        CommandLines.token(slots, slot),
-                                        "tokens",
-                                        tabs(slots),
-                                        "slot",
-                                        slot,
-                                        "truncated",
-                                        found.has("next"),
-                                        "processes",
-                                        processes(found, parameters)))));
+                all -> processes(request, parameters, frame, all.slots(), slot));
     }
 
-    private static Listing<JsonNode> processes(JsonNode found, PageParameters parameters) {
-        List<JsonNode> all = found.path("applications").valueStream().toList();
-        return Listing.of("/sessions", parameters, all, Map.of("name", Listing.byText("name")), "name", ROWS);
+    private Page processes(
+            SignedInRequest request, PageParameters parameters, Frame frame, List<SlotView> slots, String slot) {
+        String token = CommandLines.token(slots, slot);
+        PageRequest first = new PageRequest(null, MAX_PROCESSES);
+        return writer.answered(
+                api.call(request.caller(), SessionApi.PROCESSES, first, PageParameters.tokenIn(slot)), frame, found -> {
+                    Listing<ClientProcess> list =
+                            Listing.of("/sessions", parameters, found.applications(), ORDERS, "name", ROWS);
+                    return writer.page(
+                            "sessions.jte",
+                            frame.titled("Sessions", "craton-admin session applications" + token),
+                            Map.of(
+                                    "token",
+                                    token,
+                                    "tokens",
+                                    tabs(slots),
+                                    "slot",
+                                    slot,
+                                    "truncated",
+                                    found.next() != null,
+                                    "processes",
+                                    list));
+                });
     }
 
-    private static List<String> tabs(JsonNode slots) {
-        List<String> tabs = new ArrayList<>();
-        for (JsonNode slot : slots.path("slots")) {
-            String number = slot.path("slot").asText();
-            String label = slot.path("token").path("label").asText();
-            // An empty slot has no sessions.
-            if (!label.isEmpty() || slot.path("token").path("initialized").asBoolean(true)) {
-                tabs.addAll(
-                        List.of("/sessions?slot=" + number, label.isEmpty() ? "Slot " + number : Printable.of(label)));
-            }
-        }
-        return tabs;
+    /** An empty slot has no sessions, and gets no tab. */
+    private static List<String> tabs(List<SlotView> slots) {
+        return slots.stream()
+                .map(TokenRow::new)
+                .filter(row -> !row.isEmpty())
+                .flatMap(row -> Stream.of("/sessions?slot=" + row.slot(), Printable.of(row.name())))
+                .toList();
     }
 
     private Page ofProcess(SignedInRequest request, PageParameters parameters, String slot, String process) {
-        JsonNode tokens =
-                api.get(request.caller(), AdminOperation.TOKEN_LIST).answer().orElse(MissingNode.getInstance());
+        List<SlotView> tokens = api.call(request.caller(), TokenApi.LIST, new Empty())
+                .answer()
+                .map(TokenApi.Slots::slots)
+                .orElse(List.of());
         String token = CommandLines.token(tokens, slot);
         String command = "craton-admin session list" + token + " --process " + CommandLines.quoted(process);
         Frame frame = writer.frame(request, Section.SESSIONS, "Sessions of a process", command);
         int size = Listing.size(parameters, ROWS);
-        Map<String, String> query = new HashMap<>(Map.of("application", process, "limit", Integer.toString(size)));
-        parameters.queryParam("cursor").ifPresent(cursor -> query.put("cursor", cursor));
+        SessionApi.SessionPageRequest query = new SessionApi.SessionPageRequest(
+                process, parameters.queryParam("cursor").orElse(null), size);
         return writer.answered(
-                api.get(request.caller(), AdminOperation.SESSION_LIST, Map.of("slot", slot), query),
+                api.call(request.caller(), SessionApi.LIST, query, PageParameters.tokenIn(slot)),
                 frame,
                 sessions -> writer.page(
                         "sessions-of-process.jte",

@@ -62,14 +62,15 @@ final class SignInPages {
      * A page that redirects the browser by itself. After an HTTP redirect that started at another site, the browser
      * would not send its new {@code SameSite=Strict} cookies.
      */
-    Page onward(URI where, String title, String words) {
-        return page("onward.jte", Optional.empty(), Map.of("where", where.toString(), "title", title, "words", words));
+    Page redirect(URI where, String title, String words) {
+        return page(
+                "redirect.jte", Optional.empty(), Map.of("where", where.toString(), "title", title, "words", words));
     }
 
     private Page page(String template, Optional<String> problem, Map<String, Object> values) {
         return new Page(
                 problem.isPresent() ? 403 : 200,
-                writer.alone(template, PageWriter.with(values, Map.of("problem", problem))));
+                writer.standalone(template, PageWriter.with(values, Map.of("problem", problem))));
     }
 
     private static String grouped(String secret) {

@@ -13,10 +13,10 @@ import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.auth.totp.TotpEnrolment;
 import io.craton.hsm.crypto.random.ModuleRandom;
+import io.craton.hsm.ops.console.page.ConsoleResponses;
 import io.craton.hsm.ops.console.page.CsrfGuard;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.Page;
-import io.craton.hsm.ops.console.page.ResponseHeaders;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.http.RateLimit;
 import io.craton.hsm.ops.http.SessionGate;
@@ -67,9 +67,10 @@ final class SignInSteps {
     /** Shows the page with all sign-in methods. */
     void methods(Context context) throws IOException {
         if (authenticator.authenticate(context, true).isPresent()) {
-            ResponseHeaders.redirect(context, "/");
+            ConsoleResponses.redirect(context, "/");
         } else {
-            withService(context, service -> ResponseHeaders.html(context, methods(context, service, Optional.empty())));
+            withService(
+                    context, service -> ConsoleResponses.html(context, methods(context, service, Optional.empty())));
         }
     }
 
@@ -115,13 +116,13 @@ final class SignInSteps {
             String provider = context.pathParam("provider");
             Optional<OidcAuthenticator.Beginning> started = begin(service, provider);
             if (started.isEmpty()) {
-                ResponseHeaders.html(context, methods(context, service, problem(Reason.PROVIDER_UNAVAILABLE)));
+                ConsoleResponses.html(context, methods(context, service, problem(Reason.PROVIDER_UNAVAILABLE)));
                 return;
             }
             Cookies.PROVIDER.set(context, provider + "." + started.get().browserState());
-            ResponseHeaders.html(
+            ConsoleResponses.html(
                     context,
-                    pages.onward(
+                    pages.redirect(
                             started.get().location(),
                             "Redirecting to " + provider,
                             "After you sign in there, you return to this console."));
@@ -160,7 +161,7 @@ final class SignInSteps {
                 if (result instanceof SignIn.Refused refused
                         && refused.refusal().reason() != Reason.NOT_PENDING) {
                     boolean enrolling = form.text("enrolling").equals("true");
-                    ResponseHeaders.html(
+                    ConsoleResponses.html(
                             context,
                             pages.code(CsrfGuard.tokenOf(pending.text()), enrolling, Optional.of(refused.message())));
                 } else {
@@ -179,7 +180,7 @@ final class SignInSteps {
 
     private void enrol(Context context, OperatorSignInService service, SessionToken pending) {
         Optional<TotpEnrolment> enrolment = service.enrol(pending);
-        ResponseHeaders.html(
+        ConsoleResponses.html(
                 context,
                 enrolment
                         .map(it -> pages.enrolment(it, CsrfGuard.tokenOf(pending.text())))
@@ -198,15 +199,15 @@ final class SignInSteps {
                 }
                 if (crossSite) {
                     String message = "You are signed in as " + operator.id().name() + ".";
-                    ResponseHeaders.html(context, pages.onward(FIRST_PAGE, "Signed in", message));
+                    ConsoleResponses.html(context, pages.redirect(FIRST_PAGE, "Signed in", message));
                 } else {
-                    ResponseHeaders.redirect(context, "/");
+                    ConsoleResponses.redirect(context, "/");
                 }
             }
             case SignIn.SecondFactorNeeded(SessionToken pending) -> {
                 try (pending) {
                     Cookies.PENDING.set(context, pending.text());
-                    ResponseHeaders.html(
+                    ConsoleResponses.html(
                             context, pages.code(CsrfGuard.tokenOf(pending.text()), false, Optional.empty()));
                 }
             }
@@ -217,7 +218,7 @@ final class SignInSteps {
                 }
             }
             case SignIn.Refused refused ->
-                ResponseHeaders.html(context, methods(context, service, Optional.of(refused.message())));
+                ConsoleResponses.html(context, methods(context, service, Optional.of(refused.message())));
         }
     }
 
@@ -232,19 +233,19 @@ final class SignInSteps {
     private void withService(Context context, Step step) throws IOException {
         if (!rate.allows(context.ip(), System.nanoTime())) {
             context.header("Retry-After", "1");
-            ResponseHeaders.text(context, 429, "Too many requests. Try again in a second.");
+            ConsoleResponses.text(context, 429, "Too many requests. Try again in a second.");
             return;
         }
         Optional<OperatorSignInService> service = node.ifServing(ServingServices::signIn);
         if (service.isEmpty()) {
-            ResponseHeaders.text(context, 503, "This node is starting or rejoining the cluster. Try another node.");
+            ConsoleResponses.text(context, 503, "This node is starting or rejoining the cluster. Try another node.");
             return;
         }
         try {
             step.run(service.get());
         } catch (OperatorStateUnavailableException e) {
             LOG.warn("cannot process a sign-in from {}: {}", context.ip(), e.getMessage());
-            ResponseHeaders.text(context, 503, "Sign-in is unavailable: " + e.getMessage() + ".");
+            ConsoleResponses.text(context, 503, "Sign-in is unavailable: " + e.getMessage() + ".");
         }
     }
 
@@ -291,6 +292,6 @@ final class SignInSteps {
 
     private void refuse(Context context, OperatorSignInService service) {
         LOG.warn("rejected a sign-in form from {}: wrong form token or origin", context.ip());
-        ResponseHeaders.html(context, methods(context, service, problem(Reason.NOT_PENDING)));
+        ConsoleResponses.html(context, methods(context, service, problem(Reason.NOT_PENDING)));
     }
 }

@@ -1,8 +1,10 @@
 package io.craton.hsm.ops.console;
 
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.token.DeviceApi;
 import io.craton.hsm.ops.api.token.TokenApi;
+import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -22,8 +24,6 @@ import java.util.stream.Stream;
 
 /** The pages for tokens. Thread-safe. */
 final class TokenPages implements Area {
-    /** Number of entries per page of a list. */
-    static final String LIMIT = "50";
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -37,35 +37,22 @@ final class TokenPages implements Area {
     public void addTo(Routes routes) {
         routes.page("/slots", this::slots);
         routes.page("/slots/{slot}", (request, parameters) -> slot(request, parameters.pathParam("slot")));
-        routes.change(Change.of("/slots/create", AdminOperation.TOKEN_CREATE, "/slots", "")
-                .with(
-                        List.of("label", "soPin", "userPin", "minPinLength", "device", "unattended"),
-                        List.of("minPinLength", "unattended")));
-        routes.change(change("rename", AdminOperation.TOKEN_RENAME, "").with("label"));
-        routes.change(change("initialise", AdminOperation.TOKEN_INIT, "Token initialised. Now set its user PIN.")
-                .with("label", "soPin"));
-        routes.change(change("force-init", AdminOperation.TOKEN_FORCE_INIT, "").with("serial", "soPin", "userPin"));
-        routes.change(
-                change("user-pin", AdminOperation.PIN_RESET, "User PIN set.").with("soPin", "newPin"));
-        routes.change(change("so-pin", AdminOperation.PIN_CHANGE_SO, "SO PIN changed.")
-                .with("soPin", "newPin"));
-        routes.change(change("unattended", AdminOperation.TOKEN_SET_UNATTENDED, "")
-                .with(List.of("unattended", "userPin"), List.of("unattended")));
-        routes.change(change("application-pin", AdminOperation.PIN_SET, "").with("application", "userPin", "newPin"));
-        routes.change(
-                change("application-pin/revoke", AdminOperation.PIN_REVOKE, "").with("application"));
-        routes.change(
-                change("application-pin/remove", AdminOperation.PIN_REMOVE, "").with("application"));
-        List<String> consent = List.of("enabled", "acceptRisk");
-        routes.change(change("stateful-signing", AdminOperation.TOKEN_STATEFUL_SIGNING_SET, "")
-                .with(consent, consent));
-        routes.change(change("policy", AdminOperation.TOKEN_SET_POLICY, "").withBody(TokenPages::policy));
-        routes.change(change("pin-policy", AdminOperation.PIN_SET_POLICY, "")
-                .with(List.of("minPinLength"), List.of("minPinLength")));
-        routes.change(
-                change("unlock", AdminOperation.PIN_UNLOCK, "PIN unlocked.").with("pin"));
-        routes.change(Change.of("/slots/{slot}/blank", AdminOperation.TOKEN_DESTROY, "/slots", "Token deleted.")
-                .with("serial"));
+        routes.change(Change.of("/slots/create", TokenApi.CREATE, "/slots", ""));
+        routes.change(change("rename", TokenApi.RENAME, ""));
+        routes.change(change("initialise", TokenApi.INIT, "Token initialised. Now set its user PIN."));
+        routes.change(change("force-init", TokenApi.FORCE_INIT, ""));
+        routes.change(change("user-pin", TokenApi.RESET_PIN, "User PIN set."));
+        routes.change(change("so-pin", TokenApi.CHANGE_SO_PIN, "SO PIN changed."));
+        routes.change(change("unattended", UnattendedApi.SET_MODE, ""));
+        routes.change(change("application-pin", UnattendedApi.SET_PIN, ""));
+        routes.change(change("application-pin/revoke", UnattendedApi.REVOKE_PIN, ""));
+        routes.change(change("application-pin/remove", UnattendedApi.REMOVE_PIN, ""));
+
+        routes.change(change("stateful-signing", TokenApi.SET_STATEFUL_SIGNING, ""));
+        routes.change(change("policy", TokenApi.SET_POLICY, "").withRequest(TokenPages::policy));
+        routes.change(change("pin-policy", TokenApi.SET_PIN_POLICY, ""));
+        routes.change(change("unlock", TokenApi.UNLOCK_PIN, "PIN unlocked."));
+        routes.change(Change.of("/slots/{slot}/blank", TokenApi.DESTROY, "/slots", "Token deleted."));
     }
 
     /** Sends only what the operator has changed in the form, so that an old page does not undo a later change. */
@@ -81,16 +68,14 @@ final class TokenPages implements Area {
                         .toList());
     }
 
-    private static Change change(String action, AdminOperation operation, String done) {
-        return Change.of("/slots/{slot}/" + action, operation, "/slots/{slot}", done);
+    private static <Q extends Record> Change<Q, ?> change(String action, Endpoint<Q, ?> endpoint, String done) {
+        return Change.of("/slots/{slot}/" + action, endpoint, "/slots/{slot}", done);
     }
 
     private Page slots(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.TOKENS, "Tokens", CommandLines.TOKENS);
-        return writer.answered(api.get(request.caller(), AdminOperation.TOKEN_LIST), frame, value -> {
-            List<TokenRow> all = Change.read(TokenApi.LIST, value).slots().stream()
-                    .map(TokenRow::new)
-                    .toList();
+        return writer.answered(api.call(request.caller(), TokenApi.LIST, new Empty()), frame, value -> {
+            List<TokenRow> all = value.slots().stream().map(TokenRow::new).toList();
             List<TokenRow> tokens = all.stream().filter(row -> !row.isEmpty()).toList();
             return writer.page(
                     "slots.jte",
@@ -100,15 +85,15 @@ final class TokenPages implements Area {
                             Listing.of("/slots", parameters, tokens, Map.of(), ""),
                             "empty",
                             (long) all.size() - tokens.size(),
-                            "places",
-                            places(request)));
+                            "keyStores",
+                            keyStores(request)));
         });
     }
 
     /** Where a new token can keep its keys: values, each followed by its text. */
-    private List<String> places(SignedInRequest request) {
-        Stream<String> devices = api.get(request.caller(), AdminOperation.DEVICE_LIST).answer().stream()
-                .flatMap(value -> Change.read(DeviceApi.LIST, value).devices().stream())
+    private List<String> keyStores(SignedInRequest request) {
+        Stream<String> devices = api.call(request.caller(), DeviceApi.LIST, new Empty()).answer().stream()
+                .flatMap(value -> value.devices().stream())
                 .flatMap(it -> Stream.of(it.name(), "Device " + it.name() + " (" + it.arrangement() + ")"));
         return Stream.concat(Stream.of("", "The cluster (software)"), devices).toList();
     }
@@ -116,8 +101,8 @@ final class TokenPages implements Area {
     private Page slot(SignedInRequest request, String slot) {
         Frame frame = writer.frame(request, Section.TOKENS, "Token", CommandLines.TOKENS);
         return writer.answered(
-                api.get(request.caller(), AdminOperation.TOKEN_SHOW, Map.of("slot", slot), Map.of()), frame, value -> {
-                    TokenRow row = new TokenRow(Change.read(TokenApi.SHOW, value));
+                api.call(request.caller(), TokenApi.SHOW, new Empty(), PageParameters.tokenIn(slot)), frame, value -> {
+                    TokenRow row = new TokenRow(value);
                     return writer.page(
                             "slot.jte",
                             frame.titled(row.name(), row.cli("token show")),
@@ -127,9 +112,9 @@ final class TokenPages implements Area {
 
     /** Empty if it is unknown. */
     private String statefulSigning(SignedInRequest request, String slot) {
-        return api.get(request.caller(), AdminOperation.TOKEN_STATEFUL_SIGNING_SHOW, Map.of("slot", slot), Map.of())
+        return api.call(request.caller(), TokenApi.STATEFUL_SIGNING, new Empty(), PageParameters.tokenIn(slot))
                 .answer()
-                .map(setting -> setting.path("enabled").asText())
+                .map(setting -> Boolean.toString(setting.enabled()))
                 .orElse("");
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** A slot of the API, with the texts that the pages for tokens show. */
+/** A slot and its token, formatted for the templates. */
 public record TokenRow(SlotView view) {
     /** @param tone of a badge */
     public record State(String text, String tone) {}

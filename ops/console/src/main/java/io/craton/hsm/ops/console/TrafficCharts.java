@@ -1,21 +1,21 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterApi.TrafficPeriod;
 import io.craton.hsm.ops.console.page.Chart;
 import io.craton.hsm.ops.console.page.Chart.Series;
 import io.craton.hsm.ops.console.page.Format;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
 
 /** The dashboard's charts of the API's traffic history. */
-public record TrafficCharts(JsonNode traffic) {
+public record TrafficCharts(ClusterApi.TrafficView traffic) {
     /** The rate of successful operations in a period. */
-    public static double perSecond(JsonNode period) {
-        double seconds = period.path("observedSeconds").asDouble();
-        return seconds == 0 ? 0 : period.path("succeeded").asDouble() / seconds;
+    public static double perSecond(TrafficPeriod period) {
+        double seconds = period.observedSeconds();
+        return seconds == 0 ? 0 : period.succeeded() / seconds;
     }
 
     public Chart throughput() {
@@ -27,28 +27,27 @@ public record TrafficCharts(JsonNode traffic) {
                 "Failed operations",
                 Chart.Style.BARS,
                 count -> Format.count(Math.round(count)),
-                series("", step -> step.path("failed").asDouble()));
+                series("", TrafficPeriod::failed));
     }
 
     public Chart latency() {
-        return chart("Latency", Chart.Style.LINES, Format::micros, quantile("p50"), quantile("p99"));
+        return chart(
+                "Latency",
+                Chart.Style.LINES,
+                Format::micros,
+                quantile("p50", TrafficPeriod::p50Micros),
+                quantile("p99", TrafficPeriod::p99Micros));
     }
 
-    private Series quantile(String name) {
-        return series(
-                name,
-                step -> step.path("succeeded").asLong() == 0
-                        ? Double.NaN
-                        : step.path(name + "Micros").asDouble());
+    private Series quantile(String name, ToDoubleFunction<TrafficPeriod> micros) {
+        return series(name, step -> step.succeeded() == 0 ? Double.NaN : micros.applyAsDouble(step));
     }
 
-    private Series series(String name, ToDoubleFunction<JsonNode> value) {
+    private Series series(String name, ToDoubleFunction<TrafficPeriod> value) {
         return new Series(
                 name,
-                traffic.path("steps")
-                        .valueStream()
-                        .map(step ->
-                                step.path("observedSeconds").asDouble() == 0 ? Double.NaN : value.applyAsDouble(step))
+                traffic.steps().stream()
+                        .map(step -> step.observedSeconds() == 0 ? Double.NaN : value.applyAsDouble(step))
                         .toList());
     }
 
@@ -56,8 +55,8 @@ public record TrafficCharts(JsonNode traffic) {
         return new Chart(
                 title,
                 style,
-                Instant.parse(traffic.path("total").path("start").asText()),
-                Duration.ofSeconds(traffic.path("stepSeconds").asLong()),
+                traffic.total().start(),
+                Duration.ofSeconds(traffic.stepSeconds()),
                 List.of(series),
                 format);
     }

@@ -1,24 +1,23 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.listener.HttpsServer;
 import io.craton.hsm.listener.ListenerSettings;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
 import io.craton.hsm.ops.console.page.Assets;
+import io.craton.hsm.ops.console.page.ConsoleResponses;
 import io.craton.hsm.ops.console.page.CsrfGuard;
 import io.craton.hsm.ops.console.page.Documentation;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.Page;
 import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
-import io.craton.hsm.ops.console.page.ResponseHeaders;
 import io.craton.hsm.ops.http.BrowserOrigin;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
-import io.craton.hsm.ops.http.RouteCaller.UnauthenticatedCaller;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
@@ -53,7 +52,7 @@ public final class UnsealPage {
      *
      * @throws IOException with a one-line message, see {@link HttpsServer#start}
      */
-    public static HttpsServer serveAlone(
+    public static HttpsServer startSealed(
             ListenerSettings settings, RouteCaller api, String cluster, String node, Supplier<String> waitingFor)
             throws IOException {
         Assets assets = Assets.load();
@@ -78,9 +77,9 @@ public final class UnsealPage {
 
     private static void toForm(Context context) {
         if (PageParameters.isPart(context)) {
-            ResponseHeaders.text(context, 503, "This node is sealed.");
+            ConsoleResponses.text(context, 503, "This node is sealed.");
         } else {
-            ResponseHeaders.redirect(context, PATH);
+            ConsoleResponses.redirect(context, PATH);
         }
     }
 
@@ -100,16 +99,12 @@ public final class UnsealPage {
                         Optional.of("The form did not come from this console. Nothing was changed."));
                 return;
             }
-            UnauthenticatedCaller caller = new UnauthenticatedCaller(context.ip(), List.of(), Optional.empty());
-            switch (api.post(caller, AdminOperation.UNSEAL, form.json(List.of("secret"), List.of()))) {
-                case Reply.Answered(JsonNode progress) ->
-                    show(
-                            context,
-                            200,
-                            progress.path("words").asText(),
-                            !progress.path("sealed").isEmpty(),
-                            Optional.empty());
-                case Reply.Refused refused -> show(context, refused.status(), "", true, Optional.of(refused.detail()));
+            switch (api.submitAnonymously(
+                    context.ip(), ClusterKeyApi.UNSEAL, form.json(List.of("secret"), List.of()))) {
+                case Reply.Answered(ClusterKeyApi.UnsealProgress progress) ->
+                    show(context, 200, progress.words(), !progress.sealed().isEmpty(), Optional.empty());
+                case Reply.Unanswered<?> refused ->
+                    show(context, refused.status(), "", true, Optional.of(refused.detail()));
             }
         }
     }
@@ -126,14 +121,14 @@ public final class UnsealPage {
                 problem,
                 "recipients",
                 recipients(context));
-        ResponseHeaders.html(context, new Page(status, templates.apply("unseal.jte", values)));
+        ConsoleResponses.html(context, new Page(status, templates.apply("unseal.jte", values)));
     }
 
     /** The other nodes that can receive the secret. Empty if this node's key file is not protected. */
-    private List<JsonNode> recipients(Context context) {
-        UnauthenticatedCaller caller = new UnauthenticatedCaller(context.ip(), List.of(), Optional.empty());
-        return api.get(caller, AdminOperation.UNSEAL_RECIPIENTS, Map.of()) instanceof Reply.Answered(JsonNode answer)
-                ? answer.path("others").valueStream().toList()
-                : List.of();
+    private List<ClusterKeyApi.Recipient> recipients(Context context) {
+        return api.submitAnonymously(context.ip(), ClusterKeyApi.UNSEAL_RECIPIENTS, RouteCaller.json(new Empty()))
+                .answer()
+                .map(ClusterKeyApi.Recipients::others)
+                .orElse(List.of());
     }
 }

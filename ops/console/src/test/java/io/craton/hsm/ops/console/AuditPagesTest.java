@@ -2,7 +2,6 @@ package io.craton.hsm.ops.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.audit.AuditLog;
 import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
@@ -12,6 +11,8 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.audit.AuditApi;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.console.key.KeyUsagePages;
 import io.craton.hsm.ops.console.page.Assets;
@@ -138,12 +139,12 @@ class AuditPagesTest {
 
     @Test
     void namesNodesWhoseLogWasChanged() throws Exception {
-        var tree = new ObjectMapper().readTree("""
+        var tree = ApiJson.MAPPER.readValue("""
             {"size": 1234, "checkpoint": "craton-hsm/demo\\n1230\\nAAAA\\n\\n", "logs": [
               {"node": "n1", "anchored": 42, "time": "2026-12-18T12:00:00Z", "key": "", "cosigned": true},
               {"node": "n2", "anchored": 7, "time": "2026-12-18T12:00:00Z", "key": "", "cosigned": false,
                "broken": "vouched for others"}]}
-            """);
+            """, AuditApi.TreeStatus.class);
         Frame frame = writer.frame(request(Role.AUDITOR), Frame.Section.AUDIT, "Audit", CommandLines.AUDIT);
         String page =
                 writer.page("audit-integrity.jte", frame, Map.of("tree", tree)).html();

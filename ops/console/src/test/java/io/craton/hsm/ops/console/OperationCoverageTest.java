@@ -20,7 +20,7 @@ class OperationCoverageTest {
     /** By regular expression of the IDs. */
     private static final Map<String, String> EXCEPTIONS = Map.of(
             "sign-in\\..*", "The console has its own sign-in, with cookies.",
-            "health\\.(?!sealed).*|metrics.read|api.describe|audit.follow", "For programs.",
+            "health\\.(?!sealed).*|api.describe|audit.follow", "For programs.",
             "node.show|object.show|key.(show-state|destroy|import-check)",
                     "The pages use other operations for the same task.",
             "ceremony\\..*|operator-certificate.renew", "The secrets are generated on the operator's machine.",

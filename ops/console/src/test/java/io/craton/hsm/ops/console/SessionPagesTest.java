@@ -7,8 +7,7 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
-import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.application.SessionApi;
 import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.PageParameters;
@@ -21,21 +20,21 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SessionPagesTest {
-    public record Question(String application, Integer limit) {}
-
-    public record Session(String session) {}
-
-    public record Sessions(List<Session> sessions, String next) {}
 
     @Test
     void keepsTheChosenPageSizeForTheSessionsOfAProcess() throws IOException {
-        Route<Question, Sessions> list = Route.of(
-                new Endpoint<>(AdminOperation.SESSION_LIST, Question.class, Sessions.class),
-                call -> new Sessions(Collections.nCopies(call.request().limit(), new Session("7")), "more"));
+        SessionApi.Session session = new SessionApi.Session("7", "web", null, null, false, null);
+        Route<?, ?> list = Route.of(
+                SessionApi.LIST,
+                call -> new SessionApi.Sessions(
+                        Collections.nCopies(
+                                Objects.requireNonNull(call.request().limit()), session),
+                        "more"));
         RouteCaller api = new RouteCaller(List.of(list), new MemoryTrail().operators());
         RouteCaller.Caller caller = new RouteCaller.Caller(
                 new Operator(new OperatorId("ldap", "anne"), Set.of(Role.values()), SecondFactorUse.NOT_REQUIRED),
@@ -47,7 +46,7 @@ class SessionPagesTest {
                         new PageParameters(Map.of(), Map.of("process", "web", "size", "50"), false))
                 .html();
 
-        assertThat(page).contains("100 per page", "cursor=more&amp;process=web&amp;size=50");
+        assertThat(page).contains("100 per page", "unknown", "no indicator", "cursor=more&amp;process=web&amp;size=50");
         assertThat(page.split("<code>7</code>", -1)).hasSize(51);
     }
 }

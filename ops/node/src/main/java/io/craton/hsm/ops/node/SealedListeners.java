@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.ops.admin.NodeCertificates;
-import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.console.UnsealPage;
@@ -72,7 +72,7 @@ final class SealedListeners {
         }
         if (admin.console().isPresent()) {
             NodeConfiguration.Console address = admin.console().get();
-            started.add(UnsealPage.serveAlone(
+            started.add(UnsealPage.startSealed(
                     AdminEndpoint.listenOn(address.host(), address.port(), tls),
                     new RouteCaller(routes, trail),
                     configuration.cluster().name(),

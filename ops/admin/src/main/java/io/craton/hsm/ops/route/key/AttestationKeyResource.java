@@ -50,7 +50,7 @@ public final class AttestationKeyResource {
                                 key.fingerprint(),
                                 chain.getFirst().getSubjectX500Principal().getName(),
                                 chain.getFirst().getIssuerX500Principal().getName(),
-                                AttestationService.expiry(chain).toString(),
+                                AttestationService.expiry(chain),
                                 service.now().isAfter(AttestationService.expiry(chain)),
                                 keys.chain(),
                                 CertificatesPem.write(List.of(chain.getLast()))))

@@ -78,14 +78,14 @@ final class InventoryRecords {
                         : summary.state().word(),
                 KeyRecords.availability(keys, summary),
                 summary.number(),
-                key.created().map(Instant::toString).orElse(null),
+                key.created().orElse(null),
                 key.created()
                         .map(it ->
                                 Math.max(0, Duration.between(it, limits.now()).toDays()))
                         .orElse(null),
-                key.lastUsed().map(Instant::toString).orElse(null),
+                key.lastUsed().orElse(null),
                 summary.totals().used().map(UseTally::uses).orElse(0L),
-                key.rotationDue().map(Instant::toString).orElse(null),
+                key.rotationDue().orElse(null),
                 rules.stream()
                         .filter(rule -> isChecked && rule.matches(key, limits))
                         .map(InventoryRule::id)

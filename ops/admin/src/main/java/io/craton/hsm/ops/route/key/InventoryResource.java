@@ -187,7 +187,7 @@ public final class InventoryResource {
         }
         return new InventoryPage(
                 cluster,
-                Periods.time(now.toEpochMilli()),
+                Periods.instant(now.toEpochMilli()),
                 query.rules().stream()
                         .map(rule -> InventoryRecords.check(rule, now))
                         .toList(),

@@ -127,8 +127,8 @@ final class KeyDetailResource {
                 parsed.subject(),
                 certificate.getIssuerX500Principal().toString(),
                 certificate.getSerialNumber().toString(16),
-                certificate.getNotBefore().toInstant().toString(),
-                certificate.getNotAfter().toInstant().toString(),
+                certificate.getNotBefore().toInstant(),
+                certificate.getNotAfter().toInstant(),
                 object.equals(key) || parsed.publicKey().equals(key.publicKey()),
                 parsed.pem());
     }
@@ -172,8 +172,8 @@ final class KeyDetailResource {
                 + ".";
     }
 
-    private static String minute(String instant) {
+    private static String minute(Instant instant) {
         return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT)
-                .format(Instant.parse(instant).atOffset(ZoneOffset.UTC));
+                .format(instant.atOffset(ZoneOffset.UTC));
     }
 }

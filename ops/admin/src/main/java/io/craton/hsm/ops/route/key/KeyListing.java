@@ -43,8 +43,8 @@ final class KeyListing {
             "algorithm", byText(KeyEntry::algorithm),
             "id", byText(KeyEntry::id),
             "state", byText(key -> key.availability().inWords()),
-            "created", byText(KeyEntry::createdAt),
-            "last-used", byText(KeyEntry::lastUsedAt),
+            "created", byTime(KeyEntry::createdAt),
+            "last-used", byTime(KeyEntry::lastUsedAt),
             "uses", Comparator.comparingLong(KeyEntry::uses)));
 
     private final KeyService keys;
@@ -59,9 +59,12 @@ final class KeyListing {
         this.sort = Objects.requireNonNullElse(request.sort(), "label");
     }
 
-    private static Comparator<KeyEntry> byText(Function<KeyEntry, @Nullable String> text) {
-        return Comparator.comparing(
-                key -> Objects.requireNonNullElse(text.apply(key), ""), String.CASE_INSENSITIVE_ORDER);
+    private static Comparator<KeyEntry> byText(Function<KeyEntry, String> text) {
+        return Comparator.comparing(text, String.CASE_INSENSITIVE_ORDER);
+    }
+
+    private static Comparator<KeyEntry> byTime(Function<KeyEntry, @Nullable Instant> time) {
+        return Comparator.comparing(key -> Objects.requireNonNullElse(time.apply(key), Instant.MIN));
     }
 
     KeyList list() {
@@ -171,7 +174,7 @@ final class KeyListing {
     private boolean isUnused(KeyEntry key, int days) {
         return !key.usages().isEmpty()
                 && (key.lastUsedAt() == null
-                        || LocalDate.ofInstant(Instant.parse(key.lastUsedAt()), ZoneOffset.UTC)
+                        || LocalDate.ofInstant(key.lastUsedAt(), ZoneOffset.UTC)
                                 .isBefore(keys.time().today().minusDays(days)));
     }
 }

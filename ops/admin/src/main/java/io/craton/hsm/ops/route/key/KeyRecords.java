@@ -23,6 +23,7 @@ import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyStateView;
 import io.craton.hsm.ops.api.key.ObjectView;
 import io.craton.hsm.ops.route.Periods;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
@@ -56,7 +57,7 @@ final class KeyRecords {
                 availability(keys, version),
                 facts.validFrom().map(LocalDate::toString).orElse(null),
                 facts.validUntil().map(LocalDate::toString).orElse(null),
-                key.deletion().map(it -> Periods.time(it.dueMillis())).orElse(null),
+                key.deletion().map(it -> Periods.instant(it.dueMillis())).orElse(null),
                 key.tags(),
                 version.certificates().size(),
                 facts.certifiedUntil().map(LocalDate::toString).orElse(null),
@@ -85,9 +86,8 @@ final class KeyRecords {
         return user.isOperator() ? "operator" : "application";
     }
 
-    /** To the second, so that the texts sort like the times. */
-    static String time(UserAndTime it) {
-        return Periods.time(it.atMillis());
+    static Instant time(UserAndTime it) {
+        return Periods.instant(it.atMillis());
     }
 
     static ObjectView brief(TokenObject object) {

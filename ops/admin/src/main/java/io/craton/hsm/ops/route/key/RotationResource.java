@@ -22,6 +22,7 @@ import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.key.KeyRoutes.Plan;
 import io.craton.hsm.ops.route.token.TokenWording;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -60,7 +61,7 @@ final class RotationResource {
                                 PeriodText.of(it.everyMillis()),
                                 PeriodText.of(it.overlapMillis()),
                                 it.isStaged(),
-                                Periods.time(it.dueMillis())))
+                                Periods.instant(it.dueMillis())))
                         .orElse(null),
                 warning(call, key).orElse(null));
     }
@@ -80,10 +81,10 @@ final class RotationResource {
                 version.totals().used().map(it -> KeyRecords.time(it.last())).orElse(null));
     }
 
-    private static Optional<String> activeUntil(Key.Version version) {
+    private static Optional<Instant> activeUntil(Key.Version version) {
         return version.endMillis()
                 .filter(_ -> version.state() == KeyState.ACTIVE)
-                .map(Periods::time);
+                .map(Periods::instant);
     }
 
     /** A PKCS#11 ciphertext does not say which version made it, so the application has to know. */

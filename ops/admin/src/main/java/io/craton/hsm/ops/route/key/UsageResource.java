@@ -19,6 +19,7 @@ import io.craton.hsm.ops.api.inventory.UsageView;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ public final class UsageResource {
                     + ", and the limit between 1 and " + MAX_LIMIT + ".");
         }
         LocalDate first = TimeOfDay.CLOCK.today().minusDays(days - 1L);
-        String since = first.atStartOfDay(ZoneOffset.UTC).toInstant().toString();
+        Instant since = first.atStartOfDay(ZoneOffset.UTC).toInstant();
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         TokenSlots slots = admin.tokenSlots(deadline - TIMEOUT.toNanos() / 2).within(visible);
         List<Outcome<TokenUsage>> tokens = slots.found().stream()
@@ -73,7 +74,7 @@ public final class UsageResource {
         return merged(slots, tokens, since, limit);
     }
 
-    private static UsageView merged(TokenSlots slots, List<Outcome<TokenUsage>> tokens, String since, int limit) {
+    private static UsageView merged(TokenSlots slots, List<Outcome<TokenUsage>> tokens, Instant since, int limit) {
         List<UsageView.BusyKey> keys = new ArrayList<>();
         Map<KeyUser, Long> users = new TreeMap<>();
         List<Integer> unavailable =

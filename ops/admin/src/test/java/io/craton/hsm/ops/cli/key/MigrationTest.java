@@ -23,7 +23,7 @@ import io.craton.hsm.ops.cli.migration.ModuleSource;
 import io.craton.hsm.ops.cli.migration.SoftHsmSource;
 import io.craton.hsm.ops.cli.migration.Source;
 import io.craton.hsm.ops.cli.migration.SourceException;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.http.JsonCaller.Reply;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;

@@ -48,6 +48,7 @@ import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.api.token.TokenApi.BlankRequest;
 import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.http.JsonCaller;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Fixture;
@@ -150,14 +151,14 @@ class RegistryResourceTest {
 
     @Test
     void refusesARevocationThatARestoreCouldNotReadFromTheAuditLog() {
-        RouteCaller api = new RouteCaller(routes, new MemoryTrail().operators());
+        JsonCaller api = new JsonCaller(routes, new MemoryTrail().operators());
         Operator sam = new Operator(
                 new OperatorId("certificate", "sam"), Set.of(Role.SECURITY_OFFICER), SecondFactorUse.NOT_REQUIRED);
         String credentials = IntStream.range(0, 5)
                 .mapToObj(i -> "\"cn:" + "x".repeat(500) + i + "\"")
                 .collect(Collectors.joining(","));
 
-        RouteCaller.Reply reply = api.ask(
+        JsonCaller.Reply reply = api.ask(
                 new RouteCaller.Caller(sam, "192.0.2.1"),
                 AdminOperation.APPLICATION_SET,
                 Map.of("name", "listed"),

@@ -13,7 +13,7 @@ import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeFiles;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.http.JsonCaller.Reply;
 import io.craton.hsm.ops.operators.OperatorCertificateService;
 import io.craton.hsm.ops.route.authority.World.Facts;
 import io.craton.hsm.ops.route.authority.World.Team;

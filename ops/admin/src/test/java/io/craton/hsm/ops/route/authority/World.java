@@ -23,8 +23,9 @@ import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.http.JsonCaller;
+import io.craton.hsm.ops.http.JsonCaller.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.operators.MemorySettings;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
@@ -197,7 +198,7 @@ final class World {
         if (!operation.method().hasBody()) {
             fields.forEachEntry((name, value) -> query.put(name, value.asText()));
         }
-        return new RouteCaller(List.of(routes.get(operation)), trail.operators())
+        return new JsonCaller(List.of(routes.get(operation)), trail.operators())
                 .ask(
                         new RouteCaller.Caller(operator, "192.0.2.1"),
                         operation,

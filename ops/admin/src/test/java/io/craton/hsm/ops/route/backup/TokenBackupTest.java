@@ -63,8 +63,9 @@ import io.craton.hsm.ops.backup.RunningBackups;
 import io.craton.hsm.ops.backup.TokenBackupFiles;
 import io.craton.hsm.ops.backup.TokenBackupKey;
 import io.craton.hsm.ops.backup.TokenBackups;
+import io.craton.hsm.ops.http.JsonCaller;
+import io.craton.hsm.ops.http.JsonCaller.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.FakeAdmin;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.KeyFixture;
@@ -106,7 +107,7 @@ class TokenBackupTest {
     private final AdminService admin = keys.node().serving().admin();
     private final MemoryTrail trail = new MemoryTrail();
     private RouteCaller.Caller officer = officer("sofia");
-    private RouteCaller api;
+    private JsonCaller api;
     private TokenBackupFiles files;
 
     @TempDir
@@ -132,9 +133,9 @@ class TokenBackupTest {
         keys.close();
     }
 
-    private RouteCaller routes(boolean isAllowed) {
+    private JsonCaller routes(boolean isAllowed) {
         files = new TokenBackupFiles(directory);
-        return new RouteCaller(
+        return new JsonCaller(
                 Stream.concat(
                                 new TokenBackupResource(keys.node(), files, isAllowed).routes().stream(),
                                 new TokenRestoreResource(keys.node(), files, 4).routes().stream())
@@ -354,7 +355,7 @@ class TokenBackupTest {
                         new KeyRequest.Change(
                                 KeyScope.of(DEMO), limited, new KeyChange.SetLimits(limit(Optional.empty())))));
         value(before.sign("limited"));
-        done(keys.api.ask(
+        done(keys.json.ask(
                 keys.caller,
                 AdminOperation.KEY_SUSPEND,
                 Map.of("slot", "0", "key", original),

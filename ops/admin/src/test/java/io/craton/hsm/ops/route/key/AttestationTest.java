@@ -32,7 +32,7 @@ import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.attest.KeyClaims;
 import io.craton.hsm.ops.backup.TokenBackupKey;
 import io.craton.hsm.ops.backup.TokenBackups;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.http.JsonCaller.Reply;
 import io.craton.hsm.ops.route.AttestationFixture;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.io.OutputStream;

@@ -12,7 +12,7 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.ops.api.key.ConstraintRemoval;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.http.JsonCaller.Reply;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.GivenApprovals;
 import io.craton.hsm.ops.route.KeyFixture;

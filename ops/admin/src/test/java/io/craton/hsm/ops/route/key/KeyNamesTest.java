@@ -13,7 +13,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
-import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.http.JsonCaller;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.util.HashMap;
 import java.util.List;
@@ -206,7 +206,7 @@ class KeyNamesTest {
                 .asText();
     }
 
-    private RouteCaller.Reply generate(Map<String, ?> more) {
+    private JsonCaller.Reply generate(Map<String, ?> more) {
         Map<String, Object> fields = new HashMap<>(Map.of("type", "ec", "label", "web"));
         fields.putAll(more);
         return keys.call(AdminOperation.KEY_GENERATE, "", fields);

@@ -12,7 +12,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.TagNotation;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.http.JsonCaller.Reply;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.util.HashMap;
 import java.util.List;

@@ -642,7 +642,7 @@ class RotationTest {
     }
 
     private void changeState(AdminOperation operation, String key) {
-        KeyFixture.done(keys.api.ask(
+        KeyFixture.done(keys.json.ask(
                 keys.caller, operation, Map.of("slot", "0", "key", key), Map.of(), json("{\"reason\":\"test\"}")));
     }
 

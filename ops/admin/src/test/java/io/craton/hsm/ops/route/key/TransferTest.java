@@ -37,7 +37,7 @@ import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.transfer.TransferredObjects;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.http.JsonCaller.Reply;
 import io.craton.hsm.ops.route.AttestationFixture;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.nio.charset.StandardCharsets;

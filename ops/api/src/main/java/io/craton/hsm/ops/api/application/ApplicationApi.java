@@ -6,6 +6,7 @@ import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.AuditedResponse;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.HasMessage;
 import io.craton.hsm.ops.api.NotAudited;
 import io.craton.hsm.ops.api.NotCached;
 import java.time.Instant;
@@ -92,7 +93,8 @@ public final class ApplicationApi {
             @Nullable ApplicationEntry application,
             List<String> unconfirmedNodes,
             @Nullable Boolean sessionsClosed,
-            String words) {}
+            String words)
+            implements HasMessage {}
 
     /** @param days how long it is valid; 90 by default */
     public record SecretLifetime(@Nullable Integer days) implements AuditedRequest {}
@@ -105,7 +107,7 @@ public final class ApplicationApi {
 
             @NotAudited List<String> unconfirmedNodes,
             @NotAudited String words)
-            implements NotCached, AuditedResponse {
+            implements NotCached, AuditedResponse, HasMessage {
         @Override
         public String toString() {
             return "(secret)";

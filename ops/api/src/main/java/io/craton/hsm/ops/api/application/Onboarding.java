@@ -148,7 +148,7 @@ public final class Onboarding<X extends Exception> {
     private void requireSame(ApplicationEntry application, List<String> interfaces, String profile) throws X {
         String subject = "the application " + plan.name();
         String advice = "; use another name, or run 'craton-admin application set " + plan.name();
-        if (application.state().equals("revoked")) {
+        if (application.state() == ApplicationEntry.State.REVOKED) {
             throw api.refusal(subject + " is revoked; use another name, or delete it first");
         }
         if (!application.interfaces().equals(interfaces)

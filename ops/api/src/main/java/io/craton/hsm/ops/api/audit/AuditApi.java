@@ -10,6 +10,7 @@ import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.FailureReport;
+import io.craton.hsm.ops.api.HasMessage;
 import io.craton.hsm.ops.api.ShownAsDigest;
 import java.time.Instant;
 import java.util.List;
@@ -147,7 +148,8 @@ public final class AuditApi {
             String node, VerificationState state, @Nullable Instant started, String words, List<String> findings) {}
 
     /** @param ok whether all nodes have answered; otherwise {@code words} says why not */
-    public record Verifications(List<NodeVerification> nodes, boolean ok, String words) implements FailureReport {
+    public record Verifications(List<NodeVerification> nodes, boolean ok, String words)
+            implements FailureReport, HasMessage {
         @Override
         public String failure() {
             return ok ? "" : words;

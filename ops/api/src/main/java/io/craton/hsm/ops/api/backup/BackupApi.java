@@ -4,6 +4,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.HasMessage;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,8 @@ public final class BackupApi {
             @Nullable Instant next,
             @Nullable Instant completed,
             @Nullable String problem,
-            String words) {}
+            String words)
+            implements HasMessage {}
 
     /**
      * Whatever is absent stays as it is.
@@ -83,7 +85,8 @@ public final class BackupApi {
 
     /** @param node the node that created the backup */
     public record Verified(
-            String name, String node, String version, Instant created, List<GroupPosition> groups, String words) {}
+            String name, String node, String version, Instant created, List<GroupPosition> groups, String words)
+            implements HasMessage {}
 
     /** Without {@code keepCount} and {@code keepDays}, those of the schedule apply. */
     public record ExpireRequest(
@@ -92,7 +95,8 @@ public final class BackupApi {
             @Nullable Boolean dryRun) implements AuditedRequest {}
 
     /** @param expired the newest of {@code count} expired backups */
-    public record Expired(boolean dryRun, int count, int kept, List<StoredBackup> expired, String words) {}
+    public record Expired(boolean dryRun, int count, int kept, List<StoredBackup> expired, String words)
+            implements HasMessage {}
 
     private BackupApi() {}
 }

@@ -5,6 +5,7 @@ import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.AuditedResponse;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.HasMessage;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.ShownAsDigest;
 import java.util.List;
@@ -128,7 +129,8 @@ public final class ClusterKeyApi {
             List<Integer> submitted,
             List<String> unsealed,
             List<String> sealed,
-            String words) {}
+            String words)
+            implements HasMessage {}
 
     /** @param method shares, tpm or pkcs11 */
     public record CeremonyCheck(String method) implements AuditedRequest {}

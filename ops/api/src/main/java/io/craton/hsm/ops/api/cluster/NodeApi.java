@@ -4,6 +4,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.HasMessage;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ public final class NodeApi {
      * @param member whether the node will be a member afterwards
      * @param words what happens next
      */
-    public record MemberChange(String node, boolean member, String words) {}
+    public record MemberChange(String node, boolean member, String words) implements HasMessage {}
 
     /** @param minutes how long the level applies */
     public record LogLevelRequest(String level, @Nullable Integer minutes) implements AuditedRequest {}

@@ -81,7 +81,8 @@ public final class Cbom {
     /** The fields after the dependencies. */
     public static ObjectNode tail(InventoryPage report, List<String> gaps) {
         ObjectNode bom = JsonNodeFactory.instance.objectNode();
-        ObjectNode metadata = bom.putObject("metadata").put("timestamp", report.checkedAt());
+        ObjectNode metadata =
+                bom.putObject("metadata").put("timestamp", report.checkedAt().toString());
         metadata.putObject("component")
                 .put("type", "platform")
                 .put("bom-ref", "cluster")
@@ -151,7 +152,7 @@ public final class Cbom {
                 .put("id", key.slot() + "/" + key.key());
         state(key.availability()).ifPresent(state -> material.put("state", state));
         Optional.ofNullable(key.keyType()).ifPresent(_ -> material.put("algorithmRef", algorithmRef(key)));
-        Optional.ofNullable(key.createdAt()).ifPresent(time -> material.put("creationDate", time));
+        Optional.ofNullable(key.createdAt()).ifPresent(time -> material.put("creationDate", time.toString()));
         Optional.ofNullable(key.size()).ifPresent(bits -> material.put("size", bits));
         material.putObject("securedBy").put("mechanism", key.device() == null ? "Software HSM" : "PKCS#11 device");
         property(component, "slot", key.slot());

@@ -2,12 +2,13 @@ package io.craton.hsm.ops.api.inventory;
 
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.api.key.AvailabilityView;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A page of the key inventory, in the order of slots and keys. Times are in ISO 8601.
+ * A page of the key inventory, in the order of slots and keys.
  *
  * @param checkedAt the cluster time
  * @param rules the rules of the selected policies
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record InventoryPage(
         String cluster,
-        String checkedAt,
+        Instant checkedAt,
         List<InventoryCheck> rules,
         List<InventoryKey> keys,
         List<Integer> unavailableSlots,
@@ -61,11 +62,11 @@ public record InventoryPage(
             String state,
             AvailabilityView availability,
             int version,
-            @Nullable String createdAt,
+            @Nullable Instant createdAt,
             @Nullable Long ageDays,
-            @Nullable String lastUsedAt,
+            @Nullable Instant lastUsedAt,
             long uses,
-            @Nullable String nextRotationAt,
+            @Nullable Instant nextRotationAt,
             List<String> findings) {
 
         /** Whether its label and algorithm are sealed. */

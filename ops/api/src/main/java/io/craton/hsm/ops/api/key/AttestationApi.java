@@ -5,6 +5,7 @@ import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.ShownAsDigest;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** The operations on the cluster's attestation key. */
@@ -35,14 +36,14 @@ public final class AttestationApi {
 
     /**
      * @param fingerprint the SHA-256 of the public key
-     * @param expires when the first certificate of the chain expires, in ISO 8601
+     * @param expires when the first certificate of the chain expires
      * @param root PEM of the certificate that verifiers trust
      */
     public record Active(
             String fingerprint,
             String subject,
             String issuer,
-            String expires,
+            Instant expires,
             boolean expired,
             String chain,
             String root) {}

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.api.key;
 
+import java.time.Instant;
+
 /**
  * A certificate in a token.
  *
@@ -12,7 +14,7 @@ public record CertificateEntry(
         String subject,
         String issuer,
         String serial,
-        String notBefore,
-        String notAfter,
+        Instant notBefore,
+        Instant notAfter,
         boolean matchesKey,
         String pem) {}

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api.key;
 
+import io.craton.hsm.ops.api.HasMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,4 +10,4 @@ import org.jspecify.annotations.Nullable;
  * @param publicKey its handle; absent for a secret key
  * @param id hexadecimal
  */
-public record Generated(String key, @Nullable String publicKey, String id, String words) {}
+public record Generated(String key, @Nullable String publicKey, String id, String words) implements HasMessage {}

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api.key;
 
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -65,5 +66,5 @@ public record KeyDetails(
     public record UsesOfDay(String date, long uses) {}
 
     /** @param kind {@code application} or {@code operator} */
-    public record RecentUser(String name, String kind, long uses, String lastUsedAt) {}
+    public record RecentUser(String name, String kind, long uses, Instant lastUsedAt) {}
 }

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.api.key;
 
 import io.craton.hsm.core.object.TagNotation;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -38,13 +39,13 @@ public record KeyEntry(
         AvailabilityView availability,
         @Nullable String validFrom,
         @Nullable String validUntil,
-        @Nullable String deletionAt,
+        @Nullable Instant deletionAt,
         Map<String, String> tags,
         int certificates,
         @Nullable String certifiedUntil,
-        @Nullable String createdAt,
+        @Nullable Instant createdAt,
         @Nullable String createdBy,
-        @Nullable String lastUsedAt,
+        @Nullable Instant lastUsedAt,
         @Nullable String lastUsedBy,
         long uses) {
 

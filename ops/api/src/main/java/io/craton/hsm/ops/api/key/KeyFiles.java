@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.api.key;
 
 import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.HasMessage;
 import io.craton.hsm.ops.api.NotCached;
 import io.craton.hsm.ops.api.Pin;
 import java.util.List;
@@ -65,7 +66,7 @@ public interface KeyFiles {
      * @param objects the new objects; those that the token already had are left out; of a new version, only its main object
      * @param entries every object of the file
      */
-    record Imported(List<String> objects, List<ImportedEntry> entries, String words) {}
+    record Imported(List<String> objects, List<ImportedEntry> entries, String words) implements HasMessage {}
 
     /** @param present whether the token already had the object */
     record ImportedEntry(String objectClass, String algorithm, String label, boolean present) {}
@@ -81,7 +82,7 @@ public interface KeyFiles {
     }
 
     /** @param file in Base64 */
-    record Exported(String file, String words) implements NotCached {
+    record Exported(String file, String words) implements NotCached, HasMessage {
         /** The file may be a secret. */
         @Override
         public String toString() {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api.key;
 
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +20,10 @@ public record KeyStateView(
         String state,
         @Nullable AvailabilityView availability,
         @Nullable String changedTo,
-        @Nullable String changedAt,
+        @Nullable Instant changedAt,
         @Nullable String changedBy,
         @Nullable String reason,
-        @Nullable String deactivatesAt,
+        @Nullable Instant deactivatesAt,
         @Nullable String deactivationReason,
         List<String> holds,
         @Nullable String name) {}

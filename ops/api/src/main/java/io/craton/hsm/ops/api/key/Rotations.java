@@ -2,6 +2,7 @@ package io.craton.hsm.ops.api.key;
 
 import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.AuditedResponse;
+import io.craton.hsm.ops.api.HasMessage;
 import io.craton.hsm.ops.api.NotAudited;
 import org.jspecify.annotations.Nullable;
 
@@ -42,5 +43,5 @@ public interface Rotations {
             String newest,
             int version,
             String newestStage,
-            @NotAudited String words) implements AuditedResponse {}
+            @NotAudited String words) implements AuditedResponse, HasMessage {}
 }

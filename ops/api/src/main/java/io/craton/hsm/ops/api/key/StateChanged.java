@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.api.key;
 
 import io.craton.hsm.ops.api.AuditedResponse;
+import io.craton.hsm.ops.api.HasMessage;
 import io.craton.hsm.ops.api.NotAudited;
 
 /**
@@ -9,4 +10,4 @@ import io.craton.hsm.ops.api.NotAudited;
  * @param objects the handles of the objects that changed, separated by commas
  */
 public record StateChanged(
-        String state, String objects, @NotAudited String words) implements AuditedResponse {}
+        String state, String objects, @NotAudited String words) implements AuditedResponse, HasMessage {}

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.api.key;
 
 import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.AuditedResponse;
+import io.craton.hsm.ops.api.HasMessage;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.ShownAsDigest;
 import java.util.List;
@@ -52,5 +53,5 @@ public interface Transfers {
             @Nullable Boolean extractable) implements AuditedRequest {}
 
     /** @param key the handle of the private or secret key */
-    record Imported(String key, String words) implements AuditedResponse {}
+    record Imported(String key, String words) implements AuditedResponse, HasMessage {}
 }

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api.key;
 
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +28,10 @@ public record VersionList(
             String state,
             AvailabilityView availability,
             boolean hasCertificate,
-            @Nullable String createdAt,
-            @Nullable String activeUntil,
-            @Nullable String lastUsedAt) {}
+            @Nullable Instant createdAt,
+            @Nullable Instant activeUntil,
+            @Nullable Instant lastUsedAt) {}
 
     /** @param staged whether every new version waits for an operator */
-    public record ScheduleEntry(String every, String overlap, boolean staged, String nextAt) {}
+    public record ScheduleEntry(String every, String overlap, boolean staged, Instant nextAt) {}
 }

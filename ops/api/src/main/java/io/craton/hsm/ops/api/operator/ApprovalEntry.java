@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.api.operator;
 
 import io.craton.hsm.ops.api.ApiEnum;
+import io.craton.hsm.ops.api.HasMessage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,8 @@ public record ApprovalEntry(
         State state,
         @Nullable String response,
         @Nullable String failure,
-        String words) {
+        String words)
+        implements HasMessage {
 
     public enum State implements ApiEnum {
         PENDING,

@@ -6,6 +6,7 @@ import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.AuditedResponse;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.HasMessage;
 import io.craton.hsm.ops.api.ShownAsDigest;
 import java.time.Instant;
 import java.util.List;
@@ -55,7 +56,8 @@ public final class CertificateApi {
     public record OperatorCertificates(List<EnrolledEntry> certificates, List<RevocationEntry> revocations) {}
 
     /** @param serial in hexadecimal; empty if all certificates of the operator were revoked */
-    public record CertificatesChanged(String name, String serial, String words) implements AuditedResponse {}
+    public record CertificatesChanged(String name, String serial, String words)
+            implements AuditedResponse, HasMessage {}
 
     public enum CertificateState implements ApiEnum {
         VALID,

@@ -5,6 +5,7 @@ import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.FailureReport;
+import io.craton.hsm.ops.api.HasMessage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +51,7 @@ public final class ProviderApi {
      * @param words the result, in one or two sentences
      * @param groups those of the user, if the test was for one
      */
-    public record TestResult(boolean ok, String words, List<GroupRoles> groups) implements FailureReport {
+    public record TestResult(boolean ok, String words, List<GroupRoles> groups) implements FailureReport, HasMessage {
         @Override
         public String failure() {
             return ok ? "" : words;

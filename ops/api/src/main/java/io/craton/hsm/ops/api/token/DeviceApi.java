@@ -5,6 +5,7 @@ import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.FailureReport;
+import io.craton.hsm.ops.api.HasMessage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +55,7 @@ public final class DeviceApi {
             @Nullable String usage) implements AuditedRequest {}
 
     /** @param key the handle of the private or secret key */
-    public record Adopted(String key, String words) {}
+    public record Adopted(String key, String words) implements HasMessage {}
 
     private DeviceApi() {}
 }

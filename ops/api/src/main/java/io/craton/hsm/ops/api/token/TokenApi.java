@@ -8,6 +8,7 @@ import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.AuditedResponse;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.HasMessage;
 import io.craton.hsm.ops.api.Pin;
 import java.util.List;
 import java.util.Objects;
@@ -120,7 +121,7 @@ public final class TokenApi {
     public record PinPolicyRequest(Integer minPinLength) implements AuditedRequest {}
 
     /** @param words the result, for people */
-    public record TokenChanged(int slot, String label, String words) implements AuditedResponse {}
+    public record TokenChanged(int slot, String label, String words) implements AuditedResponse, HasMessage {}
 
     /** @param pin {@code user} or {@code security-officer} */
     public record UnlockRequest(String pin) implements AuditedRequest {}
@@ -132,7 +133,7 @@ public final class TokenApi {
     public record StatefulSigningRequest(
             Boolean enabled, @Nullable Boolean acceptRisk) implements AuditedRequest {}
 
-    public record StatefulSigningView(boolean enabled, String risk, String words) {}
+    public record StatefulSigningView(boolean enabled, String risk, String words) implements HasMessage {}
 
     private TokenApi() {}
 }

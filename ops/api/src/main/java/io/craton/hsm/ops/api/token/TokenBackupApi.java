@@ -5,6 +5,7 @@ import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.AuditedResponse;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.HasMessage;
 import io.craton.hsm.ops.api.NotAudited;
 import io.craton.hsm.ops.api.NotCached;
 import io.craton.hsm.ops.api.Pin;
@@ -60,7 +61,7 @@ public final class TokenBackupApi {
             int omitted,
             @NotAudited List<String> shares,
             String words)
-            implements NotCached, AuditedResponse {}
+            implements NotCached, AuditedResponse, HasMessage {}
 
     /** @param data base64 texts whose bytes follow each other; the API limits the length of each */
     public record UploadRequest(Long offset, List<String> data) {}
@@ -87,7 +88,7 @@ public final class TokenBackupApi {
     /** @param created when the backup was created, in the cluster {@code cluster} */
     public record TokenRestored(
             int slot, String label, String serial, int objects, String cluster, Instant created, String words)
-            implements AuditedResponse {}
+            implements AuditedResponse, HasMessage {}
 
     private TokenBackupApi() {}
 }

@@ -1,7 +1,8 @@
 package io.craton.hsm.ops.console.approval;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.operator.ApprovalApi;
+import io.craton.hsm.ops.api.operator.ApprovalEntry;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -14,6 +15,7 @@ import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -34,32 +36,23 @@ public final class ApprovalPages implements Area {
     public void addTo(Routes routes) {
         routes.page("/approvals", this::approvals);
         routes.form("/approvals/{approval}/complete", new Completion(api, routes)::complete);
-        routes.change(Change.of("/approvals/{approval}/approve", AdminOperation.APPROVAL_APPROVE, "/approvals", ""));
-        routes.change(Change.of("/approvals/{approval}/deny", AdminOperation.APPROVAL_DENY, "/approvals", ""));
+        routes.change(Change.of("/approvals/{approval}/approve", ApprovalApi.APPROVE, "/approvals", ""));
+        routes.change(Change.of("/approvals/{approval}/deny", ApprovalApi.DENY, "/approvals", ""));
     }
 
     private Page approvals(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.APPROVALS, "Approvals", CommandLines.APPROVALS);
         boolean closed = parameters.queryParam("show").filter("closed"::equals).isPresent();
-        return writer.answered(api.get(request.caller(), AdminOperation.APPROVAL_LIST), frame, found -> {
-            List<JsonNode> shown = found.path("approvals")
-                    .valueStream()
-                    .filter(approval -> approval.path("open").asBoolean() != closed)
-                    .sorted(Listing.byText("askedAt").reversed())
+        return writer.answered(api.call(request.caller(), ApprovalApi.LIST, new Empty()), frame, found -> {
+            List<ApprovalEntry> shown = found.approvals().stream()
+                    .filter(approval -> approval.open() != closed)
+                    .sorted(Comparator.comparing(ApprovalEntry::askedAt).reversed())
                     .toList();
+            Listing<ApprovalEntry> list = Listing.of("/approvals", parameters, shown, Map.of(), "", PAGE_SIZE);
             return writer.page(
                     "approvals.jte",
                     frame,
-                    Map.of(
-                            "closed",
-                            closed,
-                            "approvable",
-                            found.path("approvable")
-                                    .valueStream()
-                                    .map(JsonNode::asText)
-                                    .toList(),
-                            "approvals",
-                            Listing.of("/approvals", parameters, shown, Map.of(), "", PAGE_SIZE)));
+                    Map.of("closed", closed, "approvable", found.approvable(), "approvals", list));
         });
     }
 }

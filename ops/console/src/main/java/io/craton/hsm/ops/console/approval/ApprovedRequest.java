@@ -1,22 +1,19 @@
 package io.craton.hsm.ops.console.approval;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.keys.token.KeyWording;
-import io.craton.hsm.ops.console.page.Change;
+import io.craton.hsm.ops.api.operator.ApprovalEntry;
 import io.craton.hsm.ops.console.page.Form;
+import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.RequestText;
-import java.io.UncheckedIOException;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,15 +23,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A request as it is rebuilt from its {@link RequestText}. The API checks again that it is the approved one.
+ * An approved request that its requester can repeat. The API checks again that it is the same request.
  *
  * @param path the path variables; a token is named by its label, if it has one
  * @param fields those that the cluster has stored
  * @param inputs the others, which the requester enters again
  */
 public record ApprovedRequest(
-        AdminOperation operation, Map<String, String> path, ObjectNode fields, List<Input> inputs) {
-    private static final ObjectMapper JSON = new ObjectMapper();
+        AdminOperation operation, Map<String, String> path, Map<String, Object> fields, List<Input> inputs) {
 
     /** The command line sends further requests with these. */
     private static final Set<AdminOperation> COMMAND_LINE_ONLY =
@@ -63,32 +59,27 @@ public record ApprovedRequest(
     }
 
     /** Empty unless this entry of the list of approvals waits for the operator to complete it. */
-    public static Optional<ApprovedRequest> of(JsonNode approval, Operator operator) {
-        boolean isDue = approval.path("open").asBoolean()
-                && approval.path("state").asText().equals("approved")
-                && approval.path("operator").asText().equals(operator.id().toString());
-        return AdminOperation.named(approval.path("operation").asText())
+    public static Optional<ApprovedRequest> of(ApprovalEntry approval, Operator operator) {
+        boolean isDue = approval.open()
+                && approval.state() == ApprovalEntry.State.APPROVED
+                && approval.operator().equals(operator.id().toString());
+        return AdminOperation.named(approval.operation())
                 .filter(operation -> isDue && !COMMAND_LINE_ONLY.contains(operation))
-                .map(operation ->
-                        parse(operation, approval.path("request").asText().split(" ", 3)));
+                .map(operation -> of(operation, approval));
     }
 
-    private static ApprovedRequest parse(AdminOperation operation, String[] parts) {
-        try {
-            ObjectNode fields = JSON.readValue(parts.length > 2 ? parts[2] : "{}", ObjectNode.class);
-            List<Input> inputs = new ArrayList<>();
-            fields.forEachEntry((name, value) -> {
-                if (value.asText().equals(RequestText.SECRET)) {
-                    inputs.add(Input.ofSecret(name));
-                } else if (value.asText().startsWith(RequestText.CHECKSUM)) {
-                    inputs.add(new Input(name, "pem"));
-                }
-            });
-            inputs.forEach(input -> fields.remove(input.name()));
-            return new ApprovedRequest(operation, variables(operation, parts[1]), fields, inputs);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static ApprovedRequest of(AdminOperation operation, ApprovalEntry approval) {
+        Map<String, Object> stored = new LinkedHashMap<>();
+        List<Input> inputs = new ArrayList<>();
+        approval.fields().forEach((name, value) -> {
+            switch (value) {
+                case String text when text.equals(RequestText.SECRET) -> inputs.add(Input.ofSecret(name));
+                case String text when text.startsWith(RequestText.CHECKSUM) -> inputs.add(new Input(name, "pem"));
+                default -> stored.put(name, value);
+            }
+        });
+        String path = approval.request().split(" ", 3)[1];
+        return new ApprovedRequest(operation, variables(operation, path), stored, inputs);
     }
 
     private static Map<String, String> variables(AdminOperation operation, String path) {
@@ -106,16 +97,9 @@ public record ApprovedRequest(
         return operation.logsIn();
     }
 
-    /** The stored fields as those of a form or a query. */
-    Map<String, String> texts() {
-        return fields.propertyStream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, field -> field.getValue().asText()));
-    }
-
     /** Joins the stored fields and the entered ones, without leaving a copy of a secret. The caller wipes the result. */
     byte[] body(Form form) {
-        byte[] stored = Change.json(fields);
+        byte[] stored = RouteCaller.json(fields);
         List<String> given = inputs.stream().map(Input::name).filter(form::has).toList();
         if (given.isEmpty()) {
             return stored;

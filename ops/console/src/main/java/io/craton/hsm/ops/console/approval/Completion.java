@@ -1,15 +1,17 @@
 package io.craton.hsm.ops.console.approval;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.operator.ApprovalApi;
+import io.craton.hsm.ops.api.operator.ApprovalEntry;
+import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi;
-import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.FormResult;
 import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.operator.ApprovalGate;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,17 +43,15 @@ final class Completion {
     }
 
     FormResult complete(SignedInRequest request, PageParameters parameters) {
-        Reply reply = api.get(request.caller(), AdminOperation.APPROVAL_SHOW, parameters.path(), Map.of());
-        if (!(reply instanceof Reply.Answered(JsonNode approval))) {
+        Reply<ApprovalEntry> reply =
+                api.call(request.caller(), ApprovalApi.SHOW, new Empty(), parameters.pathParam("approval"));
+        if (!(reply instanceof Reply.Answered(ApprovalEntry approval))) {
             return FormResult.of(reply, "", PATH);
         }
         return ApprovedRequest.of(approval, request.operator())
                 .map(approved ->
                         ApprovalGate.completing(parameters.pathParam("approval"), () -> inToken(request, approved)))
-                .orElseGet(() -> new FormResult.Rejected(
-                        "You cannot complete this request",
-                        approval.path("words").asText(),
-                        PATH));
+                .orElseGet(() -> new FormResult.Rejected("You cannot complete this request", approval.words(), PATH));
     }
 
     /** Finds the request's token, and opens it if the form has its PIN. */
@@ -61,12 +61,11 @@ final class Completion {
         if (token == null) {
             return repeat(request, approved, path);
         }
-        Reply found =
-                api.get(request.caller(), AdminOperation.TOKEN_SHOW, Map.of(AdminOperation.TOKEN, token), Map.of());
-        if (!(found instanceof Reply.Answered(JsonNode view))) {
+        Reply<SlotView> found = api.call(request.caller(), TokenApi.SHOW, new Empty(), token);
+        if (!(found instanceof Reply.Answered(SlotView view))) {
             return FormResult.of(found, "", PATH);
         }
-        String slot = Integer.toString(Change.read(TokenApi.SHOW, view).slot());
+        String slot = Integer.toString(view.slot());
         path.put("slot", slot);
         if (approved.needsOpenToken() && request.form().has("pin")) {
             FormResult opened = submit(OPEN, request, Map.of("slot", slot));
@@ -81,13 +80,11 @@ final class Completion {
         AdminOperation operation = approved.operation();
         String form = FORMS.get(operation);
         if (form != null) {
-            approved.texts().forEach(request.form()::set);
+            approved.fields().forEach((name, value) -> request.form().set(name, value.toString()));
             return submit(form, request, path);
         }
         RouteCaller.Caller caller = request.callerIn(path.getOrDefault("slot", ""));
-        Reply reply = operation.method().hasBody()
-                ? api.ask(caller, operation, path, Map.of(), approved.body(request.form()))
-                : api.ask(caller, operation, path, approved.texts(), new byte[0]);
+        Reply<?> reply = api.submit(caller, operation, path, approved.body(request.form()));
         return FormResult.of(reply, "Request completed.", PATH);
     }
 

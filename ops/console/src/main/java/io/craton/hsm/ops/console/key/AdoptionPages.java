@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.console.key;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.token.DeviceApi;
+import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -14,15 +14,15 @@ import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.util.List;
 import java.util.Map;
 
 /** The existing keys in the device of the open token, and the form that adopts one. Thread-safe. */
 public final class AdoptionPages implements Area {
     private static final String PATH = "/slots/{slot}/device-keys";
-    private static final Change ADOPT = Change.of(PATH + "/adopt", DeviceApi.ADOPT, PATH, "");
+    private static final Change<?, ?> ADOPT = Change.of(PATH + "/adopt", DeviceApi.ADOPT, PATH, "");
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -43,24 +43,24 @@ public final class AdoptionPages implements Area {
         routes.page(
                 PATH,
                 (request, parameters) -> keys.inToken(request, parameters, token -> page(request, parameters, token)));
-        KeyForms.inToken(routes, ADOPT, (request, path) -> ADOPT.make(api, request, path));
+        routes.change(ADOPT);
     }
 
     private Page page(SignedInRequest request, PageParameters parameters, ConsoleSession.OpenToken token) {
-        Reply reply = KeyReader.of(api, request, token).get(DeviceApi.KEYS, "", Map.of());
+        Reply<DeviceApi.ExistingKeys> reply = KeyReader.of(api, request, token).ofToken(DeviceApi.KEYS, new Empty());
 
         String option = CommandLines.token(
-                api.get(request.caller(), AdminOperation.TOKEN_LIST).answer().orElse(MissingNode.getInstance()),
+                api.call(request.caller(), TokenApi.LIST, new Empty())
+                        .answer()
+                        .map(TokenApi.Slots::slots)
+                        .orElse(List.of()),
                 token.slot());
         Frame frame =
                 writer.frame(request, Frame.Section.OBJECTS, "Keys in the device", "craton-admin device keys" + option);
-        return writer.answered(reply, frame, answer -> {
-            List<DeviceApi.ExistingKey> all =
-                    Change.read(DeviceApi.KEYS, answer).keys();
-            return writer.page(
-                    "device-keys.jte",
-                    frame,
-                    Map.of("token", option, "list", Listing.of(address(token.slot()), parameters, all, Map.of(), "")));
+        return writer.answered(reply, frame, found -> {
+            Listing<DeviceApi.ExistingKey> list =
+                    Listing.of(address(token.slot()), parameters, found.keys(), Map.of(), "");
+            return writer.page("device-keys.jte", frame, Map.of("token", option, "list", list));
         });
     }
 }

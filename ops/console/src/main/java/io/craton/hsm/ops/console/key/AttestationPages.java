@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.console.key;
 
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.key.AttestationApi;
 import io.craton.hsm.ops.api.key.Certificates;
@@ -25,8 +26,8 @@ public final class AttestationPages implements Area {
     private static final String KEY = "/slots/{slot}/keys/{key}";
     static final String KEY_VIEW = KEY + "?view=attestation";
 
-    private static final Change CSR = Change.of(PATH + "/csr", AttestationApi.CSR, PATH, "");
-    private static final Change SELF_SIGN =
+    private static final Change<?, Certificates.Csr> CSR = Change.of(PATH + "/csr", AttestationApi.CSR, PATH, "");
+    private static final Change<?, ?> SELF_SIGN =
             Change.of(KEY + "/self-sign", KeyApi.SELF_SIGN, KEY + "?view=certificates", "Certificate issued.");
 
     private final RouteCaller api;
@@ -42,10 +43,9 @@ public final class AttestationPages implements Area {
         routes.page(PATH, this::page);
         routes.form(
                 CSR.path(),
-                (request, _) -> TextResult.of(
+                (request, _) -> new TextResult<>(
                                 "Certificate request of the attestation key",
                                 "Send this request to your CA. The certificate must have the requested extensions.",
-                                AttestationApi.CSR,
                                 Certificates.Csr::csr,
                                 "attestation.csr")
                         .show(api, writer, request, CSR, Map.of(), "craton-admin attest csr"));
@@ -58,18 +58,16 @@ public final class AttestationPages implements Area {
     private Page page(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.ATTESTATION, "Attestation", "craton-admin attest status");
         return writer.answered(
-                api.get(request.caller(), AttestationApi.SHOW.operation()),
+                api.call(request.caller(), AttestationApi.SHOW, new Empty()),
                 frame,
-                status -> writer.page(
-                        "attestation.jte", frame, Map.of("status", Change.read(AttestationApi.SHOW, status))));
+                status -> writer.page("attestation.jte", frame, Map.of("status", status)));
     }
 
     private void statement(Routes routes, String command, Endpoint<?, Statements.Signed> endpoint, String title) {
-        Change change = Change.of(KEY + "/" + command, endpoint, KEY_VIEW, "");
-        TextResult result = TextResult.of(
+        Change<?, Statements.Signed> change = Change.of(KEY + "/" + command, endpoint, KEY_VIEW, "");
+        TextResult<Statements.Signed> result = new TextResult<>(
                 title,
                 "Give this file to the verifier, who checks it with \"craton-admin attest verify\". It is not stored.",
-                endpoint,
                 Statements.Signed::statement,
                 "statement.pem");
         KeyForms.inToken(routes, change, (request, path) -> {

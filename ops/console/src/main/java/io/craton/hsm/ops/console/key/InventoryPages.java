@@ -1,14 +1,12 @@
 package io.craton.hsm.ops.console.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.formats.inventory.InventoryRule;
+import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.api.inventory.Cbom;
 import io.craton.hsm.ops.api.inventory.InventoryApi;
 import io.craton.hsm.ops.api.inventory.InventoryPage;
 import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
 import io.craton.hsm.ops.console.page.Area;
-import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.InventoryTotals;
 import io.craton.hsm.ops.console.page.Listing;
@@ -17,16 +15,16 @@ import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.Cursor;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The key inventory, and its downloads. Thread-safe. */
@@ -39,8 +37,6 @@ public final class InventoryPages implements Area {
 
     /** Leaves room for the findings above the list. */
     private static final int PAGE_SIZE = 8;
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -90,7 +86,7 @@ public final class InventoryPages implements Area {
                     Page.download(
                             "key-inventory.json",
                             "application/json",
-                            JSON.valueToTree(report).toPrettyString());
+                            ApiJson.MAPPER.valueToTree(report).toPrettyString());
                 default -> {
                     boolean isPart = !cursor.isEmpty() || report.next() != null;
                     InventoryTotals totals = saved(request, filter)
@@ -134,32 +130,27 @@ public final class InventoryPages implements Area {
         return request.session().inventory().filter(it -> it.filter().equals(filter));
     }
 
-    private RouteCaller.Reply get(SignedInRequest request, Map<String, String> filter, String cursor) {
-        Map<String, String> query = new HashMap<>(Map.of(
-                "limit",
-                Integer.toString(keysPerRequest),
-                "cursor",
-                cursor,
-                "policies",
-                filter.getOrDefault("policy", ""),
-                "slot",
-                filter.getOrDefault("slot", "")));
-        query.values().removeIf(String::isEmpty);
-        return api.get(request.caller(), InventoryApi.LIST.operation(), Map.of(), query);
+    private Reply<InventoryPage> get(SignedInRequest request, Map<String, String> filter, String cursor) {
+        Integer slot = filter.containsKey("slot") ? Integer.valueOf(filter.get("slot")) : null;
+        return api.call(
+                request.caller(),
+                InventoryApi.LIST,
+                new InventoryApi.InventoryRequest(
+                        slot, filter.get("policy"), null, null, cursor.isEmpty() ? null : cursor, keysPerRequest));
     }
 
     /** Ends early if a request fails. */
-    private InventoryPage part(JsonNode first, SignedInRequest request, Map<String, String> filter) {
-        InventoryPage report = Change.read(InventoryApi.LIST, first);
+    private InventoryPage part(InventoryPage first, SignedInRequest request, Map<String, String> filter) {
+        InventoryPage report = first;
         long endNanos = System.nanoTime() + MAX_TIME.toNanos();
         for (int requests = 1;
                 requests < MAX_REQUESTS && endNanos - System.nanoTime() > 0 && report.next() != null;
                 requests++) {
-            Optional<JsonNode> page = get(request, filter, report.next()).answer();
+            Optional<InventoryPage> page = get(request, filter, report.next()).answer();
             if (page.isEmpty()) {
                 break;
             }
-            report = report.plus(Change.read(InventoryApi.LIST, page.get()));
+            report = report.plus(page.get());
         }
         return report;
     }
@@ -174,20 +165,16 @@ public final class InventoryPages implements Area {
                         .toList(),
                 Map.of(
                         "label",
-                        byText(InventoryKey::label),
+                        Listing.byText(InventoryKey::label),
                         "algorithm",
-                        byText(InventoryKey::algorithm),
+                        Listing.byText(InventoryKey::algorithm),
                         "state",
-                        byText(InventoryKey::state),
+                        Listing.byText(InventoryKey::state),
                         "age",
                         Comparator.comparingLong(key -> Objects.requireNonNullElse(key.ageDays(), 0L)),
                         "last-used",
-                        byText(key -> Objects.toString(key.lastUsedAt(), ""))),
+                        Comparator.comparing(key -> Objects.requireNonNullElse(key.lastUsedAt(), Instant.MIN))),
                 "",
                 PAGE_SIZE);
-    }
-
-    private static Comparator<InventoryKey> byText(Function<InventoryKey, String> text) {
-        return Comparator.comparing(text, String.CASE_INSENSITIVE_ORDER);
     }
 }

@@ -29,7 +29,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Puts the API's facts about keys into words for the templates. */
+/** Formats keys for the templates. */
 public final class KeyFormat {
     private static final int MAX_TYPED_CHARS = 40;
     private static final int EXPIRY_NOTICE_DAYS = 30;
@@ -170,7 +170,7 @@ public final class KeyFormat {
     }
 
     public static boolean hasExpired(CertificateEntry certificate) {
-        return Instant.parse(certificate.notAfter()).isBefore(TimeOfDay.CLOCK.instant());
+        return certificate.notAfter().isBefore(TimeOfDay.CLOCK.instant());
     }
 
     /** The handles of the objects besides the main one, separated by commas. */

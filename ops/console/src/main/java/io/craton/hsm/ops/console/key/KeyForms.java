@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.console.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.Certificates;
+import io.craton.hsm.ops.api.key.Generated;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyFiles;
+import io.craton.hsm.ops.api.key.ObjectSearch;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.BulkChange;
 import io.craton.hsm.ops.console.page.Change;
@@ -20,8 +20,8 @@ import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.console.page.TextResult;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.TokenCredential;
 import java.util.List;
 import java.util.Map;
@@ -34,31 +34,30 @@ import java.util.stream.Stream;
 public final class KeyForms implements Area {
     private static final String KEYS = "/slots/{slot}/keys";
     private static final String KEY = KEYS + "/{key}";
+    private static final String CERTIFICATES = KEY + "?view=certificates";
 
-    private static final Change OPEN =
-            Change.of("/slots/{slot}/open", AdminOperation.OBJECT_LIST, KEYS, "Token opened.");
-    private static final Change GENERATE = Change.of("/slots/{slot}/generate", KeyApi.GENERATE, KEYS, "Key generated.");
-    private static final Change IMPORT = Change.of("/slots/{slot}/import", KeyApi.IMPORT, KEYS, "");
-    private static final Change EXPORT = Change.of(KEY + "/export", KeyApi.EXPORT, KEY, "");
-    private static final Change ADD_CERTIFICATE =
-            Change.of(KEY + "/certificates", KeyApi.IMPORT, KEY + "?view=certificates", "");
-    private static final Change CSR = Change.of(KEY + "/csr", KeyApi.CSR, KEY + "?view=certificates", "");
-    private static final Change SET_LIMIT =
-            Change.of(KEY + "/limits", KeyApi.SET_LIMIT, KEY + "?view=limits", "Limit set.");
-    private static final Change REMOVE_LIMIT =
-            Change.of(KEY + "/limits/remove", AdminOperation.KEY_LIMIT_REMOVE, KEY + "?view=limits", "Limit removed.");
-    private static final Change DESTROY =
-            Change.of(KEY + "/destroy", AdminOperation.OBJECT_DESTROY, KEYS, "Destroyed.");
-    private static final Change REMOVE_CERTIFICATE = Change.of(
-            KEY + "/certificates/{object}/destroy",
-            AdminOperation.OBJECT_DESTROY,
-            KEY + "?view=certificates",
-            "Certificate destroyed.");
+    private static final Change<?, ?> OPEN =
+            Change.of("/slots/{slot}/open", KeyApi.LIST_OBJECTS, KEYS, "Token opened.");
+    private static final Change<?, Generated> GENERATE =
+            Change.of("/slots/{slot}/generate", KeyApi.GENERATE, KEYS, "Key generated.");
+    private static final Change<?, KeyFiles.Imported> IMPORT =
+            Change.of("/slots/{slot}/import", KeyApi.IMPORT, KEYS, "");
+    private static final Change<?, KeyFiles.Exported> EXPORT = Change.of(KEY + "/export", KeyApi.EXPORT, KEY, "");
+    private static final Change<?, Certificates.Csr> CSR = Change.of(KEY + "/csr", KeyApi.CSR, CERTIFICATES, "");
+    private static final Change<?, ?> DESTROY = Change.of(KEY + "/destroy", KeyApi.DESTROY_OBJECTS, KEYS, "Destroyed.");
 
     private static final String VERSIONS = KEY + "?view=versions";
 
     /** The forms that need nothing but their request. */
-    private static final List<Change> CHANGES = List.of(
+    private static final List<Change<?, ?>> CHANGES = List.of(
+            Change.of(KEY + "/certificates", KeyApi.IMPORT, CERTIFICATES, ""),
+            Change.of(
+                    KEY + "/certificates/{object}/destroy",
+                    KeyApi.DESTROY_OBJECTS,
+                    CERTIFICATES,
+                    "Certificate destroyed."),
+            Change.of(KEY + "/limits", KeyApi.SET_LIMIT, KEY + "?view=limits", "Limit set."),
+            Change.of(KEY + "/limits/remove", KeyApi.REMOVE_LIMIT, KEY + "?view=limits", "Limit removed."),
             Change.of(KEY + "/tags", KeyApi.TAG, KEY, ""),
             Change.of(KEY + "/schedule-deletion", KeyApi.SCHEDULE_DELETION, KEY, ""),
             Change.of(KEY + "/cancel-deletion", KeyApi.CANCEL_DELETION, KEY, ""),
@@ -94,14 +93,7 @@ public final class KeyForms implements Area {
     public void addTo(Routes routes) {
         routes.form(OPEN.path(), this::open);
         routes.form("/keys/close", this::close);
-        inToken(
-                routes,
-                GENERATE,
-                (request, path) -> create(
-                        GENERATE,
-                        request,
-                        path,
-                        made -> Change.read(KeyApi.GENERATE, made).key()));
+        inToken(routes, GENERATE, (request, path) -> create(GENERATE, request, path, Generated::key));
         inToken(
                 routes,
                 IMPORT,
@@ -109,28 +101,22 @@ public final class KeyForms implements Area {
                         IMPORT,
                         request,
                         path,
-                        made -> Change.read(KeyApi.IMPORT, made).objects().stream()
-                                .findFirst()
-                                .orElse("")));
-        routes.change(ADD_CERTIFICATE);
-        routes.change(REMOVE_CERTIFICATE);
+                        made -> made.objects().stream().findFirst().orElse("")));
         inToken(routes, CSR, this::csr);
         inToken(routes, EXPORT, this::export);
         CHANGES.forEach(routes::change);
-        routes.change(SET_LIMIT);
-        inToken(routes, REMOVE_LIMIT, this::removeLimit);
         inToken(routes, DESTROY, this::destroy);
         BULK_CHANGES.forEach(
                 bulk -> inToken(routes, bulk.change(), (request, path) -> bulk.make(api, writer, request, path)));
     }
 
     private static BulkChange bulk(String action, Endpoint<?, ?> endpoint, String title, String command) {
-        Change change = Change.of("/slots/{slot}/selected-keys/" + action, endpoint, KEYS, "");
+        Change<?, ?> change = Change.of("/slots/{slot}/selected-keys/" + action, endpoint, KEYS, "");
         return new BulkChange(change, "key", Frame.Section.OBJECTS, title, command);
     }
 
     static void inToken(
-            Routes routes, Change change, BiFunction<SignedInRequest, Map<String, String>, FormResult> handler) {
+            Routes routes, Change<?, ?> change, BiFunction<SignedInRequest, Map<String, String>, FormResult> handler) {
         routes.form(change.path(), (request, parameters) -> handler.apply(request, parameters.path()));
     }
 
@@ -138,7 +124,8 @@ public final class KeyForms implements Area {
     private FormResult open(SignedInRequest request, PageParameters parameters) {
         String slot = parameters.pathParam("slot");
         ConsoleSession.OpenToken token = new ConsoleSession.OpenToken(slot, credential(request.form()));
-        Reply reply = KeyReader.of(api, request, token).get(KeyApi.LIST_OBJECTS, "", Map.of("limit", "1"));
+        ObjectSearch one = new ObjectSearch(null, null, null, null, null, null, 1);
+        Reply<?> reply = KeyReader.of(api, request, token).ofToken(KeyApi.LIST_OBJECTS, one);
         if (reply.answer().isEmpty()) {
             token.credential().close();
         } else {
@@ -161,9 +148,9 @@ public final class KeyForms implements Area {
         return new FormResult.Done(new Frame.Notice(true, "Token closed.", ""), "/keys");
     }
 
-    private FormResult create(
-            Change change, SignedInRequest request, Map<String, String> path, Function<JsonNode, String> key) {
-        Reply reply = change.ask(api, request, path);
+    private <R extends Record> FormResult create(
+            Change<?, R> change, SignedInRequest request, Map<String, String> path, Function<R, String> key) {
+        Reply<R> reply = change.ask(api, request, path);
         return atKey(change.result(reply, path), reply.answer().map(key).orElse(""));
     }
 
@@ -186,35 +173,17 @@ public final class KeyForms implements Area {
                         .filter(name -> !name.isEmpty())
                         .map(name -> " --san " + CommandLines.quoted(name))
                         .collect(Collectors.joining());
-        return TextResult.of(
+        return new TextResult<>(
                         "Certificate signing request",
                         "Send this request to your certificate authority, then add the certificate to the key. The"
                                 + " request is not stored.",
-                        KeyApi.CSR,
                         Certificates.Csr::csr,
                         "request.csr")
                 .show(api, writer, request, CSR, path, command);
     }
 
-    private FormResult removeLimit(SignedInRequest request, Map<String, String> path) {
-        Map<String, String> query = Map.of(
-                "operation",
-                request.form().text("operation"),
-                "period",
-                request.form().text("period"));
-
-        return REMOVE_LIMIT.result(
-                api.ask(
-                        request.callerIn(path.getOrDefault("slot", "")),
-                        REMOVE_LIMIT.operation(),
-                        path,
-                        query,
-                        new byte[0]),
-                path);
-    }
-
     private FormResult export(SignedInRequest request, Map<String, String> path) {
-        Reply reply = EXPORT.ask(api, request, path);
+        Reply<KeyFiles.Exported> reply = EXPORT.ask(api, request, path);
         String slot = path.getOrDefault("slot", "");
         String key = path.getOrDefault("key", "");
         return reply.answer()
@@ -231,27 +200,14 @@ public final class KeyForms implements Area {
                     return new FormResult.Shown(writer.page(
                             "key-exported.jte",
                             writer.frame(request, Frame.Section.OBJECTS, "Export", command),
-                            Map.of(
-                                    "exported",
-                                    Change.read(KeyApi.EXPORT, exported),
-                                    "name",
-                                    name,
-                                    "back",
-                                    "/slots/" + slot + "/keys/" + key)));
+                            Map.of("exported", exported, "name", name, "back", "/slots/" + slot + "/keys/" + key)));
                 })
                 .orElseGet(() -> EXPORT.result(reply, path));
     }
 
     /** Destroys the objects that the page listed, not those that belong to the key by now. */
     private FormResult destroy(SignedInRequest request, Map<String, String> path) {
-        String with = request.form().text("with");
-        String slot = path.getOrDefault("slot", "");
-        Reply reply = api.ask(
-                request.callerIn(slot),
-                DESTROY.operation(),
-                Map.of("slot", slot, "object", path.getOrDefault("key", "")),
-                with.isEmpty() ? Map.of() : Map.of("with", with),
-                new byte[0]);
-        return DESTROY.result(reply, path);
+        return DESTROY.make(
+                api, request, Map.of("slot", path.getOrDefault("slot", ""), "object", path.getOrDefault("key", "")));
     }
 }

@@ -1,18 +1,20 @@
 package io.craton.hsm.ops.console.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.api.key.KeyEntry;
+import io.craton.hsm.ops.api.key.KeyLimitView;
 import io.craton.hsm.ops.api.key.KeyList;
 import io.craton.hsm.ops.api.key.KeySearch;
 import io.craton.hsm.ops.api.key.VersionList;
+import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.console.page.Area;
-import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.Frame;
@@ -22,8 +24,8 @@ import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.TokenCredential;
 import java.lang.reflect.RecordComponent;
@@ -47,8 +49,8 @@ public final class KeyPages implements Area {
     /** The commands for the views of a key, where they differ from {@code key show}. */
     private static final Map<String, String> COMMANDS = Map.of("limits", "limit show", "versions", "versions");
 
-    private static final Reply.Refused NOT_FOUND =
-            new Reply.Refused(404, "Key not found", "The token has no such key. It may have been destroyed.", "");
+    private static final Reply.Refused<?> NOT_FOUND =
+            new Reply.Refused<>(404, "Key not found", "The token has no such key. It may have been destroyed.", "");
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -78,9 +80,9 @@ public final class KeyPages implements Area {
         String slot = parameters.pathParam("slot");
         return request.session()
                 .use(slot)
-                .or(() -> api.get(request.caller(), AdminOperation.TOKEN_SHOW, Map.of("slot", slot), Map.of())
+                .or(() -> api.call(request.caller(), TokenApi.SHOW, new Empty(), PageParameters.tokenIn(slot))
                         .answer()
-                        .filter(token -> Change.read(TokenApi.SHOW, token).isUnattended())
+                        .filter(SlotView::isUnattended)
                         .map(_ -> new ConsoleSession.OpenToken(slot, TokenCredential.WithoutPin.ROLE)))
                 .map(page)
                 .orElseGet(() -> open(request, parameters.path()));
@@ -93,23 +95,22 @@ public final class KeyPages implements Area {
         if (!request.may(AdminOperation.KEY_LIST)) {
             return writer.refused(
                     frame,
-                    new Reply.Refused(
+                    new Reply.Refused<>(
                             403,
                             "Permission denied",
                             "Requires the permission \"" + Permission.MANAGE_OBJECTS.meaning() + "\".",
                             ""));
         }
-        return writer.answered(api.get(request.caller(), AdminOperation.TOKEN_LIST), frame, all -> {
-            List<JsonNode> tokens = all.path("slots")
-                    .valueStream()
-                    .filter(it -> it.at("/token/initialized").asBoolean())
-                    .filter(it -> slot.isEmpty() || it.path("slot").asText().equals(slot))
+        return writer.answered(api.call(request.caller(), TokenApi.LIST, new Empty()), frame, all -> {
+            List<SlotView> tokens = all.slots().stream()
+                    .filter(SlotView::hasToken)
+                    .filter(it -> slot.isEmpty() || Integer.toString(it.slot()).equals(slot))
                     .toList();
             String first =
-                    tokens.isEmpty() ? slot : tokens.getFirst().path("slot").asText();
+                    tokens.isEmpty() ? slot : Integer.toString(tokens.getFirst().slot());
             return writer.page(
                     "open-token.jte",
-                    frame.titled("Keys", "craton-admin key list" + CommandLines.token(all, first)),
+                    frame.titled("Keys", "craton-admin key list" + CommandLines.token(all.slots(), first)),
                     Map.of("slots", tokens, "key", wanted.getOrDefault("key", "")));
         });
     }
@@ -131,17 +132,15 @@ public final class KeyPages implements Area {
             query.put(name, value);
             options.append(' ').append(option(name)).append('=').append(CommandLines.quoted(value));
         }));
-        Reply reply = KeyReader.of(api, request, token).get(KeyApi.LIST, "", query);
+        Reply<KeyList> reply = KeyReader.of(api, request, token).list(query);
 
         Frame frame =
                 writer.frame(request, Frame.Section.OBJECTS, "Keys", CommandLines.keys("list", token.slot()) + options);
-        return writer.answered(reply, frame, answer -> {
-            KeyList found = Change.read(KeyApi.LIST, answer);
+        return writer.answered(reply, frame, found -> {
+            String command = "craton-admin key list" + CommandLines.token(found.token(), token.slot()) + options;
             return writer.page(
                     "keys.jte",
-                    frame.titled(
-                            "Keys",
-                            "craton-admin key list" + CommandLines.token(found.token(), token.slot()) + options),
+                    frame.titled("Keys", command),
                     Map.of(
                             "slot",
                             token.slot(),
@@ -188,19 +187,19 @@ public final class KeyPages implements Area {
         KeyReader keys = KeyReader.of(api, request, token);
         String key = parameters.pathParam("key");
         if (!(selector(key).orElse(null) instanceof KeySelector.Named(String name))) {
-            return key(request, parameters, token, keys.get(KeyApi.SHOW, key, Map.of()));
+            return key(request, parameters, token, keys.ofKey(KeyApi.SHOW, key));
         }
-        Reply search = keys.search(name);
-        if (!(search instanceof Reply.Answered(var answer))) {
-            return key(request, parameters, token, search);
+        Reply<KeyList> search = keys.search(name);
+        if (search instanceof Reply.Unanswered<?> refused) {
+            return refused(request, parameters, token, refused);
         }
-        KeyList found = Change.read(KeyApi.LIST, answer);
+        KeyList found = search.answer().orElseThrow();
         if (KeyReader.isUnique(found)) {
             String handle = found.keys().getFirst().key();
-            return key(request, parameters, token, keys.get(KeyApi.SHOW, handle, Map.of()));
+            return key(request, parameters, token, keys.ofKey(KeyApi.SHOW, handle));
         }
         if (found.keys().isEmpty() && found.next() == null) {
-            return key(request, parameters, token, NOT_FOUND);
+            return refused(request, parameters, token, NOT_FOUND);
         }
         request.session().setNotice(new Frame.Notice(false, "This name is ambiguous", "Choose one of these keys."));
         return list(request, new PageParameters(parameters.path(), Map.of("label", name), false), token);
@@ -214,64 +213,62 @@ public final class KeyPages implements Area {
         }
     }
 
-    private Page key(SignedInRequest request, PageParameters parameters, ConsoleSession.OpenToken token, Reply reply) {
-        if (isNotFound(reply) && !token.loggedIn()) {
+    private Page refused(
+            SignedInRequest request,
+            PageParameters parameters,
+            ConsoleSession.OpenToken token,
+            Reply.Unanswered<?> refusal) {
+        boolean isNotFound = refusal.status() == NOT_FOUND.status();
+        if (isNotFound && !token.loggedIn()) {
             request.session()
                     .setNotice(new Frame.Notice(
                             false, "This key is private or does not exist", "Open the token with its user PIN."));
             return open(request, parameters.path());
         }
-
         Frame frame = writer.frame(request, Frame.Section.OBJECTS, "Key", CommandLines.keys("list", token.slot()));
-        if (isNotFound(reply)) {
-            return writer.refused(frame, NOT_FOUND);
+        return writer.refused(frame, isNotFound ? NOT_FOUND : refusal);
+    }
+
+    private Page key(
+            SignedInRequest request,
+            PageParameters parameters,
+            ConsoleSession.OpenToken token,
+            Reply<KeyDetails> reply) {
+        if (reply instanceof Reply.Unanswered<?> refusal) {
+            return refused(request, parameters, token, refusal);
         }
         KeyReader keys = KeyReader.of(api, request, token);
-        return writer.answered(reply, frame, answer -> {
-            ShownKey key = keys.shown(Change.read(KeyApi.SHOW, answer));
-            String view = parameters.queryParam("view").orElse("");
-            Map<String, Object> values =
-                    new HashMap<>(Map.of("shown", key, "loggedIn", token.loggedIn(), "view", view));
-            if (view.equals("limits") || (view.isEmpty() && key.hasLimits())) {
-                putLimits(values, keys, key);
-            }
-            if (key.hasVersions() && (view.isEmpty() || view.equals("versions"))) {
-                putVersions(values, keys, key, parameters);
-            }
-            String command = "craton-admin key " + COMMANDS.getOrDefault(view, "show") + key.selection();
-            return writer.page("key.jte", frame.titled(KeyFormat.label(key.entry()), command), values);
-        });
+        ShownKey key = keys.shown(reply.answer().orElseThrow());
+        String view = parameters.queryParam("view").orElse("");
+        Map<String, Object> values = new HashMap<>(Map.of("shown", key, "loggedIn", token.loggedIn(), "view", view));
+        if (view.equals("limits") || (view.isEmpty() && key.hasLimits())) {
+            putLimits(values, keys, key);
+        }
+        if (key.hasVersions() && (view.isEmpty() || view.equals("versions"))) {
+            putVersions(values, keys, key, parameters);
+        }
+        String command = "craton-admin key " + COMMANDS.getOrDefault(view, "show") + key.selection();
+        Frame frame = writer.frame(request, Frame.Section.OBJECTS, KeyFormat.label(key.entry()), command);
+        return writer.page("key.jte", frame, values);
     }
 
     /** Reading the limits recalls blocks from the nodes, so only the views that show them do it. */
     private static void putLimits(Map<String, Object> values, KeyReader keys, ShownKey key) {
-        switch (keys.get(KeyApi.SHOW_LIMITS, key.entry().key(), Map.of())) {
-            case Reply.Answered it -> values.put("limits", Change.read(KeyApi.SHOW_LIMITS, it.value()));
-            case Reply.Refused it -> values.put("refusal", it.detail());
+        switch (keys.ofKey(KeyApi.SHOW_LIMITS, key.entry().key())) {
+            case Reply.Answered(KeyLimitView limits) -> values.put("limits", limits);
+            case Reply.Unanswered<?> it -> values.put("refusal", it.detail());
         }
     }
 
     private static void putVersions(
             Map<String, Object> values, KeyReader keys, ShownKey key, PageParameters parameters) {
-        switch (keys.get(KeyApi.VERSIONS, key.entry().key(), Map.of())) {
-            case Reply.Answered it -> {
-                VersionList found = Change.read(KeyApi.VERSIONS, it.value());
+        switch (keys.ofKey(KeyApi.VERSIONS, key.entry().key())) {
+            case Reply.Answered(VersionList found) -> {
+                List<VersionList.VersionEntry> rows = found.versions().reversed();
                 values.put("versions", found);
-                values.put(
-                        "list",
-                        Listing.of(
-                                key.link(),
-                                parameters,
-                                found.versions().reversed(),
-                                Map.of(),
-                                "",
-                                Listing.PAGE_SIZE / 2));
+                values.put("list", Listing.of(key.link(), parameters, rows, Map.of(), "", Listing.PAGE_SIZE / 2));
             }
-            case Reply.Refused it -> values.put("refusal", it.detail());
+            case Reply.Unanswered<?> it -> values.put("refusal", it.detail());
         }
-    }
-
-    private static boolean isNotFound(Reply reply) {
-        return reply instanceof Reply.Refused it && it.status() == 404;
     }
 }

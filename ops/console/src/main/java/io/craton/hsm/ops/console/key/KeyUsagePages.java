@@ -1,20 +1,20 @@
 package io.craton.hsm.ops.console.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.formats.query.KeyUsageDocument;
+import io.craton.hsm.ops.api.audit.AuditApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
+import io.craton.hsm.ops.console.page.ListUrls;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
 import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
-import io.craton.hsm.ops.console.page.Query;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,32 +55,35 @@ public final class KeyUsagePages implements Area {
         putPeriod(query, period, request.times().zone(), TimeOfDay.CLOCK.instant());
         Frame frame = writer.frame(request, Section.AUDIT, "Audit", commandLine(query));
         if (!query.containsKey("label") && !query.containsKey("handle")) {
-            return page("audit-usage.jte", frame, shown, parameters, MissingNode.getInstance());
+            return writer.page("audit-usage.jte", frame, Map.of("query", shown));
         }
         Map<String, String> asked =
                 parameters.queryParam(CURSOR).map(next -> Map.of(CURSOR, next)).orElse(query);
-        RouteCaller.Reply reply = api.get(request.caller(), AdminOperation.AUDIT_KEY_USAGE, Map.of(), asked);
+        Reply<KeyUsageDocument> reply =
+                api.submit(request.caller(), AuditApi.KEY_USAGE, Map.of(), RouteCaller.json(asked));
         String template = parameters.part() ? "audit-usage-report.jte" : "audit-usage.jte";
-        if (parameters.part() && reply instanceof RouteCaller.Reply.Refused refused) {
+        if (parameters.part() && reply instanceof Reply.Unanswered<?> refused) {
             return writer.page("audit-usage-failed.jte", frame, Map.of("detail", refused.detail()));
         }
         return writer.answered(reply, frame, report -> page(template, frame, shown, parameters, report));
     }
 
     private Page page(
-            String template, Frame frame, Map<String, String> shown, PageParameters parameters, JsonNode report) {
+            String template,
+            Frame frame,
+            Map<String, String> shown,
+            PageParameters parameters,
+            KeyUsageDocument report) {
         Map<String, String> withoutCursor = new HashMap<>(parameters.query());
         withoutCursor.remove(CURSOR);
-        Listing<JsonNode> uses = Listing.of(
+        Listing<KeyUsageDocument.KeyUser> uses = Listing.of(
                 PATH,
                 new PageParameters(parameters.path(), withoutCursor, false),
-                report.path("uses").valueStream().toList(),
-                Map.of("name", Listing.byText("name")),
+                report.uses(),
+                Map.of("name", Listing.byText(KeyUsageDocument.KeyUser::name)),
                 "name",
                 ROWS);
-        String next = report.has("next")
-                ? Query.of(PATH, withoutCursor, report.path("next").asText())
-                : "";
+        String next = report.next() != null ? ListUrls.of(PATH, withoutCursor, report.next()) : "";
         return writer.page(template, frame, Map.of("query", shown, "report", report, "uses", uses, "next", next));
     }
 

@@ -7,7 +7,7 @@ import io.craton.hsm.ops.console.page.CommandLines;
 import java.util.List;
 
 /**
- * One version of a key, and how pages address it.
+ * The version of a key that a page shows, with its URLs and command line arguments.
  *
  * @param isNamed whether its label selects it, because no other key has that label
  */

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.console.key;
 
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Transfers;
 import io.craton.hsm.ops.console.page.Area;
@@ -12,23 +13,23 @@ import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.console.page.TextResult;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.util.Map;
 
 /** The transport keys of the open token, and the forms that transfer keys. Thread-safe. */
 public final class TransferPages implements Area {
     private static final String PATH = "/slots/{slot}/transfer";
 
-    private static final Change PREPARE =
+    private static final Change<?, ?> PREPARE =
             Change.of(PATH + "/prepare", KeyApi.PREPARE_TRANSFER, PATH, "Transport key generated.");
-    private static final Change IMPORT = Change.of(PATH + "/import", KeyApi.IMPORT_TRANSFER, "/slots/{slot}/keys", "");
-    private static final Change EXPORT =
+    private static final Change<?, ?> IMPORT =
+            Change.of(PATH + "/import", KeyApi.IMPORT_TRANSFER, "/slots/{slot}/keys", "");
+    private static final Change<?, Transfers.Exported> EXPORT =
             Change.of("/slots/{slot}/keys/{key}/transfer", KeyApi.EXPORT_TRANSFER, AttestationPages.KEY_VIEW, "");
-    private static final TextResult FILE = TextResult.of(
+    private static final TextResult<Transfers.Exported> FILE = new TextResult<>(
             "Transfer file",
             "Only the token with the transport key can import this file. It is not stored.",
-            KeyApi.EXPORT_TRANSFER,
             Transfers.Exported::transfer,
             "key.transfer");
 
@@ -63,19 +64,18 @@ public final class TransferPages implements Area {
     }
 
     private Page page(SignedInRequest request, ConsoleSession.OpenToken token) {
-        Reply reply = KeyReader.of(api, request, token).get(KeyApi.LIST_TRANSPORT_KEYS, "", Map.of());
+        Reply<Transfers.TransportKeyList> reply =
+                KeyReader.of(api, request, token).ofToken(KeyApi.LIST_TRANSPORT_KEYS, new Empty());
         Frame frame = writer.frame(
                 request,
                 Frame.Section.OBJECTS,
                 "Key transfer",
                 CommandLines.of("transfer list", Map.of("slot", token.slot())));
-        return writer.answered(reply, frame, answer -> {
-            Transfers.TransportKeyList found = Change.read(KeyApi.LIST_TRANSPORT_KEYS, answer);
+        return writer.answered(reply, frame, found -> {
+            String command = "craton-admin transfer list" + CommandLines.token(found.token(), token.slot());
             return writer.page(
                     "transfer.jte",
-                    frame.titled(
-                            "Key transfer",
-                            "craton-admin transfer list" + CommandLines.token(found.token(), token.slot())),
+                    frame.titled("Key transfer", command),
                     Map.of("slot", token.slot(), "loggedIn", token.loggedIn(), "found", found));
         });
     }

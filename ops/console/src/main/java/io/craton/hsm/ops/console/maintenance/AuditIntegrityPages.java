@@ -1,9 +1,8 @@
 package io.craton.hsm.ops.console.maintenance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.formats.log.AuditFiles;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.audit.AuditApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -16,12 +15,13 @@ import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -30,8 +30,8 @@ import java.util.zip.ZipOutputStream;
 /** Verifies, downloads and restarts the audit logs of the nodes. Thread-safe. */
 public final class AuditIntegrityPages implements Area {
     private static final String PATH = "/audit/integrity";
-    private static final Change RENEW =
-            Change.of("/audit/renew", AdminOperation.AUDIT_RENEW, "/nodes", "Audit log restarted.");
+    private static final Change<?, AuditApi.Renewed> RENEW =
+            Change.of("/audit/renew", AuditApi.RENEW, "/nodes", "Audit log restarted.");
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -44,8 +44,7 @@ public final class AuditIntegrityPages implements Area {
     @Override
     public void addTo(Routes routes) {
         routes.page(PATH, this::page);
-        routes.change(Change.of("/audit/verify", AdminOperation.AUDIT_VERIFY, PATH, "Verification started.")
-                .with("keys"));
+        routes.change(Change.of("/audit/verify", AuditApi.VERIFY, PATH, "Verification started."));
         routes.form("/audit/logs/{node}/download", (request, parameters) -> {
             String node = parameters.pathParam("node");
             return new FormResult.Download("audit-" + node + ".zip", out -> copy(request, node, out), PATH);
@@ -56,43 +55,42 @@ public final class AuditIntegrityPages implements Area {
     /** The results are loaded afterwards, because a node that is down delays them. */
     private Page page(SignedInRequest request, PageParameters parameters) {
         if (parameters.part()) {
-            JsonNode results = api.get(request.caller(), AdminOperation.AUDIT_VERIFICATION_SHOW)
+            List<AuditApi.NodeVerification> nodes = api.call(request.caller(), AuditApi.VERIFICATION_SHOW, new Empty())
                     .answer()
-                    .orElse(MissingNode.getInstance());
+                    .map(AuditApi.Verifications::nodes)
+                    .orElse(List.of());
             return writer.page(
-                    "audit-verification.jte",
-                    writer.fragment(request, Section.AUDIT),
-                    Map.of("nodes", results.path("nodes")));
+                    "audit-verification.jte", writer.fragment(request, Section.AUDIT), Map.of("nodes", nodes));
         }
         Frame frame = writer.frame(request, Section.AUDIT, "Audit", CommandLines.AUDIT);
         return writer.answered(
-                api.get(request.caller(), AdminOperation.AUDIT_STATUS),
+                api.call(request.caller(), AuditApi.STATUS, new Empty()),
                 frame,
                 tree -> writer.page("audit-integrity.jte", frame, Map.of("tree", tree)));
     }
 
     private FormResult renew(SignedInRequest request) {
-        Reply reply = RENEW.ask(api, request, Map.of("node", request.form().text("node")));
-        return reply instanceof Reply.Answered(JsonNode renewed)
-                        && !renewed.path("changed").asBoolean()
+        Reply<AuditApi.Renewed> reply =
+                RENEW.ask(api, request, Map.of("node", request.form().text("node")));
+        return reply instanceof Reply.Answered(AuditApi.Renewed renewed) && !renewed.changed()
                 ? new FormResult.Rejected("Nothing was changed", "The cluster knows no log of this node.", RENEW.next())
                 : RENEW.result(reply, Map.of());
     }
 
     /** Copies each file up to its listed size, which is the end of a record. The tree files contain the checkpoint too. */
     private void copy(SignedInRequest request, String node, OutputStream out) throws IOException {
-        JsonNode listed = Downloads.part(
-                () -> api.get(request.caller(), AdminOperation.AUDIT_LIST_FILES, Map.of(), Map.of("node", node)));
+        AuditApi.LogFiles listed =
+                Downloads.part(() -> api.call(request.caller(), AuditApi.LIST_FILES, new AuditApi.FilesRequest(node)));
         ZipOutputStream zip = new ZipOutputStream(out, StandardCharsets.UTF_8);
         zip.setLevel(Deflater.BEST_SPEED);
-        for (JsonNode file : listed.path("files")) {
-            String name = file.path("name").asText();
+        for (AuditFiles.Entry file : listed.files()) {
+            String name = file.name();
             if (!AuditFiles.isFileName(name)) {
                 throw new IOException("The node listed a file that is not an audit log file.");
             }
             if (!name.equals(AuditFiles.CHECKPOINT)) {
                 zip.putNextEntry(new ZipEntry(node + "/" + name));
-                copy(request, node, name, file.path("bytes").asLong(), zip);
+                copy(request, node, name, file.bytes(), zip);
             }
         }
         zip.finish();
@@ -101,10 +99,9 @@ public final class AuditIntegrityPages implements Area {
     private void copy(SignedInRequest request, String node, String file, long size, OutputStream out)
             throws IOException {
         for (long offset = 0; offset < size; ) {
-            Map<String, String> query = Map.of("node", node, "offset", Long.toString(offset));
-            JsonNode part = Downloads.part(
-                    () -> api.get(request.caller(), AdminOperation.AUDIT_READ_FILE, Map.of("file", file), query));
-            byte[] bytes = Base64.getDecoder().decode(part.path("content").asText());
+            AuditApi.PartRequest next = new AuditApi.PartRequest(node, offset);
+            AuditApi.LogPart part = Downloads.part(() -> api.call(request.caller(), AuditApi.READ_FILE, next, file));
+            byte[] bytes = Base64.getDecoder().decode(part.content());
             if (bytes.length == 0) {
                 throw new IOException("The file " + file + " has been truncated.");
             }

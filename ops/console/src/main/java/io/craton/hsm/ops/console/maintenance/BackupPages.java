@@ -1,10 +1,11 @@
 package io.craton.hsm.ops.console.maintenance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.backup.BackupApi;
 import io.craton.hsm.ops.api.backup.FilePart;
 import io.craton.hsm.ops.api.download.BackupParts;
+import io.craton.hsm.ops.api.token.TokenBackupApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.Downloads;
@@ -18,8 +19,8 @@ import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +31,8 @@ import java.util.stream.Stream;
 public final class BackupPages implements Area {
     private static final String PATH = "/backups";
 
-    private static final Change TOKEN_BACKUP = Change.of(
-                    "/slots/{slot}/backup", AdminOperation.TOKEN_BACKUP, "/slots/{slot}", "")
-            .with(List.of("soPin", "userPin", "passphrase", "threshold", "shares"), List.of("threshold", "shares"));
+    private static final Change<?, TokenBackupApi.TokenBackup> TOKEN_BACKUP =
+            Change.of("/slots/{slot}/backup", TokenBackupApi.BACKUP, "/slots/{slot}", "");
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -46,51 +46,41 @@ public final class BackupPages implements Area {
     public void addTo(Routes routes) {
         routes.page(PATH, this::list);
         routes.form(PATH + "/create", (request, _) -> create(request));
-        routes.change(Change.of(PATH + "/{backup}/verify", AdminOperation.BACKUP_VERIFY, PATH, ""));
+        routes.change(Change.of(PATH + "/{backup}/verify", BackupApi.VERIFY, PATH, ""));
         routes.form(PATH + "/{backup}/download", this::download);
         routes.form(TOKEN_BACKUP.path(), this::backUpToken);
         routes.form("/token-backups/{digest}/download", this::downloadToken);
-        List<String> fields = List.of("keepCount", "keepDays", "dryRun");
-        routes.change(Change.of(PATH + "/expire", AdminOperation.BACKUP_EXPIRE, PATH, "")
-                .with(fields, fields));
-        List<String> schedule = List.of("intervalSeconds", "offsetSeconds", "keepCount", "keepDays");
-        routes.change(Change.of(PATH + "/schedule", AdminOperation.BACKUP_SCHEDULE_SET, PATH, "")
-                .with(schedule, schedule));
+        routes.change(Change.of(PATH + "/expire", BackupApi.EXPIRE, PATH, ""));
+        routes.change(Change.of(PATH + "/schedule", BackupApi.SET_SCHEDULE, PATH, ""));
     }
 
     private Page list(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.BACKUPS, "Backups", "craton-admin backup list");
         return writer.answered(
-                api.get(request.caller(), AdminOperation.BACKUP_LIST),
+                api.call(request.caller(), BackupApi.LIST, new Empty()),
                 frame,
                 value -> writer.page(
                         "backups.jte",
                         frame,
-                        Map.of(
-                                "report",
-                                value,
-                                "list",
-                                Listing.of(PATH, parameters, value.path("backups"), Map.of(), ""))));
+                        Map.of("report", value, "list", Listing.of(PATH, parameters, value.backups(), Map.of(), ""))));
     }
 
     private FormResult create(SignedInRequest request) {
-        Reply reply =
-                api.ask(request.caller(), AdminOperation.BACKUP_CREATE, Map.of(), Map.of(), Change.json(Map.of()));
+        Reply<BackupApi.Backup> reply = api.call(request.caller(), BackupApi.CREATE, new BackupApi.BackupRequest(null));
         String done = reply.answer()
-                .map(backup -> "Backup written to " + backup.path("file").asText() + " on "
-                        + backup.path("node").asText() + ".")
+                .map(backup -> "Backup written to " + backup.file() + " on " + backup.node() + ".")
                 .orElse("");
         return FormResult.of(reply, done, PATH);
     }
 
     private FormResult download(SignedInRequest request, PageParameters parameters) {
-        BackupParts.Source parts = parts(request, AdminOperation.BACKUP_DOWNLOAD, parameters);
+        BackupParts.Source parts = parts(request, BackupApi.DOWNLOAD, parameters.pathParam("backup"));
         return new FormResult.Download(parameters.pathParam("backup"), out -> BackupParts.copy(parts, out), PATH);
     }
 
     private FormResult backUpToken(SignedInRequest request, PageParameters parameters) {
-        Reply reply = TOKEN_BACKUP.ask(api, request, parameters.path());
-        if (!(reply instanceof Reply.Answered(JsonNode backup))) {
+        Reply<TokenBackupApi.TokenBackup> reply = TOKEN_BACKUP.ask(api, request, parameters.path());
+        if (!(reply instanceof Reply.Answered(TokenBackupApi.TokenBackup backup))) {
             return TOKEN_BACKUP.result(reply, parameters.path());
         }
         Frame frame = writer.frame(request, Section.TOKENS, "Token backup", "craton-admin token backup --help");
@@ -98,7 +88,7 @@ public final class BackupPages implements Area {
     }
 
     private FormResult downloadToken(SignedInRequest request, PageParameters parameters) {
-        BackupParts.Source parts = parts(request, AdminOperation.TOKEN_BACKUP_DOWNLOAD, parameters);
+        BackupParts.Source parts = parts(request, TokenBackupApi.DOWNLOAD, parameters.pathParam("digest"));
         return new FormResult.Download(
                 request.form().text("label") + ".token",
                 out -> {
@@ -110,15 +100,8 @@ public final class BackupPages implements Area {
                 "/slots");
     }
 
-    private BackupParts.Source parts(SignedInRequest request, AdminOperation operation, PageParameters parameters) {
-        return offset -> ApiJson.MAPPER.treeToValue(
-                Downloads.part(() -> api.ask(
-                        request.caller(),
-                        operation,
-                        parameters.path(),
-                        Map.of(),
-                        Change.json(new FilePart.From(offset)))),
-                FilePart.class);
+    private BackupParts.Source parts(SignedInRequest request, Endpoint<FilePart.From, FilePart> endpoint, String file) {
+        return offset -> Downloads.part(() -> api.call(request.caller(), endpoint, new FilePart.From(offset), file));
     }
 
     /** The choices for the time between backups, in seconds, each followed by its text. */

@@ -1,52 +1,37 @@
 package io.craton.hsm.ops.console.maintenance;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.api.backup.BackupApi;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
 import java.util.stream.Stream;
 
-/** What a new cluster still lacks, from responses of the API. A response that is unavailable is a missing node. */
-public record Checklist(JsonNode protection, JsonNode backups, JsonNode rules) {
+/** The steps that prepare a new cluster for production, and which of them are done. */
+public record Checklist(ClusterKeyApi.Protection protection, BackupApi.BackupList backups, boolean hasSecondApprover) {
     public static final int STEPS = 3;
 
     public boolean isKeyPlain() {
-        return protection.path("method").asText().equals("file");
+        return protection.method().equals("file");
     }
 
     public boolean isKeyProtected() {
-        return !isKeyPlain()
-                && protection
-                        .path("nodes")
-                        .valueStream()
-                        .noneMatch(node -> node.path("plainCopy").asBoolean());
+        return !isKeyPlain() && protection.nodes().stream().noneMatch(ClusterKeyApi.NodeProtection::plainCopy);
     }
 
     public boolean hasSchedule() {
-        return backups.at("/schedule/intervalSeconds").asLong() > 0;
+        return backups.schedule().intervalSeconds() > 0;
     }
 
     public boolean hasBackupProblem() {
-        return backups.path("schedule").has("problem");
+        return backups.schedule().problem() != null;
     }
 
     /** The files may be on another node, so the latest attempt counts too. */
     public boolean hasBackups() {
-        return hasSchedule()
-                && !hasBackupProblem()
-                && (backups.path("schedule").has("completed")
-                        || backups.path("total").asInt() > 0);
-    }
-
-    public boolean hasSecondApprover() {
-        return rules.path("secondApprover").asBoolean();
+        return hasSchedule() && !hasBackupProblem() && (backups.schedule().completed() != null || backups.total() > 0);
     }
 
     public long done() {
-        return Stream.of(isKeyProtected(), hasBackups(), hasSecondApprover())
+        return Stream.of(isKeyProtected(), hasBackups(), hasSecondApprover)
                 .filter(it -> it)
                 .count();
-    }
-
-    /** During an outage, the state is unknown, and the alerts matter more. */
-    public boolean isShown() {
-        return done() < STEPS && Stream.of(protection, backups, rules).noneMatch(JsonNode::isMissingNode);
     }
 }

@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.console.maintenance;
 
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -29,30 +31,26 @@ public final class ClusterKeyPages implements Area {
     public void addTo(Routes routes) {
         routes.page(PATH, (request, _) -> page(request));
         routes.change(change(
-                        "protect",
-                        AdminOperation.CLUSTER_KEY_PROTECT,
-                        "Protection changed. Keep a copy of a new key file with your backups.")
-                .with("method", "passphrase"));
-        routes.change(change("begin", AdminOperation.CLUSTER_KEY_BEGIN, "The new key is being sent to all nodes."));
-        routes.change(change(
-                "activate",
-                AdminOperation.CLUSTER_KEY_ACTIVATE,
-                "The new key is active. Keep a copy of the new key file."));
+                "protect",
+                ClusterKeyApi.PROTECT,
+                "Protection changed. Keep a copy of a new key file with your backups."));
+        routes.change(change("begin", ClusterKeyApi.BEGIN, "The new key is being sent to all nodes."));
         routes.change(
-                change("finish", AdminOperation.CLUSTER_KEY_FINISH, "Old keys deleted. Create a new backup now."));
+                change("activate", ClusterKeyApi.ACTIVATE, "The new key is active. Keep a copy of the new key file."));
+        routes.change(change("finish", ClusterKeyApi.FINISH, "Old keys deleted. Create a new backup now."));
     }
 
-    private static Change change(String action, AdminOperation operation, String done) {
-        return Change.of(PATH + "/" + action, operation, PATH, done);
+    private static Change<?, ?> change(String action, Endpoint<?, ?> endpoint, String done) {
+        return Change.of(PATH + "/" + action, endpoint, PATH, done);
     }
 
     private Page page(SignedInRequest request) {
         Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.KEY_PROTECTION);
         return writer.answered(
-                api.get(request.caller(), AdminOperation.CLUSTER_KEY_PROTECTION_SHOW),
+                api.call(request.caller(), ClusterKeyApi.PROTECTION_SHOW, new Empty()),
                 frame,
                 protection -> writer.answered(
-                        api.get(request.caller(), AdminOperation.CLUSTER_KEY_SHOW),
+                        api.call(request.caller(), ClusterKeyApi.SHOW, new Empty()),
                         frame,
                         keys -> writer.page("cluster-key.jte", frame, Map.of("protection", protection, "keys", keys))));
     }

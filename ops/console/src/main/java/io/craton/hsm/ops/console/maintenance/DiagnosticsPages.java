@@ -1,11 +1,10 @@
 package io.craton.hsm.ops.console.maintenance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.cluster.NodeApi;
 import io.craton.hsm.ops.api.download.BundleArchive;
 import io.craton.hsm.ops.api.download.NodeBundle;
 import io.craton.hsm.ops.api.token.DeviceApi;
@@ -23,7 +22,9 @@ import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.console.page.TextResult;
 import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.route.Route;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -31,7 +32,8 @@ import java.util.stream.Collectors;
 /** The support bundle, the log levels and the configuration of this node, and the checks of devices. Thread-safe. */
 public final class DiagnosticsPages implements Area {
     private static final String PATH = "/nodes/diagnostics";
-    private static final Change CHECK = Change.of("/devices/{device}/check", DeviceApi.CHECK, PATH, "");
+    private static final Change<?, DeviceApi.DeviceChecked> CHECK =
+            Change.of("/devices/{device}/check", DeviceApi.CHECK, PATH, "");
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -45,14 +47,12 @@ public final class DiagnosticsPages implements Area {
     public void addTo(Routes routes) {
         routes.page(PATH, (request, _) -> page(request));
         routes.form(PATH + "/bundle", (request, _) -> bundle(request));
-        routes.change(Change.of(PATH + "/log/{component}", AdminOperation.LOG_SET_LEVEL, PATH, "Log level changed.")
-                .with(List.of("level", "minutes"), List.of("minutes")));
+        routes.change(Change.of(PATH + "/log/{component}", NodeApi.LOG_SET_LEVEL, PATH, "Log level changed."));
         routes.form(
                 CHECK.path(),
-                (request, parameters) -> TextResult.of(
+                (request, parameters) -> new TextResult<>(
                                 "Device check",
                                 "A feature that the device does not offer is no failure.",
-                                DeviceApi.CHECK,
                                 DiagnosticsPages::report,
                                 "device-check.txt")
                         .show(
@@ -67,15 +67,16 @@ public final class DiagnosticsPages implements Area {
     /** Needed most without a majority, so it leaves out what it cannot get. */
     private Page page(SignedInRequest request) {
         Frame frame = writer.frame(request, Section.NODES, "Nodes", "craton-admin log show");
-        JsonNode configuration = api.get(request.caller(), AdminOperation.CONFIGURATION_SHOW)
+        String configuration = api.call(request.caller(), NodeApi.CONFIGURATION, new Empty())
                 .answer()
-                .orElse(MissingNode.getInstance());
-        List<DeviceView> devices = api.get(request.caller(), AdminOperation.DEVICE_LIST)
+                .map(it -> ApiJson.MAPPER.valueToTree(it).toPrettyString())
+                .orElse("");
+        List<DeviceView> devices = api.call(request.caller(), DeviceApi.LIST, new Empty())
                 .answer()
-                .map(list -> Change.read(DeviceApi.LIST, list).devices())
+                .map(DeviceApi.DeviceList::devices)
                 .orElse(List.of());
         return writer.answered(
-                api.get(request.caller(), AdminOperation.LOG_SHOW),
+                api.call(request.caller(), NodeApi.LOG_SHOW, new Empty()),
                 frame,
                 log -> writer.page(
                         "diagnostics.jte",
@@ -86,38 +87,39 @@ public final class DiagnosticsPages implements Area {
     private FormResult bundle(SignedInRequest request) {
         if (!request.may(AdminOperation.DIAGNOSTICS_COLLECT)) {
             // The API words and records the denial.
-            return FormResult.of(api.get(request.caller(), AdminOperation.DIAGNOSTICS_COLLECT), "", PATH);
+            return FormResult.of(api.call(request.caller(), NodeApi.DIAGNOSTICS_COLLECT, new Empty()), "", PATH);
         }
         String node = writer.fragment(request, Section.NODES).node();
-        return new FormResult.Download(
-                "craton-support-" + node + ".zip",
-                out -> {
-                    BundleArchive archive = new BundleArchive(out);
-                    NodeBundle bundle = new NodeBundle(archive, node);
-                    bundle.collect(new NodeBundle.Source() {
-                        @Override
-                        public <R extends Record> R call(Endpoint<Empty, R> endpoint) throws IOException {
-                            return ApiJson.MAPPER.treeToValue(
-                                    Downloads.part(() -> api.get(request.caller(), endpoint.operation())),
-                                    endpoint.response());
-                        }
+        NodeBundle.Source source = new BundleSource(api, request.caller());
+        return new FormResult.Download("craton-support-" + node + ".zip", out -> write(source, node, out), PATH);
+    }
 
-                        @Override
-                        public String metrics() throws IOException {
-                            return Downloads.part(() -> api.get(request.caller(), AdminOperation.METRICS_READ))
-                                    .asText();
-                        }
-                    });
-                    if (!bundle.missing().isEmpty()) {
-                        archive.add(
-                                "missing.txt",
-                                bundle.missing().stream()
-                                        .map(it -> it.what() + ": " + it.reason() + "\n")
-                                        .collect(Collectors.joining()));
-                    }
-                    archive.finish();
-                },
-                PATH);
+    private static void write(NodeBundle.Source source, String node, OutputStream out) throws IOException {
+        BundleArchive archive = new BundleArchive(out);
+        NodeBundle bundle = new NodeBundle(archive, node);
+        bundle.collect(source);
+        if (!bundle.missing().isEmpty()) {
+            archive.add(
+                    "missing.txt",
+                    bundle.missing().stream()
+                            .map(it -> it.what() + ": " + it.reason() + "\n")
+                            .collect(Collectors.joining()));
+        }
+        archive.finish();
+    }
+
+    /** Reads the files of a support bundle from this node. */
+    private record BundleSource(RouteCaller api, RouteCaller.Caller caller) implements NodeBundle.Source {
+        @Override
+        public <R extends Record> R call(Endpoint<Empty, R> endpoint) throws IOException {
+            return Downloads.part(() -> api.call(caller, endpoint, new Empty()));
+        }
+
+        @Override
+        public String metrics() throws IOException {
+            return call(new Endpoint<>(AdminOperation.METRICS_READ, Empty.class, Route.Text.class))
+                    .text();
+        }
     }
 
     private static String report(DeviceApi.DeviceChecked checked) {

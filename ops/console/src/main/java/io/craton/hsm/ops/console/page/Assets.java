@@ -77,10 +77,10 @@ public final class Assets {
     private void serve(Context context) {
         Optional<Asset> asset = at(context.path());
         if (asset.isEmpty()) {
-            ResponseHeaders.text(context, 404, "File not found.");
+            ConsoleResponses.text(context, 404, "File not found.");
             return;
         }
-        ResponseHeaders.headers(context);
+        ConsoleResponses.headers(context);
         context.header("Cache-Control", "public, max-age=31536000, immutable");
         context.contentType(asset.get().contentType()).result(asset.get().bytes());
     }

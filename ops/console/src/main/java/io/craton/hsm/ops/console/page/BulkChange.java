@@ -1,9 +1,8 @@
 package io.craton.hsm.ops.console.page;
 
 import io.craton.hsm.core.Printable;
-import io.craton.hsm.ops.api.operator.PendingApproval;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,18 +16,17 @@ import java.util.Map;
  * @param variable the path parameter that names a row
  * @param command the {@code craton-admin} command for one row, without arguments
  */
-public record BulkChange(Change change, String variable, Frame.Section section, String title, String command) {
+public record BulkChange(Change<?, ?> change, String variable, Frame.Section section, String title, String command) {
     /** No request begins later, so that the results arrive while the browser still waits. */
     private static final Duration MAX_TIME = Duration.ofSeconds(60);
 
     /** The result for one row. */
     public record Item(String name, String outcome, String tone, String detail) {
-        static Item of(String name, Reply reply) {
+        static Item of(String name, Reply<?> reply) {
             return switch (reply) {
-                case Reply.Answered it ->
-                    new Item(name, "Done", "good", it.value().path("words").asText());
-                case Reply.Refused it ->
-                    new Item(name, it.title(), it.status() == PendingApproval.STATUS ? "warn" : "bad", it.detail());
+                case Reply.Answered<?>(Object value) -> new Item(name, "Done", "good", FormResult.message(value));
+                case Reply.Pending<?> it -> new Item(name, it.title(), "warn", it.detail());
+                case Reply.Refused<?> it -> new Item(name, it.title(), "bad", it.detail());
             };
         }
     }

@@ -130,7 +130,7 @@ public record Chart(
     }
 
     /** The labels of the time axis: start, middle and end. */
-    public List<String> ticks(Times times) {
+    public List<String> ticks(TimeFormat times) {
         String end = start.plus(step.multipliedBy(width())).isAfter(TimeOfDay.CLOCK.instant())
                 ? "now"
                 : when(width(), times);
@@ -138,7 +138,7 @@ public record Chart(
     }
 
     /** The time and values of one step. */
-    public String describe(int index, Times times) {
+    public String describe(int index, TimeFormat times) {
         return series.stream()
                 .map(each -> {
                     double value = each.values().get(index);
@@ -149,15 +149,15 @@ public record Chart(
     }
 
     /** The text alternative. */
-    public String summary(Times times) {
+    public String summary(TimeFormat times) {
         return title + " from " + when(0, times) + " to " + when(width(), times) + ". Peak: " + format.apply(peak());
     }
 
-    private String when(int index, Times times) {
+    private String when(int index, TimeFormat times) {
         Instant at = start.plus(step.multipliedBy(index));
         if (step.toDays() >= 1) {
             // Days are counted in UTC; another zone could shift their names.
-            return Times.UTC.format(at, "d MMM");
+            return TimeFormat.UTC.format(at, "d MMM");
         }
         if (step.toMinutes() < 1) {
             return times.format(at, "HH:mm:ss");

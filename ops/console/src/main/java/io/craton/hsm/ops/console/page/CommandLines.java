@@ -1,7 +1,8 @@
 package io.craton.hsm.ops.console.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.ops.api.token.SlotView;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -35,13 +36,12 @@ public final class CommandLines {
         return isArgument(label) ? " --token " + quoted(label) : " --slot " + number(slot);
     }
 
-    /** The same, with the label from the response of {@code token.list}. */
-    public static String token(JsonNode tokens, String slot) {
+    /** The same, with the label from a list of slots. */
+    public static String token(List<SlotView> slots, String slot) {
         return token(
-                tokens.path("slots")
-                        .valueStream()
-                        .filter(it -> it.path("slot").asText().equals(slot))
-                        .map(it -> it.at("/token/label").asText())
+                slots.stream()
+                        .filter(it -> Integer.toString(it.slot()).equals(slot))
+                        .map(SlotView::label)
                         .findFirst()
                         .orElse(""),
                 slot);

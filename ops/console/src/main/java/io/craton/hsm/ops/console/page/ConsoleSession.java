@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** This node's state for one sign-in: the notice for the next page, the open token and an inventory. Thread-safe. */
+/** The console's state for one sign-in on this node: the next notice, the open token and the inventory totals. Thread-safe. */
 public final class ConsoleSession {
     /** The PIN of an attended token is wiped after this time without use. */
     static final Duration TOKEN_IDLE = Duration.ofMinutes(10);

@@ -46,7 +46,7 @@ public final class Documentation {
 
     public void addTo(JavalinConfig config) {
         config.routes.addHttpHandler(
-                HandlerType.GET, PREFIX, context -> ResponseHeaders.redirect(context, address("docs/README.md")));
+                HandlerType.GET, PREFIX, context -> ConsoleResponses.redirect(context, address("docs/README.md")));
         config.routes.addHttpHandler(HandlerType.GET, PREFIX + "<file>", this::serve);
     }
 
@@ -54,17 +54,17 @@ public final class Documentation {
         String name = context.path().substring(PREFIX.length());
         Optional<Path> file = find(name);
         if (isLoadedByConsole(context)) {
-            ResponseHeaders.text(context, 403, "Console pages cannot load files of the documentation.");
+            ConsoleResponses.text(context, 403, "Console pages cannot load files of the documentation.");
         } else if (file.isPresent()) {
             send(context, file.get());
         } else if (FILE.matcher(name).matches() && find("index.html").isEmpty()) {
-            ResponseHeaders.text(
+            ConsoleResponses.text(
                     context,
                     503,
                     "The documentation site is not built on this node. In the source tree, run bin/docs and reload"
                             + " this page, or read " + name.replaceFirst("\\.html$", ".md") + ".");
         } else {
-            ResponseHeaders.text(context, 404, "File not found.");
+            ConsoleResponses.text(context, 404, "File not found.");
         }
     }
 

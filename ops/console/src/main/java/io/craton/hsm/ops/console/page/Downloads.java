@@ -1,8 +1,7 @@
 package io.craton.hsm.ops.console.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.fault.ProblemKind;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.http.Reply;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,10 +29,10 @@ public final class Downloads {
     private Downloads() {}
 
     /** Requests a part of a file, and waits if the operator has reached the rate limit. */
-    public static JsonNode part(Supplier<Reply> request) throws IOException {
+    public static <R> R part(Supplier<Reply<R>> request) throws IOException {
         for (int pauses = 0; ; pauses++) {
-            Reply reply = request.get();
-            if (!(reply instanceof Reply.Refused refused)) {
+            Reply<R> reply = request.get();
+            if (!(reply instanceof Reply.Unanswered<R> refused)) {
                 return reply.answer().orElseThrow();
             }
             if (refused.status() != ProblemKind.TOO_MANY_REQUESTS.httpStatus() || pauses == MAX_PAUSES) {
@@ -49,8 +48,8 @@ public final class Downloads {
             return failure(download, "This node is busy with other downloads. Try again later.");
         }
         try {
-            ResponseHeaders.headers(context);
-            ResponseHeaders.attachment(context, download.fileName());
+            ConsoleResponses.headers(context);
+            ConsoleResponses.attachment(context, download.fileName());
             context.contentType("application/octet-stream");
             download.content().writeTo(context.res().getOutputStream());
             return Optional.empty();

@@ -112,6 +112,12 @@ public final class Form implements AutoCloseable {
                 .toList();
     }
 
+    /** Returns a field as a number. Anything else becomes -1, which the API refuses as out of range. */
+    public int number(String name) {
+        String text = text(name).strip();
+        return text.matches("\\d{1,9}") ? Integer.parseInt(text) : -1;
+    }
+
     /** Sets a field that is not secret. */
     public void set(String name, String text) {
         byte[] before = fields.put(name, text.getBytes(StandardCharsets.UTF_8));

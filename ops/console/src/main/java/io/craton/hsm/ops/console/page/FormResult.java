@@ -1,10 +1,11 @@
 package io.craton.hsm.ops.console.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.formats.file.PrivateFile;
-import io.craton.hsm.ops.api.operator.PendingApproval;
+import io.craton.hsm.ops.api.FailureReport;
+import io.craton.hsm.ops.api.HasMessage;
+import io.craton.hsm.ops.api.operator.ApprovalEntry;
 import io.craton.hsm.ops.console.page.Frame.Notice;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.http.Reply;
 
 /** What the browser does after it has submitted a form. */
 public sealed interface FormResult {
@@ -33,13 +34,11 @@ public sealed interface FormResult {
      *
      * @param done the success message; empty to show the API's message instead
      */
-    static FormResult of(Reply reply, String done, String next) {
+    static FormResult of(Reply<?> reply, String done, String next) {
         return switch (reply) {
-            case Reply.Answered(JsonNode value) -> new Done(notice(value, done), next);
-            case Reply.Refused it
-            when it.status() == PendingApproval.STATUS ->
-                new Done(new Notice(Notice.Kind.PENDING, it.title(), it.detail()), next);
-            case Reply.Refused it ->
+            case Reply.Answered<?>(Object value) -> new Done(notice(value, done), next);
+            case Reply.Pending<?> it -> new Done(new Notice(Notice.Kind.PENDING, it.title(), it.detail()), next);
+            case Reply.Refused<?> it ->
                 new Rejected(
                         it.title(),
                         it.detail() + (it.requestId().isEmpty() ? "" : " (request " + it.requestId() + ")"),
@@ -47,14 +46,19 @@ public sealed interface FormResult {
         };
     }
 
-    private static Notice notice(JsonNode value, String done) {
-        String words = value.path("words").asText("");
-        if (value.has("failure")) {
-            return new Notice(false, "Your approval was recorded, but the change did not complete", words);
-        }
-        if (!value.path("ok").asBoolean(true)) {
-            return new Notice(false, "The check failed", words);
-        }
-        return done.isEmpty() ? new Notice(true, words, "") : new Notice(true, done, words);
+    /** The API's message in a response; empty if it has none. */
+    static String message(Object response) {
+        return response instanceof HasMessage it ? it.words() : "";
+    }
+
+    private static Notice notice(Object response, String done) {
+        return switch (response) {
+            case ApprovalEntry it
+            when it.failure() != null ->
+                new Notice(false, "Your approval was recorded, but the change did not complete", it.words());
+            case FailureReport it when !it.failure().isEmpty() -> new Notice(false, "The check failed", it.failure());
+            default ->
+                done.isEmpty() ? new Notice(true, message(response), "") : new Notice(true, done, message(response));
+        };
     }
 }

@@ -1,17 +1,40 @@
 package io.craton.hsm.ops.console.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.ops.api.ApiEnum;
+import io.craton.hsm.ops.api.application.ApplicationEntry.Validity;
+import io.craton.hsm.ops.api.audit.AuditApi.VerificationState;
+import io.craton.hsm.ops.api.cluster.AlertView.Severity;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.ClusterView;
+import io.craton.hsm.ops.api.operator.ApprovalEntry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Formats values for the templates. */
 public final class Format {
+    private static final Map<ApiEnum, String> TONES = Map.ofEntries(
+            Map.entry(Severity.CRITICAL, "bad"),
+            Map.entry(Severity.WARNING, "warn"),
+            Map.entry(Validity.VALID, "good"),
+            Map.entry(Validity.EXPIRING, "warn"),
+            Map.entry(Validity.EXPIRED, "bad"),
+            Map.entry(VerificationState.PASSED, "good"),
+            Map.entry(VerificationState.FAILED, "bad"),
+            Map.entry(VerificationState.INCOMPLETE, "warn"),
+            Map.entry(VerificationState.UNKNOWN, "warn"),
+            Map.entry(ApprovalEntry.State.EXECUTED, "good"),
+            Map.entry(ApprovalEntry.State.STARTED, "warn"));
+
     private Format() {}
 
     public static String micros(double micros) {
@@ -48,24 +71,13 @@ public final class Format {
                 : seconds / 86_400 + " days";
     }
 
-    /** The time since or until an ISO 8601 instant. */
-    public static String ago(String instant) {
-        long seconds = Duration.between(Instant.parse(instant), TimeOfDay.CLOCK.instant())
-                .toSeconds();
+    /** The time since or until an instant. */
+    public static String ago(Instant instant) {
+        long seconds = Duration.between(instant, TimeOfDay.CLOCK.instant()).toSeconds();
         if (seconds < -2) {
             return "in " + duration(-seconds);
         }
         return seconds <= 2 ? "just now" : duration(seconds) + " ago";
-    }
-
-    /** Formats an ISO 8601 instant as date, hours and minutes. */
-    public static String time(String instant) {
-        return instant.replace("T", " ").replaceAll("(:\\d\\d)(:\\d\\d)?(\\.\\d+)?Z$", "$1 UTC");
-    }
-
-    /** Formats an ISO 8601 instant to the second, without the zone. */
-    public static String exactTime(String instant) {
-        return instant.replace("T", " ").replaceAll("(\\.\\d+)?Z$", "");
     }
 
     /** The tree size, which is the second line of a checkpoint note. */
@@ -73,9 +85,9 @@ public final class Format {
         return count(note.lines().skip(1).findFirst().map(Long::parseLong).orElse(0L));
     }
 
-    /** The days until an ISO 8601 instant. */
-    public static String until(String instant) {
-        Duration left = Duration.between(TimeOfDay.CLOCK.instant(), Instant.parse(instant));
+    /** The days until an instant. */
+    public static String until(Instant instant) {
+        Duration left = Duration.between(TimeOfDay.CLOCK.instant(), instant);
         return left.isNegative() ? "expired" : left.toDays() + " days";
     }
 
@@ -94,27 +106,48 @@ public final class Format {
         return label.replace('-', ' ');
     }
 
-    public static String joined(Iterable<JsonNode> texts) {
-        return StreamSupport.stream(texts.spliterator(), false)
-                .map(JsonNode::asText)
-                .collect(Collectors.joining(", "));
+    public static String capitalized(String words) {
+        return Wording.capitalized(words);
+    }
+
+    public static String joined(List<String> texts) {
+        return String.join(", ", texts);
+    }
+
+    /** The text of a value, or {@code fallback} if it is absent. */
+    public static String or(@Nullable Object value, String fallback) {
+        return Objects.toString(value, fallback);
+    }
+
+    /** The options of {@code ui/select.jte} for values that are their own texts. */
+    public static List<String> options(Stream<String> values) {
+        return values.flatMap(value -> Stream.of(value, value)).toList();
+    }
+
+    /** The name of an application or operator that has used a key. */
+    public static String user(String kind, String name) {
+        return kind.equals("operator") ? operator(name) : Printable.of(name);
+    }
+
+    /** The tone of the badge for a state of the API; empty if it is neutral. */
+    public static String tone(ApiEnum state) {
+        return TONES.getOrDefault(state, "");
     }
 
     /** The members of a Raft group other than its leader, with anything unusual about them. */
-    public static String followers(JsonNode group) {
-        String text = group.path("members")
-                .valueStream()
-                .filter(member -> !member.path("role").asText().equals("leader"))
+    public static String followers(ClusterView.Group group) {
+        String text = group.members().stream()
+                .filter(member -> member.role() != ClusterView.MemberRole.LEADER)
                 .map(Format::follower)
                 .collect(Collectors.joining(", "));
         return text.isEmpty() ? "–" : text;
     }
 
-    private static String follower(JsonNode member) {
-        long lag = member.path("lagEntries").asLong();
-        return member.path("name").asText()
-                + (member.path("role").asText().equals("learner") ? " (joining)" : "")
-                + (member.path("leaves").asBoolean() ? " (leaving)" : "")
+    private static String follower(ClusterView.Member member) {
+        long lag = member.lagEntries();
+        return member.name()
+                + (member.voter() ? "" : " (joining)")
+                + (member.leaves() ? " (leaving)" : "")
                 + (lag > 0 ? " (" + count(lag) + " behind)" : "");
     }
 
@@ -123,17 +156,11 @@ public final class Format {
         return identifier.length() <= 12 ? identifier : identifier.substring(0, 12) + "…";
     }
 
-    /** The list entry with this name, or a missing node. */
-    public static JsonNode named(JsonNode list, String name) {
-        return entry(list, "name", name);
-    }
-
-    private static JsonNode entry(JsonNode list, String field, String value) {
-        for (JsonNode entry : list) {
-            if (entry.path(field).asText().equals(value)) {
-                return entry;
-            }
-        }
-        return MissingNode.getInstance();
+    /** The results of one backend's self-tests; empty if there is no such backend. */
+    public static List<ClusterApi.KnownAnswer> testsOf(List<ClusterApi.BackendTests> backends, String backend) {
+        return backends.stream()
+                .filter(it -> it.name().equals(backend))
+                .flatMap(it -> it.tests().stream())
+                .toList();
     }
 }

@@ -27,7 +27,7 @@ public record Frame(
         Operator operator,
         String formToken,
         Optional<Notice> notice,
-        Times times,
+        TimeFormat times,
         Assets assets) {
     /** The message shown after a change. */
     public record Notice(Kind kind, String title, String detail) {

@@ -2,12 +2,14 @@ package io.craton.hsm.ops.console.page;
 
 import io.craton.hsm.ops.api.inventory.InventoryPage;
 import io.craton.hsm.ops.api.inventory.InventorySummary;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The findings of an inventory so far, without its keys. Nothing in it is changed once it exists.
+ * The findings of an inventory so far, without its keys. Immutable.
  *
  * @param filter the policy and the slot
  * @param firstCursors for each finding, the cursor of the first page that has it
@@ -18,9 +20,9 @@ public record InventoryTotals(
         InventorySummary summary,
         Map<String, String> firstCursors,
         Optional<String> next,
-        String checkedAt) {
+        @Nullable Instant checkedAt) {
     public static InventoryTotals of(Map<String, String> filter) {
-        return new InventoryTotals(Map.copyOf(filter), new InventorySummary(), Map.of(), Optional.of(""), "");
+        return new InventoryTotals(Map.copyOf(filter), new InventorySummary(), Map.of(), Optional.of(""), null);
     }
 
     /** @param page the one at {@link #next} */
@@ -34,7 +36,7 @@ public record InventoryTotals(
 
     /** The URL of this inventory with one more parameter. */
     public String link(String name, String value) {
-        return Query.with("/inventory", filter, name, value);
+        return ListUrls.with("/inventory", filter, name, value);
     }
 
     /** The URL of the first keys with this finding. */

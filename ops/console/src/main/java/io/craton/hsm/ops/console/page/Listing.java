@@ -1,11 +1,12 @@
 package io.craton.hsm.ops.console.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One page of a list that is sorted and paged in memory. The query parameter {@code sort} names a column, with a
@@ -74,9 +75,9 @@ public record Listing<T>(
         return new Listing<>(path, Map.copyOf(query), sort, List.copyOf(shown), page, size, rows.size());
     }
 
-    /** Orders by a text field, ignoring case. */
-    public static Comparator<JsonNode> byText(String field) {
-        return Comparator.comparing(row -> row.path(field).asText(""), String.CASE_INSENSITIVE_ORDER);
+    /** Orders by a text, ignoring case. Rows without it come first. */
+    public static <T> Comparator<T> byText(Function<T, @Nullable String> text) {
+        return Comparator.comparing(row -> Format.or(text.apply(row), ""), String.CASE_INSENSITIVE_ORDER);
     }
 
     private static String column(String sort) {
@@ -99,17 +100,17 @@ public record Listing<T>(
 
     /** The URL that sorts by a column, or reverses the order if the list is sorted by it. */
     public String sortedBy(String column) {
-        return Query.with(path, query, "sort", sort.equals(column) ? "-" + column : column);
+        return ListUrls.with(path, query, "sort", sort.equals(column) ? "-" + column : column);
     }
 
     /** The URL of the previous page; empty on the first page. */
     public String previous() {
-        return page > 1 ? Query.with(path, query, "page", Integer.toString(page - 1)) : "";
+        return page > 1 ? ListUrls.with(path, query, "page", Integer.toString(page - 1)) : "";
     }
 
     /** The URL of the next page; empty on the last page. */
     public String next() {
-        return page < pages(total, size) ? Query.with(path, query, "page", Integer.toString(page + 1)) : "";
+        return page < pages(total, size) ? ListUrls.with(path, query, "page", Integer.toString(page + 1)) : "";
     }
 
     /** For example "21–40 of 57". */

@@ -36,6 +36,11 @@ public record PageParameters(Map<String, String> path, Map<String, String> query
         return isPart(context) && context.queryParam(FOLLOW) != null;
     }
 
+    /** How a path of the API names the token in a slot of the console's URLs. */
+    public static String tokenIn(String slot) {
+        return "slot:" + slot;
+    }
+
     /** Returns a path parameter. */
     public String pathParam(String name) {
         String value = path.get(name);

@@ -1,11 +1,10 @@
 package io.craton.hsm.ops.console.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 import io.craton.hsm.ops.console.page.Frame.Section;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.route.NodeAccess;
 import java.util.HashMap;
 import java.util.Map;
@@ -61,7 +60,7 @@ public final class PageWriter {
     }
 
     /** Renders a page without navigation, for users who are not signed in. */
-    public String alone(String template, Map<String, Object> values) {
+    public String standalone(String template, Map<String, Object> values) {
         return part(
                 template,
                 with(values, Map.of("cluster", cluster, "node", node.local().name(), "assets", assets)));
@@ -81,14 +80,14 @@ public final class PageWriter {
     }
 
     /** Renders the page for a successful reply, or an error page. */
-    public Page answered(Reply reply, Frame frame, Function<JsonNode, Page> page) {
+    public <R> Page answered(Reply<R> reply, Frame frame, Function<R, Page> page) {
         return switch (reply) {
-            case Reply.Answered(JsonNode value) -> page.apply(value);
-            case Reply.Refused it -> refused(frame, it);
+            case Reply.Answered<R>(R value) -> page.apply(value);
+            case Reply.Unanswered<R> it -> refused(frame, it);
         };
     }
 
-    public Page refused(Frame frame, Reply.Refused it) {
+    public Page refused(Frame frame, Reply.Unanswered<?> it) {
         return new Page(
                 it.status(),
                 part(
@@ -99,13 +98,13 @@ public final class PageWriter {
     public Page notFound(SignedInRequest request) {
         return refused(
                 frame(request, Section.DASHBOARD, "Not found", CommandLines.HELP),
-                new Reply.Refused(404, "Page not found", "Use the menu to choose a page.", ""));
+                new Reply.Refused<>(404, "Page not found", "Use the menu to choose a page.", ""));
     }
 
     public Page refusedForm(SignedInRequest request) {
         return refused(
                 frame(request, Section.DASHBOARD, "Request rejected", CommandLines.HELP),
-                new Reply.Refused(
+                new Reply.Refused<>(
                         403,
                         "Nothing was changed",
                         "The form has expired or is too large. Reload the page and try again.",

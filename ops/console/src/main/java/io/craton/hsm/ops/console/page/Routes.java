@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The pages and form handlers for signed-in operators, by path. Filled once, before the server starts. */
+/** The pages and form handlers for signed-in operators, by path. Registered once, before the server starts. */
 public final class Routes {
     @FunctionalInterface
     public interface Renderer {
@@ -32,7 +32,7 @@ public final class Routes {
     }
 
     /** Adds a form that maps to one API request. */
-    public void change(Change change) {
+    public void change(Change<?, ?> change) {
         form(change.path(), (request, parameters) -> change.make(api, request, parameters.path()));
     }
 

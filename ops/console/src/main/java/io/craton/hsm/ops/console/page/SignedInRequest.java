@@ -5,9 +5,9 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.http.RouteCaller;
 
 /** A request from a signed-in operator. */
-public record SignedInRequest(ConsoleSession session, RouteCaller.Caller caller, Form form, Times times) {
+public record SignedInRequest(ConsoleSession session, RouteCaller.Caller caller, Form form, TimeFormat times) {
     public SignedInRequest(ConsoleSession session, RouteCaller.Caller caller) {
-        this(session, caller, new Form(), Times.UTC);
+        this(session, caller, new Form(), TimeFormat.UTC);
     }
 
     public Operator operator() {
@@ -29,7 +29,7 @@ public record SignedInRequest(ConsoleSession session, RouteCaller.Caller caller,
         return new SignedInRequest(session, caller, sent, times);
     }
 
-    public SignedInRequest with(Times chosen) {
+    public SignedInRequest with(TimeFormat chosen) {
         return new SignedInRequest(session, caller, form, chosen);
     }
 }

@@ -3,8 +3,6 @@ package io.craton.hsm.ops.console.approval;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
@@ -12,6 +10,7 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.NotCached;
+import io.craton.hsm.ops.api.operator.ApprovalEntry;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.console.Areas;
 import io.craton.hsm.ops.console.DashboardPages;
@@ -26,21 +25,33 @@ import io.craton.hsm.ops.route.Route;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CompletionTest {
-    private static ObjectNode approved(AdminOperation operation, String request) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("open", true)
-                .put("state", "approved")
-                .put("operator", "ldap:anne")
-                .put("operation", operation.id())
-                .put("request", request);
+    private static ApprovalEntry entry(
+            AdminOperation operation, String request, ApprovalEntry.State state, boolean open) {
+        return new ApprovalEntry(
+                "a1",
+                "ldap:anne",
+                operation.id(),
+                "",
+                request,
+                RequestText.fieldsIn(request),
+                1,
+                List.of(),
+                Instant.EPOCH,
+                Instant.MAX,
+                open,
+                state,
+                null,
+                null,
+                "");
     }
 
     private static Operator operator(String name) {
@@ -53,7 +64,8 @@ class CompletionTest {
                 + " b\"],\"soPin\":\"(secret)\",\"publicKey\":\""
                 + RequestText.CHECKSUM + "sha256:00\"}";
 
-        ApprovedRequest request = ApprovedRequest.of(approved(AdminOperation.KEY_EXPORT, text), operator("anne"))
+        ApprovedRequest request = ApprovedRequest.of(
+                        entry(AdminOperation.KEY_EXPORT, text, ApprovalEntry.State.APPROVED, true), operator("anne"))
                 .orElseThrow();
 
         assertThat(request.path()).isEqualTo(Map.of("token", "pay roll", "key", "name:a b/"));
@@ -69,14 +81,15 @@ class CompletionTest {
 
     @Test
     void isOfferedOnlyToTheRequesterOfAnOpenApprovedRequest() {
-        ObjectNode entry = approved(AdminOperation.BREAK_GLASS_ROTATE, "POST /api/v1/operators/break-glass/rotate");
+        assertThat(offered("anne", ApprovalEntry.State.APPROVED, true)).isPresent();
+        assertThat(offered("bob", ApprovalEntry.State.APPROVED, true)).isEmpty();
+        assertThat(offered("anne", ApprovalEntry.State.APPROVED, false)).isEmpty();
+        assertThat(offered("anne", ApprovalEntry.State.PENDING, true)).isEmpty();
+    }
 
-        assertThat(ApprovedRequest.of(entry, operator("anne"))).isPresent();
-        assertThat(ApprovedRequest.of(entry, operator("bob"))).isEmpty();
-        assertThat(ApprovedRequest.of(entry.deepCopy().put("open", false), operator("anne")))
-                .isEmpty();
-        assertThat(ApprovedRequest.of(entry.put("state", "pending"), operator("anne")))
-                .isEmpty();
+    private static Optional<ApprovedRequest> offered(String name, ApprovalEntry.State state, boolean open) {
+        String request = "POST /api/v1/operators/break-glass/rotate";
+        return ApprovedRequest.of(entry(AdminOperation.BREAK_GLASS_ROTATE, request, state, open), operator(name));
     }
 
     @Test

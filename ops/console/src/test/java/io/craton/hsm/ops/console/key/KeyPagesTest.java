@@ -24,10 +24,11 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.api.token.DeviceApi;
 import io.craton.hsm.ops.console.page.Assets;
-import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.FormResult;
@@ -258,7 +259,7 @@ class KeyPagesTest {
     @Test
     void destroysTheListedObjectsOnlyInTheTokenOfTheForm() {
         String key = keys.generate("ec", "tls");
-        String form = "with=" + KeyFormat.otherObjects(Change.read(KeyApi.SHOW, keys.show(key)));
+        String form = "with=" + KeyFormat.otherObjects(ApiJson.MAPPER.convertValue(keys.show(key), KeyDetails.class));
         open();
 
         assertThat(post("/slots/{slot}/keys/{key}/destroy", "1", key, form)).isInstanceOf(FormResult.Rejected.class);
@@ -439,13 +440,13 @@ class KeyPagesTest {
                                 MechanismParameters.None.NONE,
                                 new ObjectHandle(Long.parseLong(key))),
                         Slice.of(new byte[16])));
-        String warning = Change.read(
-                        KeyApi.VERSIONS, KeyFixture.done(keys.call(KeyApi.VERSIONS.operation(), key, Map.of())))
-                .rotationWarning();
+        String warning = KeyFixture.done(keys.call(KeyApi.VERSIONS.operation(), key, Map.of()))
+                .required("rotationWarning")
+                .asText();
         open();
 
         assertThat(page("/slots/{slot}/keys/{key}", "name:data", view))
-                .contains("<p class=\"loss\">" + Objects.requireNonNull(warning).substring(0, 12));
+                .contains("<p class=\"loss\">" + warning.substring(0, 12));
     }
 
     @Test

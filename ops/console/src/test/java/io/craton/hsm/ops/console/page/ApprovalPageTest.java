@@ -2,12 +2,12 @@ package io.craton.hsm.ops.console.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.operator.ApprovalEntry;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.FakeNode;
@@ -21,8 +21,9 @@ class ApprovalPageTest {
         Operator anne =
                 new Operator(new OperatorId("certificate", "anne"), Set.of(roles), SecondFactorUse.NOT_REQUIRED);
         RouteCaller.Caller caller = new RouteCaller.Caller(anne, "192.0.2.1");
-        JsonNode approvals = new ObjectMapper()
-                .readTree("[" + entry("a1", "certificate:anne", true) + "," + entry("b2", "ldap:bob", true) + ","
+        List<ApprovalEntry> approvals = ApiJson.MAPPER
+                .readerForListOf(ApprovalEntry.class)
+                .readValue("[" + entry("a1", "certificate:anne", true) + "," + entry("b2", "ldap:bob", true) + ","
                         + entry("c3", "ldap:bob", false) + "]");
         PageWriter writer = new PageWriter(new FakeNode(), "test", Assets.load());
         Frame frame = writer.frame(
@@ -39,14 +40,7 @@ class ApprovalPageTest {
                                 "approvable",
                                 List.of("b2"),
                                 "approvals",
-                                new Listing<>(
-                                        "/approvals",
-                                        Map.of(),
-                                        "",
-                                        approvals.valueStream().toList(),
-                                        1,
-                                        6,
-                                        3)))
+                                new Listing<>("/approvals", Map.of(), "", approvals, 1, 6, 3)))
                 .html();
     }
 

@@ -2,10 +2,11 @@ package io.craton.hsm.ops.console.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.backup.BackupApi;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
+import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.console.MechanismFamily;
 import io.craton.hsm.ops.console.TokenProblem;
 import io.craton.hsm.ops.console.maintenance.Checklist;
@@ -18,33 +19,34 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** The logic behind the components that all pages share. */
 class ComponentsTest {
     @Test
     void theChecklistNeedsASuccessfulBackupBesidesTheSchedule() {
-        ObjectNode backups = new ObjectMapper().createObjectNode();
-        ObjectNode schedule = backups.putObject("schedule").put("intervalSeconds", 3600);
-        Checklist checklist = new Checklist(MissingNode.getInstance(), backups, MissingNode.getInstance());
-        assertThat(checklist.hasBackups()).isFalse();
+        assertThat(hasBackups(null, null)).isFalse();
+        assertThat(hasBackups(Instant.EPOCH, null)).isTrue();
+        assertThat(hasBackups(Instant.EPOCH, "The disk is full.")).isFalse();
+    }
 
-        schedule.put("completed", "2026-01-01T11:00:00Z");
-        assertThat(checklist.hasBackups()).isTrue();
-
-        schedule.put("problem", "The disk is full.");
-        assertThat(checklist.hasBackups()).isFalse();
+    private static boolean hasBackups(@Nullable Instant completed, @Nullable String problem) {
+        var schedule = new BackupApi.Schedule(3_600, 0, 0, 0, null, completed, problem, "");
+        var protection = new ClusterKeyApi.Protection("file", 0, null, null, null, null, true, List.of());
+        return new Checklist(protection, new BackupApi.BackupList("n1", "", schedule, 0, List.of(), List.of()), false)
+                .hasBackups();
     }
 
     @Test
     void showsAndReadsTimesInTheChosenZone() {
-        Times berlin = Times.in("Europe/Berlin");
+        TimeFormat berlin = TimeFormat.in("Europe/Berlin");
 
-        assertThat(berlin.minute("2026-07-01T22:30:15Z")).isEqualTo("2026-07-02 00:30");
+        assertThat(berlin.minute(Instant.parse("2026-07-01T22:30:15Z"))).isEqualTo("2026-07-02 00:30");
         assertThat(berlin.parse("2026-01-01T12:00")).contains(Instant.parse("2026-01-01T11:00:00Z"));
         assertThat(berlin.within("Since 2026-01-01T11:00:00Z.")).isEqualTo("Since 2026-01-01 12:00:00.");
         assertThat(berlin.parse("soon")).isEmpty();
-        assertThat(Times.in("<script>")).isEqualTo(Times.UTC);
+        assertThat(TimeFormat.in("<script>")).isEqualTo(TimeFormat.UTC);
     }
 
     @Test
@@ -86,7 +88,7 @@ class ComponentsTest {
         assertThat(chart.top()).isEqualTo(40);
         assertThat(chart.path(series)).isEqualTo("M0.5 100.0L1.5 25.0M3.5 75.0");
         assertThat(chart.dots(series)).isEqualTo("M3.5 75.0h0");
-        assertThat(chart.describe(2, Times.in("Asia/Tokyo"))).isEqualTo("09:02: no data");
+        assertThat(chart.describe(2, TimeFormat.in("Asia/Tokyo"))).isEqualTo("09:02: no data");
     }
 
     @Test
@@ -116,13 +118,14 @@ class ComponentsTest {
     @Test
     void listsTheSeriousProblemsOfTokensFirst() throws IOException {
         String slots = """
-                [{"slot":0,"answers":true,"token":{"initialized":true,"label":"a","maxSessions":9,
+                [{"slot":0,"answers":true,"token":{"initialized":true,"label":"a","maxSessions":9,"soPin":{},
                   "userPin":{"set":true,"failures":2}}},
-                 {"slot":1,"answers":true,"token":{"initialized":true,"label":"b","maxSessions":9,"userPin":{"set":true}}},
+                 {"slot":1,"answers":true,"token":{"initialized":true,"label":"b","maxSessions":9,"soPin":{},"userPin":{"set":true}}},
                  {"slot":2,"answers":true,"token":{"initialized":false}},
                  {"slot":3,"answers":false}]""";
 
-        assertThat(TokenProblem.of(new ObjectMapper().readTree(slots)))
+        assertThat(TokenProblem.of(
+                        ApiJson.MAPPER.readerForListOf(SlotView.class).readValue(slots)))
                 .containsExactly(
                         new TokenProblem(3, "Slot 3", true, "unreachable"),
                         new TokenProblem(0, "a", false, "2 wrong PINs"));

@@ -43,6 +43,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.token.UnattendedState;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.http.JsonCaller;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.KeyFixture;
@@ -226,7 +227,7 @@ class PendingRevocationsTest {
     private void change(MemoryTrail log, AdminOperation operation, String body) {
         Operator sam = new Operator(
                 new OperatorId("certificate", "sam"), Set.of(Role.SECURITY_OFFICER), SecondFactorUse.NOT_REQUIRED);
-        done(new RouteCaller(keys.routes(), log.operators())
+        done(new JsonCaller(keys.routes(), log.operators())
                 .ask(
                         new RouteCaller.Caller(sam, "192.0.2.1"),
                         operation,

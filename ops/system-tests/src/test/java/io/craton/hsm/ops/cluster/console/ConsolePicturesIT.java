@@ -128,7 +128,7 @@ class ConsolePicturesIT {
     private void addKeys(Page page) throws IOException {
         post(page, "/slots/create", "label", "payments", "soPin", "officer-7731", "userPin", "user-4410");
         post(page, "/slots/create", "label", "staging", "soPin", "officer-7731", "userPin", "user-4410");
-        send(page, "/slots/2/open", "pin", "a wrong PIN");
+        assertThat(send(page, "/slots/2/open", "pin", "a wrong PIN")).contains("\"bad\"");
         post(page, "/slots/0/open", "pin", Files.readString(cluster.pinFile()).strip());
         for (String service : SERVICES) {
             post(page, "/slots/0/generate", "label", service + "-2026", "type", "ec");
@@ -170,7 +170,7 @@ class ConsolePicturesIT {
         post(page, "/applications/billing-test/revoke");
         post(page, "/jwt-issuers", "name", "gitlab", "issuer", "https://gitlab.example.com", "audience", "craton");
         post(page, "/applications/code-signing/credentials", "kind", "jwt", "jwt", "gitlab", "claims", "ref=main");
-        send(page, "/applications/billing/api-tokens", "days", "90");
+        assertThat(send(page, "/applications/billing/api-tokens", "days", "90")).contains("Copy the API token now");
         for (String service : List.of("billing", "checkout", "web-shop")) {
             Path files = cluster.applicationFiles(service);
             AdminProgram admin = AdminProgram.demo(cluster, cluster.home());
@@ -199,8 +199,9 @@ class ConsolePicturesIT {
     }
 
     private void inspectKeys(Page page) {
-        send(page, "/slots/0/keys/name:billing-2026/self-sign", "subject", "CN=billing.example.com", "days", "10");
+        post(page, "/slots/0/keys/name:billing-2026/self-sign", "subject", "CN=billing.example.com", "days", "10");
         follow(page, "Keys");
+        assertThat(page.locator("main").innerText()).contains("Certificate issued.");
         field(page, "Select billing-archive").check();
         field(page, "Select checkout-archive").check();
         inspect(page, "keys");

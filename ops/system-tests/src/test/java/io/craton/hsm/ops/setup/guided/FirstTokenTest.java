@@ -21,6 +21,7 @@ import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.http.JsonCaller;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.KeyFixture;
@@ -61,7 +62,7 @@ class FirstTokenTest {
                     .ignoreExceptions()
                     .until(() -> applications.read().applications().isEmpty());
             node.applications = applications;
-            RouteCaller routes = new RouteCaller(
+            JsonCaller routes = new JsonCaller(
                     Stream.of(
                                     new SlotResource(node).routes(),
                                     new UnattendedResource(node).routes(),
@@ -106,7 +107,7 @@ class FirstTokenTest {
                 Clock.systemUTC());
     }
 
-    private static JsonNode call(RouteCaller routes, AdminOperation operation, Map<String, ?> fields) {
+    private static JsonNode call(JsonCaller routes, AdminOperation operation, Map<String, ?> fields) {
         if (operation == AdminOperation.CLUSTER_SHOW) {
             return JSON.valueToTree(Map.of("level", 1));
         }

@@ -10,35 +10,35 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Formats and parses times in the operator's time zone. Instants are ISO 8601 text, as in the API. */
-public record Times(ZoneId zone) {
-    public static final Times UTC = new Times(ZoneId.of("UTC"));
+/** Formats and parses times in the operator's time zone. */
+public record TimeFormat(ZoneId zone) {
+    public static final TimeFormat UTC = new TimeFormat(ZoneId.of("UTC"));
 
     private static final Pattern INSTANT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z");
 
     /** Uses UTC if the zone is unknown. */
-    public static Times in(String zone) {
+    public static TimeFormat in(String zone) {
         try {
-            return new Times(ZoneId.of(zone));
+            return new TimeFormat(ZoneId.of(zone));
         } catch (DateTimeException e) {
             return UTC;
         }
     }
 
-    public String date(String instant) {
-        return format(Instant.parse(instant), "uuuu-MM-dd");
+    public String date(Instant instant) {
+        return format(instant, "uuuu-MM-dd");
     }
 
-    public String minute(String instant) {
-        return format(Instant.parse(instant), "uuuu-MM-dd HH:mm");
+    public String minute(Instant instant) {
+        return format(instant, "uuuu-MM-dd HH:mm");
     }
 
-    public String second(String instant) {
-        return format(Instant.parse(instant), "uuuu-MM-dd HH:mm:ss");
+    public String second(Instant instant) {
+        return format(instant, "uuuu-MM-dd HH:mm:ss");
     }
 
     /** To the second, with the name of the zone. */
-    public String full(String instant) {
+    public String full(Instant instant) {
         return second(instant) + " " + zone.getId();
     }
 
@@ -46,7 +46,7 @@ public record Times(ZoneId zone) {
     public String within(String sentence) {
         return INSTANT.matcher(sentence).replaceAll(found -> {
             try {
-                return second(found.group());
+                return second(Instant.parse(found.group()));
             } catch (DateTimeException e) {
                 return found.group();
             }

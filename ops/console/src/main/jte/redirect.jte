@@ -7,7 +7,7 @@
 @param String where
 @param String title
 @param String words
-@template.alone(title = title, cluster = cluster, node = node, assets = assets, problem = problem, onward = where, content = @`
+@template.standalone(title = title, cluster = cluster, node = node, assets = assets, problem = problem, redirectTo = where, content = @`
 <p>${words}</p>
 <p><a class="button" href="${where}">Continue</a></p>
 `)

@@ -6,7 +6,7 @@
 @param String node
 @param Assets assets
 @param Optional<String> problem
-@param String onward = ""
+@param String redirectTo = ""
 @param Content content
 <!doctype html>
 <html lang="en">
@@ -14,8 +14,8 @@
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-@if(!onward.isEmpty())
-<meta http-equiv="refresh" content="${"0; url=" + onward}">
+@if(!redirectTo.isEmpty())
+<meta http-equiv="refresh" content="${"0; url=" + redirectTo}">
 @endif
 <title>${title} · ${cluster} · Craton HSM</title>
 <link rel="icon" href="${assets.address("icon.svg")}">

@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Builds the URLs of list pages. */
-public final class Query {
-    private Query() {}
+public final class ListUrls {
+    private ListUrls() {}
 
     /** The URL of the page at a cursor, or of the first page if it is empty. */
     public static String of(String path, Map<String, String> query, String cursor) {

@@ -1,4 +1,4 @@
-<%-- Says why records may be missing from an answer. --%>
+<%-- Says why a result may be incomplete. --%>
 @import java.util.List
 @param List<String> gaps
 @for(String gap : gaps)

@@ -2,16 +2,17 @@ package io.craton.hsm.ops.console.page;
 
 import io.craton.hsm.listener.SecurityHeaders;
 import io.craton.hsm.ops.console.page.Frame.Notice;
+import io.craton.hsm.ops.http.RouteCaller;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** Writes the console's HTTP responses, always with the security headers. */
-public final class ResponseHeaders {
+public final class ConsoleResponses {
     public static final String SIGN_IN = "/sign-in";
 
-    private ResponseHeaders() {}
+    private ConsoleResponses() {}
 
     public static void headers(Context context) {
         SecurityHeaders.OF_PAGES.forEach(context::header);
@@ -60,7 +61,7 @@ public final class ResponseHeaders {
 
     private static void json(Context context, Map<String, String> value) {
         headers(context);
-        context.status(200).contentType("application/json").result(Change.json(value));
+        context.status(200).contentType("application/json").result(RouteCaller.json(value));
     }
 
     public static void text(Context context, int status, String text) {
