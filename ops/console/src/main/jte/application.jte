@@ -23,18 +23,17 @@
 !{ClientProfile profile = ClientProfile.parse(application.profile());}
 !{List<String> interfaces = application.interfaces();}
 !{boolean revoked = application.state() == ApplicationEntry.State.REVOKED;}
-!{boolean editable = !revoked;}
 !{List<ApplicationEntry.Rule> credentials = ApplicationFormat.withoutSecrets(application.credentials());}
 !{List<ApplicationEntry.Rule> blocked = ApplicationFormat.withoutSecrets(application.blockedCredentials());}
 !{ApplicationEntry.Limits limits = application.limits();}
 @template.layout(frame = frame, lead = application.description(), actions = @`
-@if(editable && !choices.tokens().isEmpty() && frame.may(AdminOperation.APPLICATION_GRANT))
+@if(!revoked && !choices.tokens().isEmpty() && frame.may(AdminOperation.APPLICATION_GRANT))
   @template.ui.dialog(frame = frame, label = "Grant access", title = "Grant access to " + name, submit = "Grant", style = "primary", action = path + "/grant",
       cli = ApplicationFormat.command("grant", name) + " --token TOKEN --key LABEL", content = @`
     @template.grant-fields(choices = choices, owner = name)
   `)
 @endif
-@if(editable && frame.may(AdminOperation.APPLICATION_SET))
+@if(!revoked && frame.may(AdminOperation.APPLICATION_SET))
   @template.ui.dialog(frame = frame, label = "Edit", about = name, submit = "Save", action = path + "/settings",
       cli = ApplicationFormat.command("set", name) + " --signatures-per-second N", content = @`
     @template.ui.field(label = "Description", name = "description", value = application.description())
@@ -66,7 +65,7 @@
         value = ApplicationFormat.limitField(limits.requestMegabytes()), placeholder = "Default")
   `)
 @endif
-@if(editable && frame.may(AdminOperation.APPLICATION_REVOKE))
+@if(!revoked && frame.may(AdminOperation.APPLICATION_REVOKE))
   @template.ui.confirm(frame = frame, label = "Revoke", about = name, action = path + "/revoke", cli = ApplicationFormat.command("revoke", name),
       loss = "All processes of " + name + " lose their sessions and session keys, and no node admits them again. "
           + (grants.total() == 0 ? "" : grants.total() == 1 ? "Its grant is removed. " : "Its " + grants.total() + " grants are removed. ")
@@ -86,18 +85,17 @@
   @template.ui.fact(name = "Changed by", value = Format.operator(application.changedBy()))
   @template.ui.fact(name = "Changed", content = @`@template.ui.time(frame = frame, at = application.changedAt())`)
 </dl>
-<section aria-labelledby="access">
-  <h2 id="access">Access</h2>
+@template.ui.section(id = "access", title = "Access", content = @`
   @if(grants.total() == 0)
     @template.ui.empty(title = "No access",
         text = revoked ? "To admit it again, register an application with this name." : "It sees no token until it is granted keys.")
   @else
-    @template.ui.table(labelledBy = "access", columns = Columns.of("Grant").actions(), content = @`
+    @template.ui.table(pages = grants, labelledBy = "access", columns = Columns.of("Grant").actions(), content = @`
       @for(ApplicationEntry.Rule grant : grants.rows())
         <tr>
           <th scope="row">${grant.words()}</th>
           <td class="do">
-            @if(editable)
+            @if(!revoked)
               @template.ui.confirm(frame = frame, requires = AdminOperation.APPLICATION_UNGRANT, label = "Remove", about = "this grant",
                   action = path + "/ungrant", fields = Map.of("grant", grant.text()), cli = ApplicationFormat.command("ungrant", name, "--grant", grant.text()),
                   loss = name + " loses this grant, also in its open sessions: " + grant.words() + ".")
@@ -106,7 +104,6 @@
         </tr>
       @endfor
     `)
-    @template.ui.pager(list = grants)
     !{ApplicationEntry.GrantedKeys keys = application.keys() == null ? new ApplicationEntry.GrantedKeys(List.of(), false, List.of()) : application.keys();}
     <h3 id="matching">Matching keys</h3>
     <ul class="plain hits across" aria-labelledby="matching">
@@ -125,15 +122,14 @@
     @endif
     <p class="muted small">Through PKCS#11, private keys also need a PIN.</p>
   @endif
-</section>
+`)
 @if(!revoked)
   @for(SecretKind kind : SecretKind.values())
     @template.application-secrets(frame = frame, name = name, kind = kind, entries = application.generated(kind))
   @endfor
 @endif
 <div class="columns">
-<section aria-labelledby="credentials">
-  <h2 id="credentials">Credentials</h2>
+@template.ui.section(id = "credentials", title = "Credentials", content = @`
   @if(credentials.isEmpty() && blocked.isEmpty())
     <p class="muted">No certificate, JWT or Unix user identifies this application.</p>
   @else
@@ -142,7 +138,7 @@
         <tr>
           <th scope="row">${Format.capitalized(credential.words())}</th>
           <td class="do">
-            @if(editable)
+            @if(!revoked)
               @template.ui.confirm(frame = frame, requires = AdminOperation.APPLICATION_SET, label = "Remove", about = credential.words(),
                   action = path + "/credentials/remove", fields = Map.of("credential", credential.text()),
                   cli = ApplicationFormat.command("set", name, "--remove-credential", credential.text()),
@@ -159,7 +155,7 @@
   @if(credentials.size() > 8 || blocked.size() > 4)
     <p class="muted small">There are more credentials. The command at the top of the page lists all of them.</p>
   @endif
-  @if(editable && frame.may(AdminOperation.APPLICATION_SET))
+  @if(!revoked && frame.may(AdminOperation.APPLICATION_SET))
     <div class="row">
       @template.ui.dialog(frame = frame, label = "Add credential", submit = "Add", action = path + "/credentials",
           cli = ApplicationFormat.command("set", name) + " --add-credential KIND:NAME", content = @`@template.credential-fields(issuers = issuers)`)
@@ -176,10 +172,9 @@
       `)
     </div>
   @endif
-</section>
+`)
 @if(!revoked)
-  <section aria-labelledby="limits">
-    <h2 id="limits">Limits</h2>
+  @template.ui.section(id = "limits", title = "Limits", content = @`
     <dl class="facts">
       @template.ui.fact(name = "Signatures", value = ApplicationFormat.perSecond(limits.signaturesPerSecond()))
       @template.ui.fact(name = "Other operations", value = ApplicationFormat.perSecond(limits.operationsPerSecond()))
@@ -187,7 +182,7 @@
       @template.ui.fact(name = "Sessions", value = ApplicationFormat.perNode(limits.sessions(), ""))
       @template.ui.fact(name = "Request memory", value = ApplicationFormat.perNode(limits.requestMegabytes(), " MiB"))
     </dl>
-  </section>
+  `)
 @endif
 </div>
 @template.client-settings(settings = application.settings())

@@ -41,8 +41,7 @@
       text = "A security officer has it certified by your CA, or uses a self-signed key. Statements are then available on the page of each key.")
 @else
   <div class="columns">
-    <section aria-labelledby="key">
-      <h2 id="key">Attestation key</h2>
+    @template.ui.section(id = "key", title = "Attestation key", content = @`
       <dl class="facts">
         @template.ui.fact(name = "Subject", value = active.subject())
         @template.ui.fact(name = "Issuer", value = active.issuer())
@@ -52,12 +51,11 @@
         @template.ui.fact(name = "Fingerprint",
             content = @`@template.ui.code(value = active.fingerprint(), what = "the fingerprint", shown = Format.shortened(active.fingerprint()))`)
       </dl>
-    </section>
-    <section aria-labelledby="root">
-      <h2 id="root">Root certificate for verifiers</h2>
+    `)
+    @template.ui.section(id = "root", title = "Root certificate for verifiers", content = @`
       @template.ui.text(value = active.root(), what = "the root certificate", file = "attestation-ca.pem")
       @template.ui.cli(command = "craton-admin attest ca")
-    </section>
+    `)
   </div>
 @endif
 `)

@@ -36,10 +36,9 @@
     </tr>
   @endfor
 `)
-<section aria-labelledby="verification">
-  <h2 id="verification">Latest verification</h2>
+@template.ui.section(id = "verification", title = "Latest verification", content = @`
   <p class="muted" hx-get="/audit/integrity?follow=true" hx-trigger="load" hx-swap="outerHTML">Asking the nodes…</p>
   <p class="muted">This page shows what the nodes report. To check a node without trusting it, an auditor downloads and unpacks its log, and runs:</p>
   <div>@template.ui.cli(command = "craton-admin audit verify --audit-keys FILE DIRECTORY")</div>
-</section>
+`)
 `)

@@ -31,7 +31,7 @@
       @template.ui.empty(title = report.conclusive() ? "No use is on record for this period" : "The audit logs cannot tell whether this key was used",
           text = "")
     @else
-      @template.ui.table(columns = Columns.of("Who", "Operation").numeric("Succeeded", "Refused").and("First", "Last", "From"), content = @`
+      @template.ui.table(pages = uses, columns = Columns.of("Who", "Operation").numeric("Succeeded", "Refused").and("First", "Last", "From"), content = @`
         @for(KeyUsageDocument.KeyUser use : uses.rows())
           <tr>
             <th scope="row"><bdi>${Format.user(use.kind(), use.name())}</bdi>@if(use.kind().equals("operator")) @template.ui.badge(text = "operator")@endif</th>
@@ -44,7 +44,6 @@
           </tr>
         @endfor
       `)
-      @template.ui.pager(list = uses)
     @endif
   </section>
   <section>

@@ -58,7 +58,7 @@
   @if(report.backups().isEmpty())
     @template.ui.empty(title = "No backups", text = "To make them regularly, set a schedule.")
   @else
-    @template.ui.table(label = "Backups", columns = Columns.of("Created", "Age").wideOnly("Name").numeric("Bytes").actions(), content = @`
+    @template.ui.table(pages = list, label = "Backups", columns = Columns.of("Created", "Age").wideOnly("Name").numeric("Bytes").actions(), content = @`
       @for(BackupApi.StoredBackup backup : list.rows())
         !{String name = backup.name();}
         <tr>
@@ -74,7 +74,6 @@
         </tr>
       @endfor
     `)
-    @template.ui.pager(list = list)
   @endif
   <details>
     <summary>Restore a backup</summary>

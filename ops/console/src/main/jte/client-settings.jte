@@ -5,8 +5,7 @@
 @param ClientSettings settings
 @param String containing = ""
 @if(settings != null)
-<section aria-labelledby="client-settings">
-  <h2 id="client-settings">How to connect</h2>
+@template.ui.section(id = "client-settings", title = "How to connect", content = @`
   <details open="${!containing.isEmpty()}">
     <summary>Choose an interface</summary>
     @for(String hint : settings.hints())
@@ -25,5 +24,5 @@
     !{String authorities = Base64.getEncoder().encodeToString(settings.authorities().getBytes(StandardCharsets.US_ASCII));}
     <div class="row"><button type="button" class="quiet" data-save="ca.pem" data-base64="${authorities}">Download ca.pem</button></div>
   </details>
-</section>
+`)
 @endif

@@ -54,8 +54,7 @@
     </tr>
   @endfor
 `)
-<section aria-labelledby="replace">
-  <h2 id="replace">Replace the key</h2>
+@template.ui.section(id = "replace", title = "Replace the key", content = @`
   <p class="muted">Earlier copies of a key file stay valid until you replace the key. The cluster keeps serving meanwhile.</p>
   <ol class="checklist">
     @template.ui.step(title = "Generate a new key", text = "It is sent to all nodes, and not used yet.", done = step > 1, content = @`
@@ -92,5 +91,5 @@
       @endif
     `)
   </ol>
-</section>
+`)
 `)

@@ -7,14 +7,14 @@
     "user", "Unix user on a node's machine", "group", "Unix group on a node's machine");}
 @template.ui.select(label = "Identified by", name = "kind",
     options = isNew ? Stream.concat(Stream.of("new", "A new certificate, API token or access key"), kinds.stream()).toList() : kinds)
-<div data-when="kind=cn">@template.ui.field(label = "Common name", name = "cn")</div>
-<div data-when="kind=subject">@template.ui.field(label = "Subject", name = "subject", placeholder = "CN=web,O=Example")</div>
+@template.ui.field(when = "kind=cn", label = "Common name", name = "cn")
+@template.ui.field(when = "kind=subject", label = "Subject", name = "subject", placeholder = "CN=web,O=Example")
 @if(issuers.isEmpty())
   <p data-when="kind=jwt"><a href="/jwt-issuers">Add a JWT issuer</a> first.</p>
 @else
   <div data-when="kind=jwt">@template.ui.select(label = "JWT issuer", name = "jwt", options = issuers)</div>
-  <div data-when="kind=jwt">@template.ui.field(label = "Claims", name = "claims", type = "textarea", placeholder = "sub=system:serviceaccount:shop:web",
-      hint = "One NAME=VALUE on each line. A JWT must have all of them. End a value with * to match its beginning.")</div>
+  @template.ui.field(when = "kind=jwt", label = "Claims", name = "claims", type = "textarea", placeholder = "sub=system:serviceaccount:shop:web",
+      hint = "One NAME=VALUE on each line. A JWT must have all of them. End a value with * to match its beginning.")
 @endif
-<div data-when="kind=user">@template.ui.field(label = "User", name = "user", hint = "A name or a numeric ID.")</div>
-<div data-when="kind=group">@template.ui.field(label = "Group", name = "group")</div>
+@template.ui.field(when = "kind=user", label = "User", name = "user", hint = "A name or a numeric ID.")
+@template.ui.field(when = "kind=group", label = "Group", name = "group")

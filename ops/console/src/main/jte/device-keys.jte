@@ -12,7 +12,7 @@
 @if(list.rows().isEmpty())
   @template.ui.empty(title = "The device has no keys to adopt")
 @else
-  @template.ui.table(columns = Columns.of("Key", "ID", "Algorithm", "Usage").actions(), content = @`
+  @template.ui.table(pages = list, columns = Columns.of("Key", "ID", "Algorithm", "Usage").actions(), content = @`
     @for(DeviceApi.ExistingKey key : list.rows())
       !{String name = key.label().isEmpty() ? "Unnamed key" : Printable.of(key.label());}
       <tr>
@@ -34,7 +34,6 @@
       </tr>
     @endfor
   `)
-  @template.ui.pager(list = list)
 @endif
 @template.ui.guide(page = "docs/operate/devices.md#adopt-existing-keys", about = "adopting keys")
 `)

@@ -21,8 +21,7 @@
   </div>
   <p class="muted small">For one bundle of all nodes, run <code>craton-admin support-bundle</code>.</p>
 </section>
-<section aria-labelledby="levels">
-  <h2 id="levels">Log levels</h2>
+@template.ui.section(id = "levels", title = "Log levels", content = @`
   @template.ui.table(labelledBy = "levels", columns = Columns.of("Component", "Level").actions(), content = @`
     @for(NodeApi.ComponentLevel component : log.components())
       !{String name = component.component();}
@@ -34,14 +33,14 @@
               action = "/nodes/diagnostics/log/" + name, cli = "craton-admin log level debug --component " + name, content = @`
             @template.ui.select(label = "Level", name = "level",
                 options = List.of("debug", "Debug", "info", "Info", "warn", "Warnings only", "normal", "Back to normal"))
-            <div data-when="level=debug,info,warn">@template.ui.field(label = "Minutes", name = "minutes", type = "number", value = "15", required = true,
-                hint = "The normal level returns after this time.")</div>
+            @template.ui.field(when = "level=debug,info,warn", label = "Minutes", name = "minutes", type = "number", value = "15", required = true,
+                hint = "The normal level returns after this time.")
           `)
         </td>
       </tr>
     @endfor
   `)
-</section>
+`)
 @for(DeviceView device : devices)
   <section aria-label="Device ${device.name()}">
     <div class="heading">

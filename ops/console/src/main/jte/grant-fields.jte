@@ -17,10 +17,10 @@
       options = List.of("label", "With a label", "id", "With an ID", "attribute", "With an attribute", "owner", "With a KMIP owner",
           "all", "All keys of the token"))
 </div>
-<div data-when="keys=label">@template.ui.field(label = "Label", name = "label", suggestions = choices.keys(),
-    hint = "Choose a key, or type a label. End it with * for all labels that start like this.")</div>
-<div data-when="keys=id">@template.ui.field(label = "ID", name = "id", hint = "Hexadecimal, such as 0a1b.")</div>
-<div data-when="keys=owner">@template.ui.field(label = "Owner", name = "owner", value = owner)</div>
+@template.ui.field(when = "keys=label", label = "Label", name = "label", suggestions = choices.keys(),
+    hint = "Choose a key, or type a label. End it with * for all labels that start like this.")
+@template.ui.field(when = "keys=id", label = "ID", name = "id", hint = "Hexadecimal, such as 0a1b.")
+@template.ui.field(when = "keys=owner", label = "Owner", name = "owner", value = owner)
 <div data-when="keys=attribute" class="fields">
   @template.ui.field(label = "Attribute", name = "attribute", placeholder = "key-type")
   @template.ui.field(label = "Value", name = "value", placeholder = "ec")

@@ -9,8 +9,8 @@
     hint = "A value that the claim aud must have. Use one that no other service accepts.")
 @template.ui.select(label = "Public keys", name = "source", value = source,
     options = List.of("discovery", "Find them by OpenID Connect Discovery", "url", "Fetch them from a URL", "stored", "Store them in the cluster"))
-<div data-when="source=url">@template.ui.field(label = "JWKS URL", name = "jwksUrl", value = issuer.jwksUrl())</div>
-<div data-when="source=stored">@template.ui.field(label = "JWKS document", name = "jwks", type = "pem", value = issuer.jwks(),
-    hint = "Replace it when the issuer rotates its keys.")</div>
-<div data-when="source=discovery,url">@template.ui.field(label = "CA certificates of its server", name = "authorities", type = "pem",
-    value = issuer.authorities(), hint = "Leave empty to use those of the system.")</div>
+@template.ui.field(when = "source=url", label = "JWKS URL", name = "jwksUrl", value = issuer.jwksUrl())
+@template.ui.field(when = "source=stored", label = "JWKS document", name = "jwks", type = "pem", value = issuer.jwks(),
+    hint = "Replace it when the issuer rotates its keys.")
+@template.ui.field(when = "source=discovery,url", label = "CA certificates of its server", name = "authorities", type = "pem", value = issuer.authorities(),
+    hint = "Leave empty to use those of the system.")

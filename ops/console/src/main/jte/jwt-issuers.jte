@@ -21,7 +21,7 @@
 @if(list.rows().isEmpty())
   @template.ui.empty(title = "No JWT issuers", text = "Add an OpenID provider, a Kubernetes cluster or a CI system. Then give an application a JWT credential.")
 @else
-  @template.ui.table(label = "JWT issuers", columns = Columns.of("Name", "Issuer", "Audience", "Applications").actions(), content = @`
+  @template.ui.table(pages = list, label = "JWT issuers", columns = Columns.of("Name", "Issuer", "Audience", "Applications").actions(), content = @`
     @for(JwtIssuerApi.JwtIssuerEntry issuer : list.rows())
       !{String name = issuer.name();}
       !{List<String> users = issuer.applications();}
@@ -46,6 +46,5 @@
       </tr>
     @endfor
   `)
-  @template.ui.pager(list = list)
 @endif
 `)

@@ -6,8 +6,7 @@
 @param boolean loggedIn
 !{String nonce = "8 to 256 ASCII characters without spaces. The verifier chooses it, and so knows that the statement is new.";}
 <div class="columns">
-  <section aria-labelledby="statements">
-    <h2 id="statements">Signed statements</h2>
+  @template.ui.section(id = "statements", title = "Signed statements", content = @`
     <p>An attestation tells a verifier where this key comes from and how it is protected. A usage statement adds the counters of its usage limits. Both are
       signed with the cluster's <a href="/attestation">attestation key</a>.</p>
     @if(loggedIn && frame.may(AdminOperation.KEY_ATTEST))
@@ -22,9 +21,8 @@
         `)
       </div>
     @endif
-  </section>
-  <section aria-labelledby="transfer">
-    <h2 id="transfer">Transfer</h2>
+  `)
+  @template.ui.section(id = "transfer", title = "Transfer", content = @`
     @if(!shown.main().extractable())
       <p class="muted">This key is not extractable, so it cannot be transferred.</p>
     @else
@@ -37,5 +35,5 @@
         `)
       @endif
     @endif
-  </section>
+  `)
 </div>

@@ -12,8 +12,7 @@
 !{KeyEntry key = shown.entry();}
 <div class="columns">
   @if(shown.details().publicKey() != null)
-    <section aria-labelledby="public-key">
-      <h2 id="public-key">Public key</h2>
+    @template.ui.section(id = "public-key", title = "Public key", content = @`
       @template.ui.text(value = shown.details().publicKey(), what = "the public key", file = "public-key.pem")
       @template.ui.cli(command = "craton-admin key public-key" + shown.selection())
       @if(shown.details().openSshKey() != null)
@@ -23,10 +22,9 @@
           @template.ui.cli(command = "craton-admin key public-key" + shown.selection() + " --openssh")
         </details>
       @endif
-    </section>
+    `)
   @endif
-  <section aria-labelledby="certificates">
-    <h2 id="certificates">Certificates</h2>
+  @template.ui.section(id = "certificates", title = "Certificates", content = @`
     @if(shown.details().certificates().isEmpty())
       <p class="muted">The token has no certificate for this key.</p>
     @endif
@@ -86,5 +84,5 @@
         `)
       </div>
     @endif
-  </section>
+  `)
 </div>

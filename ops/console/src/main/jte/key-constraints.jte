@@ -9,8 +9,7 @@
 @param Frame frame
 @param ShownKey shown
 @if(!shown.details().constraints().isEmpty())
-  <section aria-labelledby="constraints">
-    <h2 id="constraints">Constraints</h2>
+  @template.ui.section(id = "constraints", title = "Constraints", content = @`
     <p class="muted">Applications have set these. They apply to every interface, and to operators.</p>
     @template.ui.table(columns = Columns.of("Constraint", "Effect").actions(), content = @`
       @for(KeyDetails.Constraint it : shown.details().constraints())
@@ -37,5 +36,5 @@
         </tr>
       @endfor
     `)
-  </section>
+  `)
 @endif

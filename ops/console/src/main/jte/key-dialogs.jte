@@ -39,10 +39,8 @@
   @template.ui.dialog(frame = frame, label = "Import", title = "Import a key or certificate", action = "/slots/" + slot + "/import",
       cli = "craton-admin key import" + token + " --label LABEL FILE", content = @`
     @template.ui.select(label = "Source", name = "source", options = List.of("text", "PEM text", "file", "File (PKCS#12, JKS, DER, PEM)"))
-    <div data-when="source=text">
-      @template.ui.field(label = "PEM", name = "pem", type = "pem", required = true, placeholder = "-----BEGIN PRIVATE KEY-----",
-          hint = "A private key, a public key, or certificates.")
-    </div>
+    @template.ui.field(when = "source=text", label = "PEM", name = "pem", type = "pem", required = true, placeholder = "-----BEGIN PRIVATE KEY-----",
+        hint = "A private key, a public key, or certificates.")
     <div class="fields" data-when="source=file">
       @template.ui.file(label = "File", name = "file", maxBytes = 32 * 1024)
       @template.ui.field(label = "Alias (optional)", name = "alias", placeholder = "all entries")

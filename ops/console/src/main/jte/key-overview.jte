@@ -78,8 +78,8 @@
   `)
   @if(key.keyType() != null)
     @template.ui.fact(name = "Last used", content = @`
-      @template.ui.time(frame = frame, at = key.lastUsedAt(), none = "no use recorded")@if(key.lastUsedBy() != null) by
-      ${Format.operator(key.lastUsedBy())}@endif
+      !{String by = key.lastUsedBy() == null ? "" : " by " + Format.operator(key.lastUsedBy());}
+      @template.ui.time(frame = frame, at = key.lastUsedAt(), none = "no use recorded")${by}
     `)
   @endif
 </dl>
@@ -91,8 +91,7 @@
     <p class="muted">${Format.count(key.uses())} uses in total. The token keeps no daily counts for this key, because it has reached its limit.</p>
   @endif
   <div class="columns">
-    <section aria-labelledby="permitted">
-      <h2 id="permitted">Permitted users</h2>
+    @template.ui.section(id = "permitted", title = "Permitted users", content = @`
       @if(shown.details().permittedUsers() == null)
         <p class="muted">Not known while this node starts.</p>
       @elseif(shown.details().permittedUsers().isEmpty())
@@ -108,9 +107,8 @@
       @endif
       <p class="muted small">Through PKCS#11, applications also need a PIN for a private key. Operators who manage keys and know the PIN can sign
         certificate requests.</p>
-    </section>
-    <section aria-labelledby="recent">
-      <h2 id="recent">Recent users</h2>
+    `)
+    @template.ui.section(id = "recent", title = "Recent users", content = @`
       @if(shown.details().recentUsers().isEmpty())
         <p class="muted">None recorded. A use appears here after about ten seconds.</p>
       @else
@@ -129,6 +127,6 @@
       @else
         <p class="muted small">Operators who may read the audit log can see every use.</p>
       @endif
-    </section>
+    `)
   </div>
 @endif

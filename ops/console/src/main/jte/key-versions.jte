@@ -103,7 +103,7 @@ ${overlapField}
   @endif
 </p>
 @endif
-@template.ui.table(columns = Columns.of("Version", "Stage", "State", "Created", "Active until").wideOnly("Last used"), content = @`
+@template.ui.table(pages = list, columns = Columns.of("Version", "Stage", "State", "Created", "Active until").wideOnly("Last used"), content = @`
   @for(VersionList.VersionEntry version : list.rows())
   !{String stage = version.stage();}
   <tr>
@@ -117,4 +117,3 @@ ${overlapField}
   </tr>
   @endfor
 `)
-@template.ui.pager(list = list)

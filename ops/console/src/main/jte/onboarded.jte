@@ -22,26 +22,23 @@
 @template.application-files(files = files, isNew = isNew, pending = pending)
 @if(secret != null)
   !{SecretKind kind = client.api().secret().orElseThrow();}
-  <section aria-labelledby="secret">
-    <h2 id="secret">${kind.title()}</h2>
+  @template.ui.section(id = "secret", title = kind.title(), content = @`
     <p>This is the content of <code>${kind.fileName()}</code>. It expires on @template.ui.time(frame = frame, at = secret.expiresAt()).</p>
     @template.ui.text(value = kind.file(secret.id(), secret.secret()), what = "the " + kind.noun())
-  </section>
+  `)
 @endif
-<section aria-labelledby="settings">
-  <h2 id="settings">Settings for ${client.title()}</h2>
+@template.ui.section(id = "settings", title = "Settings for " + client.title(), content = @`
   @if(client.api() == ClientInterface.PKCS11)
     <p>Start the program with @template.ui.code(value = "CRATON_HSM_CONFIG=" + directory + "/client.conf", what = "the variable")</p>
   @endif
   @template.ui.text(value = registered.settings(), what = "the settings")
-</section>
-<section aria-labelledby="access">
-  <h2 id="access">Access</h2>
+`)
+@template.ui.section(id = "access", title = "Access", content = @`
   @for(var grant : registered.application().grants())
     <p>${grant.words()}.</p>
   @endfor
   @for(String hint : registered.hints())
     <p class="muted">${hint}</p>
   @endfor
-</section>
+`)
 `)

@@ -34,7 +34,7 @@
 @if(list.rows().isEmpty())
   @template.ui.empty(title = "No one has a role", text = "Only the break-glass account can sign in.")
 @else
-  @template.ui.table(label = "Role assignments", columns = Columns.of("Group or operator", "Provider", "Roles", "Tokens").actions(), content = @`
+  @template.ui.table(pages = list, label = "Role assignments", columns = Columns.of("Group or operator", "Provider", "Roles", "Tokens").actions(), content = @`
     @for(RoleApi.Assignment entry : list.rows())
       !{String type = entry.group() != null ? "group" : "operator";}
       !{String name = entry.group() != null ? entry.group() : entry.name();}
@@ -63,7 +63,6 @@
       </tr>
     @endfor
   `)
-  @template.ui.pager(list = list)
 @endif
 <p class="muted small">An operator has their own roles and those of all their groups. No one can grant roles to themselves.</p>
 `)

@@ -43,8 +43,7 @@
 @if(!policy.replicated())
   <p class="muted">These settings still come from the configuration file of each node. The cluster has not imported them yet.</p>
 @endif
-<section aria-labelledby="policy">
-  <h2 id="policy">Sign-in policy</h2>
+@template.ui.section(id = "policy", title = "Sign-in policy", content = @`
   <dl class="facts">
     @template.ui.fact(name = "Sessions end",
         value = "after " + policy.idleMinutes() + " minutes without use, or " + policy.absoluteMinutes() + " minutes in total")
@@ -52,9 +51,8 @@
     @template.ui.fact(name = "With a client certificate",
         value = policy.certificateSecondFactor().equals("required") ? "a code is needed too" : "no code is needed")
   </dl>
-</section>
-<section aria-labelledby="approval-rules">
-  <h2 id="approval-rules">Approval rules</h2>
+`)
+@template.ui.section(id = "approval-rules", title = "Approval rules", content = @`
   <p class="muted">A change needs the approvals of the strictest rule for anything that it could lead to.</p>
   @template.ui.table(labelledBy = "approval-rules", columns = Columns.of("Effect", "Token").numeric("Rule", "Approvals needed").actions(), content = @`
     @for(RuleEntry rule : rules)
@@ -76,5 +74,5 @@
       </tr>
     @endfor
   `)
-</section>
+`)
 `)

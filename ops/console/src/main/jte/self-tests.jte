@@ -40,17 +40,15 @@
       </tbody>
     @endfor
   </table>
-  <section aria-labelledby="untested">
-    <h2 id="untested">Not tested</h2>
+  @template.ui.section(id = "untested", title = "Not tested", content = @`
     <ul class="list">
       @for(String each : report.notTested())
         <li>${each}</li>
       @endfor
     </ul>
-  </section>
+  `)
   !{boolean approved = report.approvedOnly();}
-  <section aria-labelledby="approved-mode">
-    <h2 id="approved-mode">Approved mode</h2>
+  @template.ui.section(id = "approved-mode", title = "Approved mode", content = @`
     <p>${approved ? "Approved mode is on: non-approved mechanisms are rejected." : "Approved mode is off: non-approved mechanisms are allowed."}</p>
     @if(!approved)
       <details>
@@ -68,7 +66,7 @@
         @template.ui.guide(page = "docs/fips/approved-mode.md", about = "approved mode")
       </details>
     @endif
-  </section>
+  `)
 @else
   <table class="stack" aria-label="Known-answer tests of ${chosen}">
     <thead><tr><th scope="col">Test</th><th scope="col" class="wide-only">Test vector source</th>

@@ -22,8 +22,7 @@
   @template.ui.empty(title = "This slot is empty", content = @`<p><a href="/slots">Go to the list of tokens</a></p>`)
 @else
   <div class="columns">
-    <section aria-labelledby="facts">
-      <h2 id="facts">Token</h2>
+    @template.ui.section(id = "facts", title = "Token", content = @`
       <dl class="facts">
         @template.ui.fact(name = "State", content = @`@template.ui.badge(text = row.state().text(), tone = row.state().tone())`)
         @template.ui.fact(name = "PKCS#11 slot", value = row.slot())
@@ -34,9 +33,8 @@
         @template.ui.fact(name = "HSS and XMSS signing", value = Map.of("true", "on", "false", "off").getOrDefault(statefulSigning, "unknown"))
         @template.ui.fact(name = "Sessions", content = @`<a href="/sessions?slot=${row.slot()}">${Format.count(token.sessions())} open</a>`)
       </dl>
-    </section>
-    <section aria-labelledby="access">
-      <h2 id="access">Access</h2>
+    `)
+    @template.ui.section(id = "access", title = "Access", content = @`
       <dl class="facts">
         @template.ui.fact(name = "Mode",
             value = token.unattended()
@@ -57,11 +55,10 @@
           @endif
         `)
       </dl>
-    </section>
+    `)
   </div>
   @if(token.device() != null)
-    <section aria-labelledby="device">
-      <h2 id="device">Device ${token.device().name()}</h2>
+    @template.ui.section(id = "device", title = "Device " + token.device().name(), content = @`
       @template.device(device = token.device())
       <p class="muted">To use a key that is already in the device, adopt it.</p>
       <div>@template.ui.needs(frame = frame, operation = AdminOperation.DEVICE_KEYS, content = @`
@@ -74,11 +71,10 @@
           `)
         @endif
       `)</div>
-    </section>
+    `)
   @endif
   @if(!token.applicationPins().isEmpty())
-    <section aria-labelledby="pins">
-      <h2 id="pins">PINs of applications</h2>
+    @template.ui.section(id = "pins", title = "PINs of applications", content = @`
       @template.ui.table(columns = Columns.of("Application", "PIN").actions(), content = @`
         @for(SlotView.ApplicationPin pin : token.applicationPins().stream().limit(20).toList())
           !{String name = pin.application();}
@@ -102,11 +98,10 @@
       @if(token.applicationPins().size() > 20)
         <p class="muted">There are more. The command at the top of the page lists all.</p>
       @endif
-    </section>
+    `)
   @endif
   @if(!token.userPin().owners().isEmpty() || !token.soPin().owners().isEmpty())
-    <section aria-labelledby="failures">
-      <h2 id="failures">Wrong PINs since the last login</h2>
+    @template.ui.section(id = "failures", title = "Wrong PINs since the last login", content = @`
       @template.ui.table(columns = Columns.of("Entered by", "PIN", "Failed", "Attempts left", "Next attempt"), content = @`
         @for(boolean isUser : List.of(true, false))
           @for(SlotView.PinOwner owner : (isUser ? token.userPin() : token.soPin()).owners().stream().limit(8).toList())
@@ -123,7 +118,7 @@
       @if(token.userPin().owners().size() > 8 || token.soPin().owners().size() > 8)
         <p class="muted">There are more. The command at the top of the page lists all.</p>
       @endif
-    </section>
+    `)
   @endif
 @endif
 `)

@@ -28,7 +28,8 @@
 @if(tokens.rows().isEmpty())
   @template.ui.empty(title = "No tokens", text = "A token holds keys. A security officer can create one.")
 @else
-  @template.ui.table(columns = Columns.of("Token", "State", "Mode", "Contents").wideOnly("Applications with access").and("Sessions"), content = @`
+  @template.ui.table(pages = tokens,
+      columns = Columns.of("Token", "State", "Mode", "Contents").wideOnly("Applications with access").and("Sessions"), content = @`
     @for(TokenRow row : tokens.rows())
       <tr>
         <th scope="row"><a href="/slots/${row.slot()}">${row.name()}</a></th>
@@ -40,6 +41,5 @@
       </tr>
     @endfor
   `)
-  @template.ui.pager(list = tokens)
 @endif
 `)

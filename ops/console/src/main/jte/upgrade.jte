@@ -24,8 +24,7 @@
     </tr>
   @endfor
 `)
-<section aria-labelledby="steps">
-  <h2 id="steps">Upgrade one node after another</h2>
+@template.ui.section(id = "steps", title = "Upgrade one node after another", content = @`
   <ol class="checklist">
     @template.ui.step(title = "Create a backup", text = "Also keep the installed package, to roll back.",
         content = @`<a class="button quiet" href="/backups">Go to backups</a>`)
@@ -46,5 +45,5 @@
     `)
   </ol>
   @template.ui.guide(page = "docs/operate/upgrading.md", about = "upgrades")
-</section>
+`)
 `)

@@ -1,5 +1,5 @@
 <%-- A labelled input. The types "textarea" and "pem" have several lines; "pem" can also be loaded from a file.
-     "suggestions" alternates values and their texts. --%>
+     "suggestions" alternates values and their texts. "when" shows it only for some values of another field. --%>
 @import io.craton.hsm.ops.console.page.ElementIds
 @import java.util.List
 @param String label
@@ -7,13 +7,14 @@
 @param String value = ""
 @param String type = "text"
 @param String hint = ""
+@param String when = null
 @param String placeholder = null
 @param String pattern = null
 @param boolean required = false
 @param List<String> suggestions = java.util.List.of()
 !{String id = ElementIds.next();}
 !{String described = hint.isEmpty() ? null : id + "-hint";}
-<div class="field">
+<div class="field" data-when="${when}">
   <label for="${id}">${label}</label>
   @if(type.equals("textarea") || type.equals("pem"))
     <textarea id="${id}" name="${name}" rows="4" required="${required}" placeholder="${placeholder}" aria-describedby="${described}"

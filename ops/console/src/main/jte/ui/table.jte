@@ -1,10 +1,13 @@
-<%-- A table whose content is its rows. On a phone, each row becomes a title with the other cells below it. --%>
+<%-- A table whose content is its rows. On a phone, each row becomes a title with the other cells below it.
+     With "pages", a pager follows it. --%>
 @import gg.jte.Content
 @import io.craton.hsm.ops.console.page.Columns
+@import io.craton.hsm.ops.console.page.Listing
 @param Columns columns
 @param String label = null
 @param String labelledBy = null
 @param String style = "stack"
+@param Listing<?> pages = null
 @param Content content
 <table class="${style}" aria-label="${label}" aria-labelledby="${labelledBy}">
   <thead><tr>
@@ -18,3 +21,4 @@
   </tr></thead>
   <tbody>${content}</tbody>
 </table>
+@if(pages != null)@template.ui.pager(list = pages)@endif

@@ -9,6 +9,7 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.approval.InMemoryApprovalState;
 import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.audit.Actor;
@@ -16,8 +17,7 @@ import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.cluster.NodeApi;
-import io.craton.hsm.ops.api.operator.PendingApproval;
+import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.metrics.GeneratedSection;
 import io.craton.hsm.ops.metrics.Readings;
@@ -26,11 +26,9 @@ import io.craton.hsm.ops.rest.Api;
 import io.craton.hsm.ops.route.ClusterOfTwo;
 import io.craton.hsm.ops.route.FakeNode;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -163,30 +161,20 @@ class ClusterOperationsTest {
         }
     }
 
-    /** This node cannot file approval requests, so the approval gate fails closed. */
     @Test
-    void refusesAChangeThatOthersHaveToApproveAndNoOther() throws Exception {
-        node.with(ApprovalRules.NONE.with(Effect.CLUSTER, 2));
-        routes = routes(new NodeFiles(directory));
+    void holdsBackAChangeThatOthersHaveToApproveAndNoOther() throws Exception {
+        try (ApprovalService approvals =
+                new ApprovalService(new InMemoryApprovalState(), trail.operators(), Clock.systemUTC())) {
+            node.with(ApprovalRules.NONE.with(Effect.CLUSTER, 2)).approvals = approvals;
+            routes = routes(new NodeFiles(directory));
 
-        assertThatThrownBy(() -> as(Role.CLUSTER_ADMIN).removeNode("n2", true))
-                .isInstanceOf(IllegalStateException.class);
-        assertAudited("node.remove", "UNAVAILABLE");
-        as(Role.CLUSTER_ADMIN).drain("n1", true);
-        assertAudited("node.drain", AuditEntry.SUCCESS);
-    }
-
-    @Test
-    void doesNotReportAPendingApprovalAsSuccess() {
-        PendingApproval pending =
-                new PendingApproval("00ff", "Drain", 2, 0, Instant.MAX, "Request 00ff needs approval.");
-        routes = List.of(Route.of(NodeApi.REMOVE, _ -> new NodeApi.MemberChange("n2", false, ""))
-                .handledBy(_ -> new RouteResult.Pending<>(pending)));
-
-        assertThatThrownBy(() -> as(Role.CLUSTER_ADMIN).removeNode("n2", true))
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("00ff");
-        assertAudited("node.remove", "APPROVAL_PENDING");
+            assertThatThrownBy(() -> as(Role.CLUSTER_ADMIN).removeNode("n2", true))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining("Waiting for 2 more approvals");
+            assertAudited("node.remove", "APPROVAL_PENDING");
+            as(Role.CLUSTER_ADMIN).drain("n1", true);
+            assertAudited("node.drain", AuditEntry.SUCCESS);
+        }
     }
 
     @Test

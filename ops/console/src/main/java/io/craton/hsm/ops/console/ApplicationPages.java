@@ -44,7 +44,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The list of the registered applications, and the page of each. Thread-safe. */
-final class ApplicationPages implements Area {
+record ApplicationPages(RouteCaller api, PageWriter writer) implements Area {
     static final String LIST = "/applications";
     static final String ONE = "/applications/{name}";
 
@@ -52,18 +52,8 @@ final class ApplicationPages implements Area {
     private static final int ROWS = 10;
 
     private static final Map<String, Comparator<ApplicationEntry>> ORDERS = Map.of(
-            "name",
-            Listing.byText(ApplicationEntry::name),
-            "changed",
-            Comparator.comparing(ApplicationEntry::changedAt));
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    ApplicationPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
+            "name", Listing.byText(ApplicationEntry::name),
+            "changed", Comparator.comparing(ApplicationEntry::changedAt));
 
     @Override
     public void addTo(Routes routes) {
@@ -102,40 +92,30 @@ final class ApplicationPages implements Area {
         Frame frame = writer.frame(request, Section.APPLICATIONS, "Applications", command);
         String part = parameters.queryParam("name").orElse("").toLowerCase(Locale.ROOT);
         KeyFilter filter = new KeyFilter(null, key.orElse(null), null);
-        return writer.answered(api.call(request.caller(), ApplicationApi.LIST, filter), frame, found -> {
-            List<ApplicationEntry> rows = found.applications().stream()
-                    .filter(row -> row.name().toLowerCase(Locale.ROOT).contains(part))
-                    .toList();
-            Listing<ApplicationEntry> list = Listing.of(LIST, parameters, rows, ORDERS, "name", ROWS);
-            GrantChoices choices = GrantChoices.read(api, request.caller(), frame);
-            return writer.page(
-                    "applications.jte", frame, Map.of("list", list, "issuers", issuers(request), "choices", choices));
-        });
+        ApplicationApi.RegisteredApplications found =
+                writer.require(api.call(request.caller(), ApplicationApi.LIST, filter), frame);
+        List<ApplicationEntry> rows = found.applications().stream()
+                .filter(row -> row.name().toLowerCase(Locale.ROOT).contains(part))
+                .toList();
+        Listing<ApplicationEntry> list = Listing.of(LIST, parameters, rows, ORDERS, "name", ROWS);
+        GrantChoices choices = GrantChoices.read(api, request.caller(), frame);
+        return writer.page(
+                "applications.jte", frame, Map.of("list", list, "issuers", issuers(request), "choices", choices));
     }
 
     Page show(SignedInRequest request, PageParameters parameters) {
         String name = parameters.pathParam("name");
         Frame frame = writer.frame(
                 request, Section.APPLICATIONS, "Application " + name, ApplicationFormat.command("show", name));
-        Reply<ApplicationEntry> reply =
-                api.call(request.caller(), ApplicationApi.SHOW, new ApplicationQuery(true), name);
-        return writer.answered(reply, frame, application -> {
-            Listing<Rule> grants =
-                    Listing.of(ApplicationFormat.page(name), parameters, application.grants(), Map.of(), "", ROWS / 2);
-            GrantChoices choices = GrantChoices.read(api, request.caller(), frame);
-            return writer.page(
-                    "application.jte",
-                    frame,
-                    Map.of(
-                            "application",
-                            application,
-                            "grants",
-                            grants,
-                            "issuers",
-                            issuers(request),
-                            "choices",
-                            choices));
-        });
+        ApplicationEntry application = writer.require(
+                api.call(request.caller(), ApplicationApi.SHOW, new ApplicationQuery(true), name), frame);
+        Listing<Rule> grants =
+                Listing.of(ApplicationFormat.page(name), parameters, application.grants(), Map.of(), "", ROWS / 2);
+        GrantChoices choices = GrantChoices.read(api, request.caller(), frame);
+        return writer.page(
+                "application.jte",
+                frame,
+                Map.of("application", application, "grants", grants, "issuers", issuers(request), "choices", choices));
     }
 
     /** The JWT issuers as the options of a field. */

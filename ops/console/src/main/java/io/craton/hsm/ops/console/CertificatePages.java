@@ -17,17 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /** The page of operator certificates. Thread-safe. */
-final class CertificatePages implements Area {
+record CertificatePages(RouteCaller api, PageWriter writer) implements Area {
     private static final String PATH = "/operators/certificates";
     private static final int PAGE_SIZE = 12;
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    CertificatePages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {
@@ -40,20 +32,18 @@ final class CertificatePages implements Area {
         Frame frame = writer.frame(request, Section.OPERATORS, "Operators", "craton-admin operator certificate list");
         boolean revoked =
                 parameters.queryParam("show").filter("revoked"::equals).isPresent();
-        return writer.answered(api.call(request.caller(), CertificateApi.LIST, new Empty()), frame, found -> {
-            List<CertificateApi.EnrolledEntry> enrolled = found.certificates().reversed().stream()
-                    .filter(row -> row.state() != CertificateApi.CertificateState.REVOKED)
-                    .toList();
-            return writer.page(
-                    "operator-certificates.jte",
-                    frame,
-                    Map.of(
-                            "revoked",
-                            revoked,
-                            "enrolled",
-                            Listing.of(PATH, parameters, enrolled, Map.of(), "", PAGE_SIZE),
-                            "revocations",
-                            Listing.of(PATH, parameters, found.revocations().reversed(), Map.of(), "", PAGE_SIZE)));
-        });
+        CertificateApi.OperatorCertificates found =
+                writer.require(api.call(request.caller(), CertificateApi.LIST, new Empty()), frame);
+        List<CertificateApi.EnrolledEntry> enrolled = found.certificates().reversed().stream()
+                .filter(row -> row.state() != CertificateApi.CertificateState.REVOKED)
+                .toList();
+        return writer.page(
+                "operator-certificates.jte",
+                frame,
+                Map.of(
+                        "revoked", revoked,
+                        "enrolled", Listing.of(PATH, parameters, enrolled, Map.of(), "", PAGE_SIZE),
+                        "revocations",
+                                Listing.of(PATH, parameters, found.revocations().reversed(), Map.of(), "", PAGE_SIZE)));
     }
 }

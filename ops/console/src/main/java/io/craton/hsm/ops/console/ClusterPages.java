@@ -4,6 +4,7 @@ import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.cluster.ClusterApi;
 import io.craton.hsm.ops.api.cluster.ClusterApi.BackendTests;
 import io.craton.hsm.ops.api.cluster.ClusterApi.KnownAnswer;
+import io.craton.hsm.ops.api.cluster.ClusterView;
 import io.craton.hsm.ops.api.cluster.NodeApi;
 import io.craton.hsm.ops.api.operator.CertificateApi;
 import io.craton.hsm.ops.console.page.Area;
@@ -23,15 +24,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The cluster-wide pages: nodes and self-tests. Thread-safe. */
-final class ClusterPages implements Area {
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    ClusterPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
-
+record ClusterPages(RouteCaller api, PageWriter writer) implements Area {
     @Override
     public void addTo(Routes routes) {
         routes.page("/nodes", (request, _) -> cluster(request, "nodes.jte"));
@@ -55,37 +48,31 @@ final class ClusterPages implements Area {
 
     private Page cluster(SignedInRequest request, String template) {
         Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.CLUSTER);
-        return writer.answered(
-                api.call(request.caller(), ClusterApi.SHOW, new Empty()),
-                frame,
-                value -> writer.page(template, frame, Map.of("cluster", value)));
+        ClusterView cluster = writer.require(api.call(request.caller(), ClusterApi.SHOW, new Empty()), frame);
+        return writer.page(template, frame, Map.of("cluster", cluster));
     }
 
     private Page certificates(SignedInRequest request) {
         Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.CERTIFICATES);
-        return writer.answered(
-                api.call(request.caller(), ClusterApi.SHOW, new Empty()),
-                frame,
-                value -> writer.answered(
-                        api.call(request.caller(), CertificateApi.CLIENT_CERTIFICATE_LIST, new Empty()),
-                        frame,
-                        clients -> writer.page(
-                                "node-certificates.jte", frame, Map.of("cluster", value, "clients", clients))));
+        ClusterView cluster = writer.require(api.call(request.caller(), ClusterApi.SHOW, new Empty()), frame);
+        CertificateApi.ClientCertificates clients =
+                writer.require(api.call(request.caller(), CertificateApi.CLIENT_CERTIFICATE_LIST, new Empty()), frame);
+        return writer.page("node-certificates.jte", frame, Map.of("cluster", cluster, "clients", clients));
     }
 
     /** The tests of a backend are listed from the first reachable node, since all nodes run the same tests. */
     private Page selfTests(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.SELF_TESTS, "Self-tests", CommandLines.SELF_TESTS);
-        return writer.answered(api.call(request.caller(), ClusterApi.SELF_TESTS, new Empty()), frame, value -> {
-            List<BackendTests> backends = value.nodes().stream()
-                    .filter(ClusterApi.NodeTests::answers)
-                    .findFirst()
-                    .map(ClusterApi.NodeTests::backends)
-                    .orElse(List.of());
-            List<KnownAnswer> tests =
-                    Format.testsOf(backends, parameters.queryParam("backend").orElse(""));
-            Listing<KnownAnswer> list = Listing.of("/self-tests", parameters, tests, Map.of(), "");
-            return writer.page("self-tests.jte", frame, Map.of("report", value, "backends", backends, "list", list));
-        });
+        ClusterApi.SelfTests report =
+                writer.require(api.call(request.caller(), ClusterApi.SELF_TESTS, new Empty()), frame);
+        List<BackendTests> backends = report.nodes().stream()
+                .filter(ClusterApi.NodeTests::answers)
+                .findFirst()
+                .map(ClusterApi.NodeTests::backends)
+                .orElse(List.of());
+        List<KnownAnswer> tests =
+                Format.testsOf(backends, parameters.queryParam("backend").orElse(""));
+        Listing<KnownAnswer> list = Listing.of("/self-tests", parameters, tests, Map.of(), "");
+        return writer.page("self-tests.jte", frame, Map.of("report", report, "backends", backends, "list", list));
     }
 }

@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The dashboard and the list of all alerts. A part whose data is unavailable says so; the others are still shown. Thread-safe. */
-public final class DashboardPages implements Area {
+public record DashboardPages(RouteCaller api, PageWriter writer) implements Area {
     private static final List<String> HOURS = List.of("1", "6", "24");
     private static final String DEFAULT_HOURS = "6";
 
@@ -41,14 +41,6 @@ public final class DashboardPages implements Area {
 
     /** An alert takes much more room than a row of a table. */
     private static final int ALERTS_PER_PAGE = 8;
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    public DashboardPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {
@@ -100,16 +92,11 @@ public final class DashboardPages implements Area {
                 writer.part(
                         "live.jte",
                         Map.of(
-                                "frame",
-                                writer.fragment(request, Section.DASHBOARD),
-                                "cluster",
-                                cluster,
-                                "alerts",
-                                read(request, ClusterApi.ALERTS),
-                                "sealed",
-                                read(request, Health.endpoint(AdminOperation.HEALTH_SEALED)),
-                                "traffic",
-                                traffic(request, 1).map(TrafficView::current)));
+                                "frame", writer.fragment(request, Section.DASHBOARD),
+                                "cluster", cluster,
+                                "alerts", read(request, ClusterApi.ALERTS),
+                                "sealed", read(request, Health.endpoint(AdminOperation.HEALTH_SEALED)),
+                                "traffic", traffic(request, 1).map(TrafficView::current)));
             case Reply.Unanswered<ClusterView> it ->
                 writer.part("status-unavailable.jte", Map.of("title", it.title(), "detail", it.detail()));
         };
@@ -117,10 +104,9 @@ public final class DashboardPages implements Area {
 
     private Page alerts(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.ALERTS, "Alerts", CommandLines.ALERTS);
-        return writer.answered(api.call(request.caller(), ClusterApi.ALERTS, new Empty()), frame, found -> {
-            Listing<AlertView> list = Listing.of("/alerts", parameters, found.alerts(), Map.of(), "", ALERTS_PER_PAGE);
-            return writer.page("alerts.jte", frame, Map.of("list", list));
-        });
+        ClusterApi.Alerts found = writer.require(api.call(request.caller(), ClusterApi.ALERTS, new Empty()), frame);
+        Listing<AlertView> list = Listing.of("/alerts", parameters, found.alerts(), Map.of(), "", ALERTS_PER_PAGE);
+        return writer.page("alerts.jte", frame, Map.of("list", list));
     }
 
     private Optional<TrafficView> traffic(SignedInRequest request, int hours) {

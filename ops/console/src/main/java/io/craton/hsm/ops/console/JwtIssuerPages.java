@@ -16,20 +16,12 @@ import io.craton.hsm.ops.http.RouteCaller;
 import java.util.Map;
 
 /** The issuers whose JWTs applications can present. Thread-safe. */
-final class JwtIssuerPages implements Area {
+record JwtIssuerPages(RouteCaller api, PageWriter writer) implements Area {
     /** Not below {@code /applications}, where it could be the name of an application. */
     private static final String LIST = "/jwt-issuers";
 
     /** The rows have several lines. */
     private static final int ROWS = 8;
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    JwtIssuerPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {
@@ -45,12 +37,11 @@ final class JwtIssuerPages implements Area {
     private Page list(SignedInRequest request, PageParameters parameters) {
         Frame frame =
                 writer.frame(request, Section.APPLICATIONS, "JWT issuers", "craton-admin application jwt-issuer list");
-        return writer.answered(
-                api.call(request.caller(), JwtIssuerApi.LIST, new Empty()),
+        JwtIssuerApi.JwtIssuers found =
+                writer.require(api.call(request.caller(), JwtIssuerApi.LIST, new Empty()), frame);
+        return writer.page(
+                "jwt-issuers.jte",
                 frame,
-                found -> writer.page(
-                        "jwt-issuers.jte",
-                        frame,
-                        Map.of("list", Listing.of(LIST, parameters, found.issuers(), Map.of(), "", ROWS))));
+                Map.of("list", Listing.of(LIST, parameters, found.issuers(), Map.of(), "", ROWS)));
     }
 }

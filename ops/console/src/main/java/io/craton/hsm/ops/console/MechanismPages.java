@@ -21,17 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The mechanisms by family: those in use, or the catalogue. Thread-safe. */
-final class MechanismPages implements Area {
+record MechanismPages(RouteCaller api, PageWriter writer) implements Area {
     private static final String IN_USE = "/mechanisms";
     private static final String ALL = "/mechanisms/all";
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    MechanismPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {
@@ -43,17 +35,16 @@ final class MechanismPages implements Area {
         boolean inUse = path.equals(IN_USE);
         Frame frame = writer.frame(
                 request, Section.MECHANISMS, "Mechanisms", CommandLines.MECHANISMS + (inUse ? " --in-use" : ""));
-        return writer.answered(api.call(request.caller(), ClusterApi.MECHANISMS, new Empty()), frame, value -> {
-            List<MechanismView.Entry> all = value.mechanisms();
-            List<MechanismView.Entry> shown = all.stream()
-                    .filter(each -> inUse ? !each.uses().isEmpty() : matches(each, parameters))
-                    .sorted(Comparator.comparing(MechanismFamily::of))
-                    .toList();
-            return writer.page(
-                    "mechanisms.jte",
-                    frame,
-                    Map.of("all", all, "inUse", inUse, "list", Listing.of(path, parameters, shown, Map.of(), "")));
-        });
+        MechanismView catalogue = writer.require(api.call(request.caller(), ClusterApi.MECHANISMS, new Empty()), frame);
+        List<MechanismView.Entry> all = catalogue.mechanisms();
+        List<MechanismView.Entry> shown = all.stream()
+                .filter(each -> inUse ? !each.uses().isEmpty() : matches(each, parameters))
+                .sorted(Comparator.comparing(MechanismFamily::of))
+                .toList();
+        return writer.page(
+                "mechanisms.jte",
+                frame,
+                Map.of("all", all, "inUse", inUse, "list", Listing.of(path, parameters, shown, Map.of(), "")));
     }
 
     private static boolean matches(MechanismView.Entry mechanism, PageParameters parameters) {

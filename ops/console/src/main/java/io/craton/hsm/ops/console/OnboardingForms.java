@@ -48,11 +48,8 @@ import org.jspecify.annotations.Nullable;
  * The forms that onboard an application and renew its certificate. A new credential is only in the response to the
  * form, and never in the session or at an address. Thread-safe.
  */
-final class OnboardingForms {
+record OnboardingForms(RouteCaller api, PageWriter writer) {
     private static final String DIRECTORY = "/etc/craton-hsm/applications/";
-
-    private final RouteCaller api;
-    private final PageWriter writer;
 
     /** A request was refused, or waits for approval. */
     private static final class Stopped extends Exception {
@@ -71,11 +68,6 @@ final class OnboardingForms {
 
     private interface Handler {
         Page run() throws Stopped, IOException, GeneralSecurityException;
-    }
-
-    OnboardingForms(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
     }
 
     void addTo(Routes routes) {

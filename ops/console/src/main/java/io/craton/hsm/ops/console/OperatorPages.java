@@ -38,7 +38,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The pages about operators: sign-ins, roles, permissions, providers and rules. Thread-safe. */
-final class OperatorPages implements Area {
+record OperatorPages(RouteCaller api, PageWriter writer) implements Area {
     private static final String ROLES = "/operators/roles";
     private static final String PROVIDERS = "/operators/providers";
     private static final String RULES = "/operators/rules";
@@ -48,14 +48,6 @@ final class OperatorPages implements Area {
             "Keep this password in a safe place. It cannot be shown again.",
             OperatorApi.NewPassword::password,
             "break-glass.password");
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    OperatorPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {
@@ -151,73 +143,59 @@ final class OperatorPages implements Area {
     private Page operators(SignedInRequest request, PageParameters parameters) {
         Frame frame = frame(request, CommandLines.OPERATORS);
         String part = parameters.queryParam("name").orElse("").toLowerCase(Locale.ROOT);
-        return writer.answered(allOperators(request), frame, all -> {
-            List<OperatorEntry> rows = all.operators().stream()
-                    .filter(row -> row.name().toLowerCase(Locale.ROOT).contains(part))
-                    .toList();
-            Listing<OperatorEntry> list = Listing.of(
-                    "/operators", parameters, rows, Map.of("name", Listing.byText(OperatorEntry::name)), "name");
-            return writer.page("operators.jte", frame, Map.of("list", list));
-        });
+
+        List<OperatorEntry> rows = allOperators(request, frame).stream()
+                .filter(row -> row.name().toLowerCase(Locale.ROOT).contains(part))
+                .toList();
+        Listing<OperatorEntry> list =
+                Listing.of("/operators", parameters, rows, Map.of("name", Listing.byText(OperatorEntry::name)), "name");
+        return writer.page("operators.jte", frame, Map.of("list", list));
     }
 
     /** Empty unless the operator may manage them. The limits of the sign-in state bound their number. */
-    private Reply<Operators> allOperators(SignedInRequest request) {
+    private List<OperatorEntry> allOperators(SignedInRequest request, Frame frame) {
         List<OperatorEntry> all = new ArrayList<>();
         String cursor = null;
         for (boolean more = request.may(AdminOperation.OPERATOR_LIST); more; more = cursor != null) {
-            Reply<Operators> reply =
-                    api.call(request.caller(), OperatorApi.LIST, new PageRequest(cursor, Cursor.MAX_LIMIT));
-            if (!(reply instanceof Reply.Answered(Operators page))) {
-                return reply;
-            }
+            PageRequest next = new PageRequest(cursor, Cursor.MAX_LIMIT);
+            Operators page = writer.require(api.call(request.caller(), OperatorApi.LIST, next), frame);
             all.addAll(page.operators());
             cursor = page.next();
         }
-        return new Reply.Answered<>(new Operators(all, null));
+        return all;
     }
 
     private Page roles(SignedInRequest request, PageParameters parameters) {
         Frame frame = frame(request, "craton-admin operator roles");
-        return writer.answered(
-                api.call(request.caller(), ProviderApi.LIST, new Empty()),
+        ProviderApi.Providers providers =
+                writer.require(api.call(request.caller(), ProviderApi.LIST, new Empty()), frame);
+        RoleApi.RoleList roles = writer.require(api.call(request.caller(), RoleApi.LIST, new Empty()), frame);
+        return writer.page(
+                "operator-roles.jte",
                 frame,
-                providers -> writer.answered(
-                        api.call(request.caller(), RoleApi.LIST, new Empty()),
-                        frame,
-                        roles -> writer.page(
-                                "operator-roles.jte",
-                                frame,
-                                Map.of(
-                                        "providers", providers.providers(),
-                                        "list", Listing.of(ROLES, parameters, roles.assignments(), Map.of(), "")))));
+                Map.of(
+                        "providers", providers.providers(),
+                        "list", Listing.of(ROLES, parameters, roles.assignments(), Map.of(), "")));
     }
 
     private Page permissions(SignedInRequest request, PageParameters parameters) {
         Frame frame = frame(request, "craton-admin operator roles --permissions");
-        return writer.answered(
-                api.call(request.caller(), RoleApi.LIST, new Empty()),
-                frame,
-                roles -> writer.page("operator-permissions.jte", frame, Map.of("roles", roles)));
+        RoleApi.RoleList roles = writer.require(api.call(request.caller(), RoleApi.LIST, new Empty()), frame);
+        return writer.page("operator-permissions.jte", frame, Map.of("roles", roles));
     }
 
     private Page providers(SignedInRequest request, PageParameters parameters) {
         Frame frame = frame(request, "craton-admin operator provider list");
-        return writer.answered(
-                api.call(request.caller(), ProviderApi.LIST, new Empty()),
-                frame,
-                found -> writer.page("operator-providers.jte", frame, Map.of("providers", found.providers())));
+        ProviderApi.Providers found = writer.require(api.call(request.caller(), ProviderApi.LIST, new Empty()), frame);
+        return writer.page("operator-providers.jte", frame, Map.of("providers", found.providers()));
     }
 
     private Page rules(SignedInRequest request, PageParameters parameters) {
         Frame frame = frame(request, "craton-admin approval rules");
-        return writer.answered(
-                api.call(request.caller(), OperatorApi.SIGN_IN_POLICY, new Empty()),
-                frame,
-                policy -> writer.answered(
-                        api.call(request.caller(), ApprovalRuleApi.LIST, new Empty()),
-                        frame,
-                        rules -> writer.page(
-                                "operator-rules.jte", frame, Map.of("policy", policy, "rules", rules.rules()))));
+        OperatorApi.PolicyView policy =
+                writer.require(api.call(request.caller(), OperatorApi.SIGN_IN_POLICY, new Empty()), frame);
+        ApprovalRuleApi.Rules rules =
+                writer.require(api.call(request.caller(), ApprovalRuleApi.LIST, new Empty()), frame);
+        return writer.page("operator-rules.jte", frame, Map.of("policy", policy, "rules", rules.rules()));
     }
 }

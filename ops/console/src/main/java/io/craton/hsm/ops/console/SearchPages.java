@@ -29,21 +29,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The results of the search field. It finds only what the operator's roles may list. Thread-safe. */
-public final class SearchPages implements Area {
+public record SearchPages(RouteCaller api, PageWriter writer) implements Area {
     private static final int MAX_HITS = 10;
 
     /** @param gaps sentences on what was not searched or is not shown */
     public record Group(Section section, List<Hit> hits, List<String> gaps) {}
 
     public record Hit(String name, String detail, String link) {}
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    SearchPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {

@@ -27,19 +27,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The page of a token's sessions. Thread-safe. */
-final class SessionPages implements Area {
+record SessionPages(RouteCaller api, PageWriter writer) implements Area {
     private static final int MAX_PROCESSES = 1_000;
     private static final int ROWS = 15;
     private static final Map<String, Comparator<ClientProcess>> ORDERS =
             Map.of("name", Listing.byText(ClientProcess::name));
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    SessionPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {
@@ -69,35 +61,22 @@ final class SessionPages implements Area {
         }
         Frame frame = writer.frame(
                 request, Section.SESSIONS, "Sessions", CommandLines.of("session applications", Map.of("slot", slot)));
-        return writer.answered(
-                api.call(request.caller(), TokenApi.LIST, new Empty()),
-                frame,
-                all -> processes(request, parameters, frame, all.slots(), slot));
-    }
-
-    private Page processes(
-            SignedInRequest request, PageParameters parameters, Frame frame, List<SlotView> slots, String slot) {
+        List<SlotView> slots = writer.require(api.call(request.caller(), TokenApi.LIST, new Empty()), frame)
+                .slots();
         String token = CommandLines.token(slots, slot);
         PageRequest first = new PageRequest(null, MAX_PROCESSES);
-        return writer.answered(
-                api.call(request.caller(), SessionApi.PROCESSES, first, PageParameters.tokenIn(slot)), frame, found -> {
-                    Listing<ClientProcess> list =
-                            Listing.of("/sessions", parameters, found.applications(), ORDERS, "name", ROWS);
-                    return writer.page(
-                            "sessions.jte",
-                            frame.titled("Sessions", "craton-admin session applications" + token),
-                            Map.of(
-                                    "token",
-                                    token,
-                                    "tokens",
-                                    tabs(slots),
-                                    "slot",
-                                    slot,
-                                    "truncated",
-                                    found.next() != null,
-                                    "processes",
-                                    list));
-                });
+        SessionApi.Processes found = writer.require(
+                api.call(request.caller(), SessionApi.PROCESSES, first, PageParameters.tokenIn(slot)), frame);
+        Listing<ClientProcess> list = Listing.of("/sessions", parameters, found.applications(), ORDERS, "name", ROWS);
+        return writer.page(
+                "sessions.jte",
+                frame.titled("Sessions", "craton-admin session applications" + token),
+                Map.of(
+                        "token", token,
+                        "tokens", tabs(slots),
+                        "slot", slot,
+                        "truncated", found.next() != null,
+                        "processes", list));
     }
 
     /** An empty slot has no sessions, and gets no tab. */
@@ -120,12 +99,11 @@ final class SessionPages implements Area {
         int size = Listing.size(parameters, ROWS);
         SessionApi.SessionPageRequest query = new SessionApi.SessionPageRequest(
                 process, parameters.queryParam("cursor").orElse(null), size);
-        return writer.answered(
-                api.call(request.caller(), SessionApi.LIST, query, PageParameters.tokenIn(slot)),
+        SessionApi.Sessions sessions =
+                writer.require(api.call(request.caller(), SessionApi.LIST, query, PageParameters.tokenIn(slot)), frame);
+        return writer.page(
+                "sessions-of-process.jte",
                 frame,
-                sessions -> writer.page(
-                        "sessions-of-process.jte",
-                        frame,
-                        Map.of("slot", slot, "token", token, "process", process, "sessions", sessions, "size", size)));
+                Map.of("slot", slot, "token", token, "process", process, "sessions", sessions, "size", size));
     }
 }

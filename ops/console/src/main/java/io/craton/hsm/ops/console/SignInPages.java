@@ -34,16 +34,11 @@ final class SignInPages {
                 "sign-in.jte",
                 problem,
                 Map.of(
-                        "passwords",
-                        methods.passwords(),
-                        "openId",
-                        methods.openId(),
-                        "certificate",
-                        methods.certificate(),
-                        "certificateRefused",
-                        methods.certificateRefused(),
-                        "formToken",
-                        formToken));
+                        "passwords", methods.passwords(),
+                        "openId", methods.openId(),
+                        "certificate", methods.certificate(),
+                        "certificateRefused", methods.certificateRefused(),
+                        "formToken", formToken));
     }
 
     /** @param enrolling whether this is the first code from an app that was set up on the previous page */

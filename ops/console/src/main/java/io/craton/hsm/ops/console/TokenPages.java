@@ -3,6 +3,7 @@ package io.craton.hsm.ops.console;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.token.DeviceApi;
+import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.console.page.Area;
@@ -23,15 +24,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The pages for tokens. Thread-safe. */
-final class TokenPages implements Area {
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    TokenPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
+record TokenPages(RouteCaller api, PageWriter writer) implements Area {
 
     @Override
     public void addTo(Routes routes) {
@@ -74,20 +67,16 @@ final class TokenPages implements Area {
 
     private Page slots(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.TOKENS, "Tokens", CommandLines.TOKENS);
-        return writer.answered(api.call(request.caller(), TokenApi.LIST, new Empty()), frame, value -> {
-            List<TokenRow> all = value.slots().stream().map(TokenRow::new).toList();
-            List<TokenRow> tokens = all.stream().filter(row -> !row.isEmpty()).toList();
-            return writer.page(
-                    "slots.jte",
-                    frame,
-                    Map.of(
-                            "tokens",
-                            Listing.of("/slots", parameters, tokens, Map.of(), ""),
-                            "empty",
-                            (long) all.size() - tokens.size(),
-                            "keyStores",
-                            keyStores(request)));
-        });
+        TokenApi.Slots found = writer.require(api.call(request.caller(), TokenApi.LIST, new Empty()), frame);
+        List<TokenRow> all = found.slots().stream().map(TokenRow::new).toList();
+        List<TokenRow> tokens = all.stream().filter(row -> !row.isEmpty()).toList();
+        return writer.page(
+                "slots.jte",
+                frame,
+                Map.of(
+                        "tokens", Listing.of("/slots", parameters, tokens, Map.of(), ""),
+                        "empty", (long) all.size() - tokens.size(),
+                        "keyStores", keyStores(request)));
     }
 
     /** Where a new token can keep its keys: values, each followed by its text. */
@@ -100,14 +89,13 @@ final class TokenPages implements Area {
 
     private Page slot(SignedInRequest request, String slot) {
         Frame frame = writer.frame(request, Section.TOKENS, "Token", CommandLines.TOKENS);
-        return writer.answered(
-                api.call(request.caller(), TokenApi.SHOW, new Empty(), PageParameters.tokenIn(slot)), frame, value -> {
-                    TokenRow row = new TokenRow(value);
-                    return writer.page(
-                            "slot.jte",
-                            frame.titled(row.name(), row.cli("token show")),
-                            Map.of("row", row, "statefulSigning", row.exists() ? statefulSigning(request, slot) : ""));
-                });
+        SlotView view = writer.require(
+                api.call(request.caller(), TokenApi.SHOW, new Empty(), PageParameters.tokenIn(slot)), frame);
+        TokenRow row = new TokenRow(view);
+        return writer.page(
+                "slot.jte",
+                frame.titled(row.name(), row.cli("token show")),
+                Map.of("row", row, "statefulSigning", row.exists() ? statefulSigning(request, slot) : ""));
     }
 
     /** Empty if it is unknown. */

@@ -111,16 +111,11 @@ public final class UnsealPage {
 
     private void show(Context context, int status, String done, boolean needsMore, Optional<String> problem) {
         Map<String, Object> values = Map.of(
-                "waitingFor",
-                needsMore ? waitingFor.get() : "",
-                "done",
-                done,
-                "needsMore",
-                needsMore,
-                "problem",
-                problem,
-                "recipients",
-                recipients(context));
+                "waitingFor", needsMore ? waitingFor.get() : "",
+                "done", done,
+                "needsMore", needsMore,
+                "problem", problem,
+                "recipients", recipients(context));
         ConsoleResponses.html(context, new Page(status, templates.apply("unseal.jte", values)));
     }
 

@@ -14,7 +14,6 @@ import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.api.audit.AuditApi;
 import io.craton.hsm.ops.config.NodeFiles;
-import io.craton.hsm.ops.console.key.KeyUsagePages;
 import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.ConsoleSession;
@@ -22,6 +21,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Page;
 import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.rest.Api;
@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,8 +50,7 @@ class AuditPagesTest {
 
     private AuditLog log;
     private PageWriter writer;
-    private AuditPages pages;
-    private KeyUsagePages usage;
+    private Routes routes;
 
     @BeforeEach
     void writeRecords() throws Exception {
@@ -74,8 +74,7 @@ class AuditPagesTest {
                 Api.routes(new NodeFiles(directory).load(), node, () -> new Route.Text("text/plain", ""), "test"),
                 new MemoryTrail().operators());
         writer = new PageWriter(node, "test", Assets.load());
-        pages = new AuditPages(api, writer);
-        usage = new KeyUsagePages(api, writer);
+        routes = Areas.routes(api, writer, new DashboardPages(api, writer));
     }
 
     @AfterEach
@@ -91,7 +90,7 @@ class AuditPagesTest {
     }
 
     private String page(boolean part, Map<String, String> query) {
-        return pages.audit(request(Role.AUDITOR), new PageParameters(Map.of(), query, part))
+        return render("/audit", request(Role.AUDITOR), new PageParameters(Map.of(), query, part))
                 .html();
     }
 
@@ -131,7 +130,7 @@ class AuditPagesTest {
 
     @Test
     void requiresPermissionToReadTheLog() {
-        Page refused = pages.audit(request(Role.OPERATOR), new PageParameters(Map.of(), Map.of(), false));
+        Page refused = render("/audit", request(Role.OPERATOR), new PageParameters(Map.of(), Map.of(), false));
         assertThat(refused.status()).isEqualTo(403);
         assertThat(refused.html()).doesNotContain("Act60", "href=\"/audit\"");
         assertThat(page(false, Map.of())).contains("href=\"/audit\"");
@@ -153,8 +152,10 @@ class AuditPagesTest {
 
     @Test
     void exportsTheMatchingRecordsAndSaysThatANodeIsMissing() {
-        Page file =
-                pages.export(request(Role.AUDITOR), new PageParameters(Map.of(), Map.of("result", "refused"), false));
+        Page file = render(
+                "/audit/export",
+                request(Role.AUDITOR),
+                new PageParameters(Map.of(), Map.of("result", "refused"), false));
         assertThat(file.fileName()).isEqualTo("audit-incomplete.csv");
         assertThat(file.html().lines()).hasSize(31).first().asString().startsWith("time,node,");
     }
@@ -162,14 +163,14 @@ class AuditPagesTest {
     @Test
     void showsWhoUsedAKeyAndTheCommandForIt() {
         Map<String, String> query = Map.of("label", LABEL, "period", "9999d");
-        Page page = usage.usage(request(Role.AUDITOR), new PageParameters(Map.of(), query, false));
+        Page page = render("/audit/usage", request(Role.AUDITOR), new PageParameters(Map.of(), query, false));
         assertThat(page.html())
                 .contains("key usage --since ", "Node n2 did not answer", "The period is not")
                 .doesNotContain("<b>");
-        assertThat(usage.usage(request(Role.OPERATOR), new PageParameters(Map.of(), query, false))
+        assertThat(render("/audit/usage", request(Role.OPERATOR), new PageParameters(Map.of(), query, false))
                         .status())
                 .isEqualTo(403);
-        assertThat(usage.usage(request(Role.AUDITOR), new PageParameters(Map.of(), Map.of(), false))
+        assertThat(render("/audit/usage", request(Role.AUDITOR), new PageParameters(Map.of(), Map.of(), false))
                         .html())
                 .contains("Enter the label of a key");
     }
@@ -221,13 +222,14 @@ class AuditPagesTest {
     void theHistogramSaysWhatItCovers() {
         PageParameters all = new PageParameters(Map.of(), Map.of(), true);
 
-        assertThat(pages.histogram(request(Role.AUDITOR), all).html())
+        assertThat(render("/audit/histogram", request(Role.AUDITOR), all).html())
                 .contains("Records per 1s", "12:00:01: 1<", "60 found; the logs are incomplete")
                 .doesNotContain(">now<");
-        assertThat(pages.histogram(request(Role.OPERATOR), all).status()).isEqualTo(403);
+        assertThat(render("/audit/histogram", request(Role.OPERATOR), all).status())
+                .isEqualTo(403);
 
         IntStream.range(0, AuditPages.MAX_COUNTED).forEach(_ -> write(AuditAction.of("Sign")));
-        assertThat(pages.histogram(request(Role.AUDITOR), all).html())
+        assertThat(render("/audit/histogram", request(Role.AUDITOR), all).html())
                 .contains("older ones are not counted")
                 .doesNotContain("12:00:01");
     }
@@ -237,5 +239,9 @@ class AuditPagesTest {
         assertThat(log.write(
                         new AuditEntry(Instant.parse("2026-12-18T13:00:00Z"), person, act, AuditEntry.SUCCESS, "")))
                 .isTrue();
+    }
+
+    private Page render(String path, SignedInRequest request, PageParameters parameters) {
+        return Objects.requireNonNull(routes.pages().get(path)).render(request, parameters);
     }
 }

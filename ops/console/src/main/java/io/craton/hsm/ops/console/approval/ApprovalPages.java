@@ -20,17 +20,9 @@ import java.util.List;
 import java.util.Map;
 
 /** The page of approval requests. Thread-safe. */
-public final class ApprovalPages implements Area {
+public record ApprovalPages(RouteCaller api, PageWriter writer) implements Area {
     /** On a phone, a request takes a third of the screen. */
     private static final int PAGE_SIZE = 6;
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    public ApprovalPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {
@@ -43,16 +35,13 @@ public final class ApprovalPages implements Area {
     private Page approvals(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.APPROVALS, "Approvals", CommandLines.APPROVALS);
         boolean closed = parameters.queryParam("show").filter("closed"::equals).isPresent();
-        return writer.answered(api.call(request.caller(), ApprovalApi.LIST, new Empty()), frame, found -> {
-            List<ApprovalEntry> shown = found.approvals().stream()
-                    .filter(approval -> approval.open() != closed)
-                    .sorted(Comparator.comparing(ApprovalEntry::askedAt).reversed())
-                    .toList();
-            Listing<ApprovalEntry> list = Listing.of("/approvals", parameters, shown, Map.of(), "", PAGE_SIZE);
-            return writer.page(
-                    "approvals.jte",
-                    frame,
-                    Map.of("closed", closed, "approvable", found.approvable(), "approvals", list));
-        });
+        ApprovalApi.Approvals found = writer.require(api.call(request.caller(), ApprovalApi.LIST, new Empty()), frame);
+        List<ApprovalEntry> shown = found.approvals().stream()
+                .filter(approval -> approval.open() != closed)
+                .sorted(Comparator.comparing(ApprovalEntry::askedAt).reversed())
+                .toList();
+        Listing<ApprovalEntry> list = Listing.of("/approvals", parameters, shown, Map.of(), "", PAGE_SIZE);
+        return writer.page(
+                "approvals.jte", frame, Map.of("closed", closed, "approvable", found.approvable(), "approvals", list));
     }
 }

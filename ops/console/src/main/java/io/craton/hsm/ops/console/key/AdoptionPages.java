@@ -20,19 +20,9 @@ import java.util.List;
 import java.util.Map;
 
 /** The existing keys in the device of the open token, and the form that adopts one. Thread-safe. */
-public final class AdoptionPages implements Area {
+public record AdoptionPages(RouteCaller api, PageWriter writer) implements Area {
     private static final String PATH = "/slots/{slot}/device-keys";
     private static final Change<?, ?> ADOPT = Change.of(PATH + "/adopt", DeviceApi.ADOPT, PATH, "");
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-    private final KeyPages keys;
-
-    public AdoptionPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-        this.keys = new KeyPages(api, writer);
-    }
 
     static String address(String slot) {
         return PATH.replace("{slot}", slot);
@@ -42,8 +32,9 @@ public final class AdoptionPages implements Area {
     public void addTo(Routes routes) {
         routes.page(
                 PATH,
-                (request, parameters) -> keys.inToken(request, parameters, token -> page(request, parameters, token)));
-        routes.change(ADOPT);
+                (request, parameters) -> new KeyPages(api, writer)
+                        .inToken(request, parameters, token -> page(request, parameters, token)));
+        KeyForms.inToken(routes, ADOPT, (request, path) -> ADOPT.make(api, request, path));
     }
 
     private Page page(SignedInRequest request, PageParameters parameters, ConsoleSession.OpenToken token) {
@@ -57,10 +48,8 @@ public final class AdoptionPages implements Area {
                 token.slot());
         Frame frame =
                 writer.frame(request, Frame.Section.OBJECTS, "Keys in the device", "craton-admin device keys" + option);
-        return writer.answered(reply, frame, found -> {
-            Listing<DeviceApi.ExistingKey> list =
-                    Listing.of(address(token.slot()), parameters, found.keys(), Map.of(), "");
-            return writer.page("device-keys.jte", frame, Map.of("token", option, "list", list));
-        });
+        DeviceApi.ExistingKeys found = writer.require(reply, frame);
+        Listing<DeviceApi.ExistingKey> list = Listing.of(address(token.slot()), parameters, found.keys(), Map.of(), "");
+        return writer.page("device-keys.jte", frame, Map.of("token", option, "list", list));
     }
 }

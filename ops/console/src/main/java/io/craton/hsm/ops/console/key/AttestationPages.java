@@ -21,7 +21,7 @@ import io.craton.hsm.ops.http.RouteCaller;
 import java.util.Map;
 
 /** The page of the attestation key, and the forms that sign statements and certificates for a key. Thread-safe. */
-public final class AttestationPages implements Area {
+public record AttestationPages(RouteCaller api, PageWriter writer) implements Area {
     private static final String PATH = "/attestation";
     private static final String KEY = "/slots/{slot}/keys/{key}";
     static final String KEY_VIEW = KEY + "?view=attestation";
@@ -29,14 +29,6 @@ public final class AttestationPages implements Area {
     private static final Change<?, Certificates.Csr> CSR = Change.of(PATH + "/csr", AttestationApi.CSR, PATH, "");
     private static final Change<?, ?> SELF_SIGN =
             Change.of(KEY + "/self-sign", KeyApi.SELF_SIGN, KEY + "?view=certificates", "Certificate issued.");
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    public AttestationPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {
@@ -57,10 +49,9 @@ public final class AttestationPages implements Area {
 
     private Page page(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.ATTESTATION, "Attestation", "craton-admin attest status");
-        return writer.answered(
-                api.call(request.caller(), AttestationApi.SHOW, new Empty()),
-                frame,
-                status -> writer.page("attestation.jte", frame, Map.of("status", status)));
+        AttestationApi.Status status =
+                writer.require(api.call(request.caller(), AttestationApi.SHOW, new Empty()), frame);
+        return writer.page("attestation.jte", frame, Map.of("status", status));
     }
 
     private void statement(Routes routes, String command, Endpoint<?, Statements.Signed> endpoint, String title) {

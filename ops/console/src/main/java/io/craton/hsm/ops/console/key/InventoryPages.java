@@ -76,39 +76,33 @@ public final class InventoryPages implements Area {
         // A download could not say that earlier keys are missing.
         String cursor =
                 parameters.queryParam("cursor").filter(_ -> format.isEmpty()).orElse("");
-        return writer.answered(get(request, filter, cursor), frame, first -> {
-            InventoryPage report = part(first, request, filter);
-            return switch (format) {
-                case "cbom" ->
-                    Page.download(
-                            "cbom.json", Cbom.CONTENT_TYPE, Cbom.of(report).toPrettyString());
-                case "json" ->
-                    Page.download(
-                            "key-inventory.json",
-                            "application/json",
-                            ApiJson.MAPPER.valueToTree(report).toPrettyString());
-                default -> {
-                    boolean isPart = !cursor.isEmpty() || report.next() != null;
-                    InventoryTotals totals = saved(request, filter)
-                            .filter(_ -> isPart)
-                            .orElseGet(() -> cursor.isEmpty()
-                                    ? InventoryTotals.of(filter).plus(report)
-                                    : InventoryTotals.of(filter));
-                    yield writer.page(
-                            "inventory.jte",
-                            frame,
-                            Map.of(
-                                    "report",
-                                    report,
-                                    "totals",
-                                    totals,
-                                    "isPart",
-                                    isPart,
-                                    "list",
-                                    listing(report, parameters)));
-                }
-            };
-        });
+        InventoryPage first = writer.require(get(request, filter, cursor), frame);
+        InventoryPage report = part(first, request, filter);
+        return switch (format) {
+            case "cbom" ->
+                Page.download("cbom.json", Cbom.CONTENT_TYPE, Cbom.of(report).toPrettyString());
+            case "json" ->
+                Page.download(
+                        "key-inventory.json",
+                        "application/json",
+                        ApiJson.MAPPER.valueToTree(report).toPrettyString());
+            default -> {
+                boolean isPart = !cursor.isEmpty() || report.next() != null;
+                InventoryTotals totals = saved(request, filter)
+                        .filter(_ -> isPart)
+                        .orElseGet(() -> cursor.isEmpty()
+                                ? InventoryTotals.of(filter).plus(report)
+                                : InventoryTotals.of(filter));
+                yield writer.page(
+                        "inventory.jte",
+                        frame,
+                        Map.of(
+                                "report", report,
+                                "totals", totals,
+                                "isPart", isPart,
+                                "list", listing(report, parameters)));
+            }
+        };
     }
 
     /** Adds one part to the totals of the sign-in. The browser asks for the next, so leaving the page stops the work. */

@@ -35,24 +35,15 @@ public final class KeyFormat {
     private static final int EXPIRY_NOTICE_DAYS = 30;
 
     private static final Map<String, String> USAGES = Map.of(
-            "sign",
-            "sign",
-            "verify",
-            "verify signatures",
-            "encrypt",
-            "encrypt",
-            "decrypt",
-            "decrypt",
-            "wrap",
-            "wrap keys",
-            "unwrap",
-            "unwrap keys",
-            "derive",
-            "derive keys",
-            "encapsulate",
-            "encapsulate keys",
-            "decapsulate",
-            "decapsulate keys");
+            "sign", "sign",
+            "verify", "verify signatures",
+            "encrypt", "encrypt",
+            "decrypt", "decrypt",
+            "wrap", "wrap keys",
+            "unwrap", "unwrap keys",
+            "derive", "derive keys",
+            "encapsulate", "encapsulate keys",
+            "decapsulate", "decapsulate keys");
 
     private KeyFormat() {}
 

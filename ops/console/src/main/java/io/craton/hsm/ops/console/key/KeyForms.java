@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The forms that open an attended token, and change keys. Thread-safe. */
-public final class KeyForms implements Area {
+public record KeyForms(RouteCaller api, PageWriter writer) implements Area {
     private static final String KEYS = "/slots/{slot}/keys";
     private static final String KEY = KEYS + "/{key}";
     private static final String CERTIFICATES = KEY + "?view=certificates";
@@ -81,27 +81,12 @@ public final class KeyForms implements Area {
             bulk("activate", KeyApi.ACTIVATE, "Activate keys", "key activate"),
             bulk("schedule-deletion", KeyApi.SCHEDULE_DELETION, "Schedule deletions", "key deletion schedule"));
 
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    public KeyForms(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
-
     @Override
     public void addTo(Routes routes) {
         routes.form(OPEN.path(), this::open);
         routes.form("/keys/close", this::close);
         inToken(routes, GENERATE, (request, path) -> create(GENERATE, request, path, Generated::key));
-        inToken(
-                routes,
-                IMPORT,
-                (request, path) -> create(
-                        IMPORT,
-                        request,
-                        path,
-                        made -> made.objects().stream().findFirst().orElse("")));
+        inToken(routes, IMPORT, (request, path) -> create(IMPORT, request, path, KeyForms::firstObject));
         inToken(routes, CSR, this::csr);
         inToken(routes, EXPORT, this::export);
         CHANGES.forEach(routes::change);
@@ -154,6 +139,10 @@ public final class KeyForms implements Area {
         return atKey(change.result(reply, path), reply.answer().map(key).orElse(""));
     }
 
+    private static String firstObject(KeyFiles.Imported imported) {
+        return imported.objects().stream().findFirst().orElse("");
+    }
+
     /** Goes to the page of a key instead of the list. */
     private static FormResult atKey(FormResult result, String key) {
         return result instanceof FormResult.Done(Frame.Notice notice, String list)
@@ -166,7 +155,6 @@ public final class KeyForms implements Area {
     }
 
     private FormResult csr(SignedInRequest request, Map<String, String> path) {
-
         String command = KeyReader.of(api, request, path).command("key csr", path) + " --subject "
                 + CommandLines.quoted(request.form().text("subject"))
                 + Stream.of(request.form().text("names").split("[,\\s]+", -1))
@@ -184,25 +172,20 @@ public final class KeyForms implements Area {
 
     private FormResult export(SignedInRequest request, Map<String, String> path) {
         Reply<KeyFiles.Exported> reply = EXPORT.ask(api, request, path);
-        String slot = path.getOrDefault("slot", "");
+        if (!(reply instanceof Reply.Answered(KeyFiles.Exported exported))) {
+            return EXPORT.result(reply, path);
+        }
         String key = path.getOrDefault("key", "");
-        return reply.answer()
-                .<FormResult>map(exported -> {
-                    String format = request.form().text("format");
-                    boolean isSecret = format.equals(KeyFiles.Export.RAW);
-                    String name = isSecret
-                            ? "secret-" + key
-                            : "key-" + key + "."
-                                    + Map.of("pkcs8", "p8", "pkcs12", "p12").getOrDefault(format, format);
-                    String command =
-                            KeyReader.of(api, request, path).command(isSecret ? "secret get" : "key export", path)
-                                    + (isSecret ? "" : " --format " + format) + " --out " + name;
-                    return new FormResult.Shown(writer.page(
-                            "key-exported.jte",
-                            writer.frame(request, Frame.Section.OBJECTS, "Export", command),
-                            Map.of("exported", exported, "name", name, "back", "/slots/" + slot + "/keys/" + key)));
-                })
-                .orElseGet(() -> EXPORT.result(reply, path));
+        String format = request.form().text("format");
+        boolean isSecret = format.equals(KeyFiles.Export.RAW);
+        String extension = Map.of("pkcs8", "p8", "pkcs12", "p12").getOrDefault(format, format);
+        String name = isSecret ? "secret-" + key : "key-" + key + "." + extension;
+        String command = KeyReader.of(api, request, path).command(isSecret ? "secret get" : "key export", path)
+                + (isSecret ? "" : " --format " + format) + " --out " + name;
+        Frame frame = writer.frame(request, Frame.Section.OBJECTS, "Export", command);
+        String back = "/slots/" + path.getOrDefault("slot", "") + "/keys/" + key;
+        return new FormResult.Shown(
+                writer.page("key-exported.jte", frame, Map.of("exported", exported, "name", name, "back", back)));
     }
 
     /** Destroys the objects that the page listed, not those that belong to the key by now. */

@@ -39,7 +39,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The pages for a token's keys. An attended token must be opened first. Thread-safe. */
-public final class KeyPages implements Area {
+public record KeyPages(RouteCaller api, PageWriter writer) implements Area {
     /** The query parameters of the list that are passed on to the API. */
     private static final List<String> FILTERS = Stream.of(KeySearch.class.getRecordComponents())
             .map(RecordComponent::getName)
@@ -51,14 +51,6 @@ public final class KeyPages implements Area {
 
     private static final Reply.Refused<?> NOT_FOUND =
             new Reply.Refused<>(404, "Key not found", "The token has no such key. It may have been destroyed.", "");
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    public KeyPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {
@@ -101,18 +93,17 @@ public final class KeyPages implements Area {
                             "Requires the permission \"" + Permission.MANAGE_OBJECTS.meaning() + "\".",
                             ""));
         }
-        return writer.answered(api.call(request.caller(), TokenApi.LIST, new Empty()), frame, all -> {
-            List<SlotView> tokens = all.slots().stream()
-                    .filter(SlotView::hasToken)
-                    .filter(it -> slot.isEmpty() || Integer.toString(it.slot()).equals(slot))
-                    .toList();
-            String first =
-                    tokens.isEmpty() ? slot : Integer.toString(tokens.getFirst().slot());
-            return writer.page(
-                    "open-token.jte",
-                    frame.titled("Keys", "craton-admin key list" + CommandLines.token(all.slots(), first)),
-                    Map.of("slots", tokens, "key", wanted.getOrDefault("key", "")));
-        });
+        TokenApi.Slots all = writer.require(api.call(request.caller(), TokenApi.LIST, new Empty()), frame);
+        List<SlotView> tokens = all.slots().stream()
+                .filter(SlotView::hasToken)
+                .filter(it -> slot.isEmpty() || Integer.toString(it.slot()).equals(slot))
+                .toList();
+        String first =
+                tokens.isEmpty() ? slot : Integer.toString(tokens.getFirst().slot());
+        return writer.page(
+                "open-token.jte",
+                frame.titled("Keys", "craton-admin key list" + CommandLines.token(all.slots(), first)),
+                Map.of("slots", tokens, "key", wanted.getOrDefault("key", "")));
     }
 
     private Page list(SignedInRequest request, PageParameters parameters, ConsoleSession.OpenToken token) {
@@ -123,10 +114,11 @@ public final class KeyPages implements Area {
                 .orElse(1);
         int size = Listing.size(parameters, Listing.PAGE_SIZE);
         Map<String, String> query = new HashMap<>(Map.of(
-                "limit",
-                Integer.toString(size),
+                "limit", Integer.toString(size),
                 "cursor",
-                parameters.queryParam("cursor").orElseGet(() -> Cursor.of(Integer.toString((page - 1) * size)))));
+                        parameters
+                                .queryParam("cursor")
+                                .orElseGet(() -> Cursor.of(Integer.toString((page - 1) * size)))));
         StringBuilder options = new StringBuilder(token.loggedIn() ? "" : " --public");
         FILTERS.forEach(name -> parameters.queryParam(name).ifPresent(value -> {
             query.put(name, value);
@@ -136,27 +128,19 @@ public final class KeyPages implements Area {
 
         Frame frame =
                 writer.frame(request, Frame.Section.OBJECTS, "Keys", CommandLines.keys("list", token.slot()) + options);
-        return writer.answered(reply, frame, found -> {
-            String command = "craton-admin key list" + CommandLines.token(found.token(), token.slot()) + options;
-            return writer.page(
-                    "keys.jte",
-                    frame.titled("Keys", command),
-                    Map.of(
-                            "slot",
-                            token.slot(),
-                            "loggedIn",
-                            token.loggedIn(),
-                            "isOpened",
-                            token.credential() != TokenCredential.WithoutPin.ROLE,
-                            "found",
-                            found,
-                            "list",
-                            listing(token, parameters, found, page),
-                            "filtered",
-                            FILTERS.stream().anyMatch(name -> !name.equals("sort") && query.containsKey(name)),
-                            "columns",
-                            KeyColumn.chosen(parameters.query())));
-        });
+        KeyList found = writer.require(reply, frame);
+        String command = "craton-admin key list" + CommandLines.token(found.token(), token.slot()) + options;
+        return writer.page(
+                "keys.jte",
+                frame.titled("Keys", command),
+                Map.of(
+                        "slot", token.slot(),
+                        "loggedIn", token.loggedIn(),
+                        "isOpened", token.credential() != TokenCredential.WithoutPin.ROLE,
+                        "found", found,
+                        "list", listing(token, parameters, found, page),
+                        "filtered", FILTERS.stream().anyMatch(name -> !name.equals("sort") && query.containsKey(name)),
+                        "columns", KeyColumn.chosen(parameters.query())));
     }
 
     /** The option of {@code key list} for a filter. */

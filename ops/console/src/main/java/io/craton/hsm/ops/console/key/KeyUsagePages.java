@@ -27,25 +27,17 @@ import java.util.List;
 import java.util.Map;
 
 /** The page that shows who used a key. While the logs are being read, the page continues the report. Thread-safe. */
-public final class KeyUsagePages implements Area {
+public record KeyUsagePages(RouteCaller api, PageWriter writer) implements Area {
     private static final String PATH = "/audit/usage";
     private static final String CURSOR = "cursor";
     private static final int ROWS = 10;
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    public KeyUsagePages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {
         routes.page(PATH, this::usage);
     }
 
-    public Page usage(SignedInRequest request, PageParameters parameters) {
+    private Page usage(SignedInRequest request, PageParameters parameters) {
         Map<String, String> query = new LinkedHashMap<>();
         List.of("label", "token", "slot", "handle")
                 .forEach(name -> parameters.queryParam(name).ifPresent(value -> query.put(name, value)));
@@ -65,7 +57,8 @@ public final class KeyUsagePages implements Area {
         if (parameters.part() && reply instanceof Reply.Unanswered<?> refused) {
             return writer.page("audit-usage-failed.jte", frame, Map.of("detail", refused.detail()));
         }
-        return writer.answered(reply, frame, report -> page(template, frame, shown, parameters, report));
+        KeyUsageDocument report = writer.require(reply, frame);
+        return page(template, frame, shown, parameters, report);
     }
 
     private Page page(

@@ -18,7 +18,7 @@ import io.craton.hsm.ops.http.RouteCaller;
 import java.util.Map;
 
 /** The transport keys of the open token, and the forms that transfer keys. Thread-safe. */
-public final class TransferPages implements Area {
+public record TransferPages(RouteCaller api, PageWriter writer) implements Area {
     private static final String PATH = "/slots/{slot}/transfer";
 
     private static final Change<?, ?> PREPARE =
@@ -33,19 +33,12 @@ public final class TransferPages implements Area {
             Transfers.Exported::transfer,
             "key.transfer");
 
-    private final RouteCaller api;
-    private final PageWriter writer;
-    private final KeyPages keys;
-
-    public TransferPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-        this.keys = new KeyPages(api, writer);
-    }
-
     @Override
     public void addTo(Routes routes) {
-        routes.page(PATH, (request, parameters) -> keys.inToken(request, parameters, token -> page(request, token)));
+        routes.page(
+                PATH,
+                (request, parameters) ->
+                        new KeyPages(api, writer).inToken(request, parameters, token -> page(request, token)));
         routes.change(PREPARE);
         routes.change(IMPORT);
         KeyForms.inToken(
@@ -71,12 +64,11 @@ public final class TransferPages implements Area {
                 Frame.Section.OBJECTS,
                 "Key transfer",
                 CommandLines.of("transfer list", Map.of("slot", token.slot())));
-        return writer.answered(reply, frame, found -> {
-            String command = "craton-admin transfer list" + CommandLines.token(found.token(), token.slot());
-            return writer.page(
-                    "transfer.jte",
-                    frame.titled("Key transfer", command),
-                    Map.of("slot", token.slot(), "loggedIn", token.loggedIn(), "found", found));
-        });
+        Transfers.TransportKeyList found = writer.require(reply, frame);
+        String command = "craton-admin transfer list" + CommandLines.token(found.token(), token.slot());
+        return writer.page(
+                "transfer.jte",
+                frame.titled("Key transfer", command),
+                Map.of("slot", token.slot(), "loggedIn", token.loggedIn(), "found", found));
     }
 }

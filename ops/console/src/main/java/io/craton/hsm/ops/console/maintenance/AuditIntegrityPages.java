@@ -28,18 +28,10 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /** Verifies, downloads and restarts the audit logs of the nodes. Thread-safe. */
-public final class AuditIntegrityPages implements Area {
+public record AuditIntegrityPages(RouteCaller api, PageWriter writer) implements Area {
     private static final String PATH = "/audit/integrity";
     private static final Change<?, AuditApi.Renewed> RENEW =
             Change.of("/audit/renew", AuditApi.RENEW, "/nodes", "Audit log restarted.");
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    public AuditIntegrityPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {
@@ -63,10 +55,8 @@ public final class AuditIntegrityPages implements Area {
                     "audit-verification.jte", writer.fragment(request, Section.AUDIT), Map.of("nodes", nodes));
         }
         Frame frame = writer.frame(request, Section.AUDIT, "Audit", CommandLines.AUDIT);
-        return writer.answered(
-                api.call(request.caller(), AuditApi.STATUS, new Empty()),
-                frame,
-                tree -> writer.page("audit-integrity.jte", frame, Map.of("tree", tree)));
+        AuditApi.TreeStatus tree = writer.require(api.call(request.caller(), AuditApi.STATUS, new Empty()), frame);
+        return writer.page("audit-integrity.jte", frame, Map.of("tree", tree));
     }
 
     private FormResult renew(SignedInRequest request) {

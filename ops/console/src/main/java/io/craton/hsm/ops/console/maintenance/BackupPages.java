@@ -28,19 +28,11 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The cluster backups and their schedule. Thread-safe. */
-public final class BackupPages implements Area {
+public record BackupPages(RouteCaller api, PageWriter writer) implements Area {
     private static final String PATH = "/backups";
 
     private static final Change<?, TokenBackupApi.TokenBackup> TOKEN_BACKUP =
             Change.of("/slots/{slot}/backup", TokenBackupApi.BACKUP, "/slots/{slot}", "");
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    public BackupPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {
@@ -56,13 +48,11 @@ public final class BackupPages implements Area {
 
     private Page list(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.BACKUPS, "Backups", "craton-admin backup list");
-        return writer.answered(
-                api.call(request.caller(), BackupApi.LIST, new Empty()),
+        BackupApi.BackupList report = writer.require(api.call(request.caller(), BackupApi.LIST, new Empty()), frame);
+        return writer.page(
+                "backups.jte",
                 frame,
-                value -> writer.page(
-                        "backups.jte",
-                        frame,
-                        Map.of("report", value, "list", Listing.of(PATH, parameters, value.backups(), Map.of(), ""))));
+                Map.of("report", report, "list", Listing.of(PATH, parameters, report.backups(), Map.of(), "")));
     }
 
     private FormResult create(SignedInRequest request) {

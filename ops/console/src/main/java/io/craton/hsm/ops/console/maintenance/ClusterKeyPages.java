@@ -16,16 +16,8 @@ import io.craton.hsm.ops.http.RouteCaller;
 import java.util.Map;
 
 /** The protection and the replacement of the cluster key. Thread-safe. */
-public final class ClusterKeyPages implements Area {
+public record ClusterKeyPages(RouteCaller api, PageWriter writer) implements Area {
     private static final String PATH = "/nodes/cluster-key";
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    public ClusterKeyPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {
@@ -46,12 +38,9 @@ public final class ClusterKeyPages implements Area {
 
     private Page page(SignedInRequest request) {
         Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.KEY_PROTECTION);
-        return writer.answered(
-                api.call(request.caller(), ClusterKeyApi.PROTECTION_SHOW, new Empty()),
-                frame,
-                protection -> writer.answered(
-                        api.call(request.caller(), ClusterKeyApi.SHOW, new Empty()),
-                        frame,
-                        keys -> writer.page("cluster-key.jte", frame, Map.of("protection", protection, "keys", keys))));
+        ClusterKeyApi.Protection protection =
+                writer.require(api.call(request.caller(), ClusterKeyApi.PROTECTION_SHOW, new Empty()), frame);
+        ClusterKeyApi.KeyRing keys = writer.require(api.call(request.caller(), ClusterKeyApi.SHOW, new Empty()), frame);
+        return writer.page("cluster-key.jte", frame, Map.of("protection", protection, "keys", keys));
     }
 }

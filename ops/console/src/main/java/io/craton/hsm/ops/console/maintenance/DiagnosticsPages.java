@@ -30,18 +30,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The support bundle, the log levels and the configuration of this node, and the checks of devices. Thread-safe. */
-public final class DiagnosticsPages implements Area {
+public record DiagnosticsPages(RouteCaller api, PageWriter writer) implements Area {
     private static final String PATH = "/nodes/diagnostics";
     private static final Change<?, DeviceApi.DeviceChecked> CHECK =
             Change.of("/devices/{device}/check", DeviceApi.CHECK, PATH, "");
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    public DiagnosticsPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {
@@ -75,13 +67,9 @@ public final class DiagnosticsPages implements Area {
                 .answer()
                 .map(DeviceApi.DeviceList::devices)
                 .orElse(List.of());
-        return writer.answered(
-                api.call(request.caller(), NodeApi.LOG_SHOW, new Empty()),
-                frame,
-                log -> writer.page(
-                        "diagnostics.jte",
-                        frame,
-                        Map.of("log", log, "configuration", configuration, "devices", devices)));
+        NodeApi.NodeLog log = writer.require(api.call(request.caller(), NodeApi.LOG_SHOW, new Empty()), frame);
+        return writer.page(
+                "diagnostics.jte", frame, Map.of("log", log, "configuration", configuration, "devices", devices));
     }
 
     private FormResult bundle(SignedInRequest request) {

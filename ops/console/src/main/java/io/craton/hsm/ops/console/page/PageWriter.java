@@ -9,7 +9,6 @@ import io.craton.hsm.ops.route.NodeAccess;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Renders API responses with the templates. Thread-safe. */
 public final class PageWriter {
@@ -79,11 +78,11 @@ public final class PageWriter {
         return out.toString();
     }
 
-    /** Renders the page for a successful reply, or an error page. */
-    public <R> Page answered(Reply<R> reply, Frame frame, Function<R, Page> page) {
+    /** Returns the response. If there is none, it ends the page's {@link Routes.Renderer} with an error page. */
+    public <R> R require(Reply<R> reply, Frame frame) {
         return switch (reply) {
-            case Reply.Answered<R>(R value) -> page.apply(value);
-            case Reply.Unanswered<R> it -> refused(frame, it);
+            case Reply.Answered<R>(R value) -> value;
+            case Reply.Unanswered<R> it -> throw new ErrorPageException(refused(frame, it));
         };
     }
 
@@ -109,5 +108,16 @@ public final class PageWriter {
                         "Nothing was changed",
                         "The form has expired or is too large. Reload the page and try again.",
                         ""));
+    }
+
+    /** Carries an error page to {@link Routes}. */
+    static final class ErrorPageException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        final transient Page page;
+
+        ErrorPageException(Page page) {
+            this.page = page;
+        }
     }
 }

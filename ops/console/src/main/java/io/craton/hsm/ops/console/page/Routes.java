@@ -28,7 +28,14 @@ public final class Routes {
 
     /** Adds a page or a download. If two paths match a request, the one added first is used. */
     public void page(String path, Renderer renderer) {
-        add(pages, path, renderer);
+        Renderer catching = (request, parameters) -> {
+            try {
+                return renderer.render(request, parameters);
+            } catch (PageWriter.ErrorPageException e) {
+                return e.page;
+            }
+        };
+        add(pages, path, catching);
     }
 
     /** Adds a form that maps to one API request. */
