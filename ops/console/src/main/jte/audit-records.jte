@@ -31,8 +31,8 @@
         </td>
         <td class="details" data-label="${record.keyLabel().isEmpty() && record.token().isEmpty() ? null : record.keyLabel().isEmpty() ? "Token" : "Key"}">
           @if(!record.keyLabel().isEmpty())
-            <a href="${ListUrls.with("/audit/usage", Map.of("slot", Integer.toString(record.slot())), "label",
-                    record.keyLabel())}"><bdi>${Printable.of(record.keyLabel())}</bdi></a>
+            !{String usage = ListUrls.with("/audit/usage", Map.of("slot", Integer.toString(record.slot())), "label", record.keyLabel());}
+            <a href="${usage}"><bdi>${Printable.of(record.keyLabel())}</bdi></a>
           @endif
           <span class="sub${record.keyLabel().isEmpty() ? "" : " wide-only"}"><bdi>${Printable.of(record.token())}</bdi></span>
         </td>

@@ -37,18 +37,16 @@
       @template.ui.field(label = "Tags", name = "set", value = key.tagsInWords(), hint = TagNotation.HINT)
     `)
   @endif
-  @if(loggedIn && frame.may(AdminOperation.KEY_RENAME))
-    @template.ui.dialog(frame = frame, label = "Rename", about = KeyFormat.label(key), action = shown.forms() + "/rename",
+  @if(loggedIn)
+    @template.ui.dialog(frame = frame, requires = AdminOperation.KEY_RENAME, label = "Rename", about = KeyFormat.label(key), action = shown.forms() + "/rename",
         cli = "craton-admin key rename" + shown.selection() + " --to NAME", content = @`
       <p class="muted">All versions get the new name. Programs that look for the old name no longer find the key.</p>
       @template.ui.field(label = "New name", name = "label", required = true)
       @template.ui.check(label = "Even if an application loses access", name = "force")
     `)
-  @endif
-  @if(loggedIn && frame.may(AdminOperation.OBJECT_DESTROY))
-    @template.ui.confirm(frame = frame, label = "Destroy", about = KeyFormat.label(key), action = shown.forms() + "/destroy", loss = shown.details().loss(),
-        type = KeyFormat.confirmation(key), cli = "craton-admin key destroy" + shown.selection(),
-        fields = Map.of("with", KeyFormat.otherObjects(shown.details())))
+    @template.ui.confirm(frame = frame, requires = AdminOperation.OBJECT_DESTROY, label = "Destroy", about = KeyFormat.label(key),
+        action = shown.forms() + "/destroy", loss = shown.details().loss(), type = KeyFormat.confirmation(key),
+        cli = "craton-admin key destroy" + shown.selection(), fields = Map.of("with", KeyFormat.otherObjects(shown.details())))
   @endif
 `, content = @`
 @template.ui.tabs(label = "Views of this key", current = view.isEmpty() ? path : path + "?view=" + view, tabs = Stream.of(

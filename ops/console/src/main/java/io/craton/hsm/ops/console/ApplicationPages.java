@@ -110,7 +110,7 @@ record ApplicationPages(RouteCaller api, PageWriter writer) implements Area {
         ApplicationEntry application = writer.require(
                 api.call(request.caller(), ApplicationApi.SHOW, new ApplicationQuery(true), name), frame);
         Listing<Rule> grants =
-                Listing.of(ApplicationFormat.page(name), parameters, application.grants(), Map.of(), "", ROWS / 2);
+                Listing.unsorted(ApplicationFormat.page(name), parameters, application.grants(), ROWS / 2);
         GrantChoices choices = GrantChoices.read(api, request.caller(), frame);
         return writer.page(
                 "application.jte",

@@ -42,8 +42,9 @@ record CertificatePages(RouteCaller api, PageWriter writer) implements Area {
                 frame,
                 Map.of(
                         "revoked", revoked,
-                        "enrolled", Listing.of(PATH, parameters, enrolled, Map.of(), "", PAGE_SIZE),
+                        "enrolled", Listing.unsorted(PATH, parameters, enrolled, PAGE_SIZE),
                         "revocations",
-                                Listing.of(PATH, parameters, found.revocations().reversed(), Map.of(), "", PAGE_SIZE)));
+                                Listing.unsorted(
+                                        PATH, parameters, found.revocations().reversed(), PAGE_SIZE)));
     }
 }

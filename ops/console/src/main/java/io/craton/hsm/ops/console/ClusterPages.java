@@ -72,7 +72,7 @@ record ClusterPages(RouteCaller api, PageWriter writer) implements Area {
                 .orElse(List.of());
         List<KnownAnswer> tests =
                 Format.testsOf(backends, parameters.queryParam("backend").orElse(""));
-        Listing<KnownAnswer> list = Listing.of("/self-tests", parameters, tests, Map.of(), "");
+        Listing<KnownAnswer> list = Listing.unsorted("/self-tests", parameters, tests, Listing.PAGE_SIZE);
         return writer.page("self-tests.jte", frame, Map.of("report", report, "backends", backends, "list", list));
     }
 }

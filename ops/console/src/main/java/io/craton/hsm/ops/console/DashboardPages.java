@@ -105,7 +105,7 @@ public record DashboardPages(RouteCaller api, PageWriter writer) implements Area
     private Page alerts(SignedInRequest request, PageParameters parameters) {
         Frame frame = writer.frame(request, Section.ALERTS, "Alerts", CommandLines.ALERTS);
         ClusterApi.Alerts found = writer.require(api.call(request.caller(), ClusterApi.ALERTS, new Empty()), frame);
-        Listing<AlertView> list = Listing.of("/alerts", parameters, found.alerts(), Map.of(), "", ALERTS_PER_PAGE);
+        Listing<AlertView> list = Listing.unsorted("/alerts", parameters, found.alerts(), ALERTS_PER_PAGE);
         return writer.page("alerts.jte", frame, Map.of("list", list));
     }
 

@@ -40,8 +40,6 @@ record JwtIssuerPages(RouteCaller api, PageWriter writer) implements Area {
         JwtIssuerApi.JwtIssuers found =
                 writer.require(api.call(request.caller(), JwtIssuerApi.LIST, new Empty()), frame);
         return writer.page(
-                "jwt-issuers.jte",
-                frame,
-                Map.of("list", Listing.of(LIST, parameters, found.issuers(), Map.of(), "", ROWS)));
+                "jwt-issuers.jte", frame, Map.of("list", Listing.unsorted(LIST, parameters, found.issuers(), ROWS)));
     }
 }

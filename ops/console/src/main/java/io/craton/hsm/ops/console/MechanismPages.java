@@ -44,7 +44,13 @@ record MechanismPages(RouteCaller api, PageWriter writer) implements Area {
         return writer.page(
                 "mechanisms.jte",
                 frame,
-                Map.of("all", all, "inUse", inUse, "list", Listing.of(path, parameters, shown, Map.of(), "")));
+                Map.of(
+                        "all",
+                        all,
+                        "inUse",
+                        inUse,
+                        "list",
+                        Listing.unsorted(path, parameters, shown, Listing.PAGE_SIZE)));
     }
 
     private static boolean matches(MechanismView.Entry mechanism, PageParameters parameters) {

@@ -32,6 +32,7 @@ import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.Cursor;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -147,8 +148,8 @@ record OperatorPages(RouteCaller api, PageWriter writer) implements Area {
         List<OperatorEntry> rows = allOperators(request, frame).stream()
                 .filter(row -> row.name().toLowerCase(Locale.ROOT).contains(part))
                 .toList();
-        Listing<OperatorEntry> list =
-                Listing.of("/operators", parameters, rows, Map.of("name", Listing.byText(OperatorEntry::name)), "name");
+        Map<String, Comparator<OperatorEntry>> orders = Map.of("name", Listing.byText(OperatorEntry::name));
+        Listing<OperatorEntry> list = Listing.of("/operators", parameters, rows, orders, "name", Listing.PAGE_SIZE);
         return writer.page("operators.jte", frame, Map.of("list", list));
     }
 
@@ -175,7 +176,7 @@ record OperatorPages(RouteCaller api, PageWriter writer) implements Area {
                 frame,
                 Map.of(
                         "providers", providers.providers(),
-                        "list", Listing.of(ROLES, parameters, roles.assignments(), Map.of(), "")));
+                        "list", Listing.unsorted(ROLES, parameters, roles.assignments(), Listing.PAGE_SIZE)));
     }
 
     private Page permissions(SignedInRequest request, PageParameters parameters) {

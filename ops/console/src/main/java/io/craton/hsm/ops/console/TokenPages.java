@@ -74,7 +74,7 @@ record TokenPages(RouteCaller api, PageWriter writer) implements Area {
                 "slots.jte",
                 frame,
                 Map.of(
-                        "tokens", Listing.of("/slots", parameters, tokens, Map.of(), ""),
+                        "tokens", Listing.unsorted("/slots", parameters, tokens, Listing.PAGE_SIZE),
                         "empty", (long) all.size() - tokens.size(),
                         "keyStores", keyStores(request)));
     }

@@ -40,7 +40,7 @@ public record ApprovalPages(RouteCaller api, PageWriter writer) implements Area 
                 .filter(approval -> approval.open() != closed)
                 .sorted(Comparator.comparing(ApprovalEntry::askedAt).reversed())
                 .toList();
-        Listing<ApprovalEntry> list = Listing.of("/approvals", parameters, shown, Map.of(), "", PAGE_SIZE);
+        Listing<ApprovalEntry> list = Listing.unsorted("/approvals", parameters, shown, PAGE_SIZE);
         return writer.page(
                 "approvals.jte", frame, Map.of("closed", closed, "approvable", found.approvable(), "approvals", list));
     }

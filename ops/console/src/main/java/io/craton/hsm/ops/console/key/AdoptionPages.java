@@ -49,7 +49,8 @@ public record AdoptionPages(RouteCaller api, PageWriter writer) implements Area 
         Frame frame =
                 writer.frame(request, Frame.Section.OBJECTS, "Keys in the device", "craton-admin device keys" + option);
         DeviceApi.ExistingKeys found = writer.require(reply, frame);
-        Listing<DeviceApi.ExistingKey> list = Listing.of(address(token.slot()), parameters, found.keys(), Map.of(), "");
+        Listing<DeviceApi.ExistingKey> list =
+                Listing.unsorted(address(token.slot()), parameters, found.keys(), Listing.PAGE_SIZE);
         return writer.page("device-keys.jte", frame, Map.of("token", option, "list", list));
     }
 }

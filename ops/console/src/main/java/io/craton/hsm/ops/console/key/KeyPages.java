@@ -250,7 +250,7 @@ public record KeyPages(RouteCaller api, PageWriter writer) implements Area {
             case Reply.Answered(VersionList found) -> {
                 List<VersionList.VersionEntry> rows = found.versions().reversed();
                 values.put("versions", found);
-                values.put("list", Listing.of(key.link(), parameters, rows, Map.of(), "", Listing.PAGE_SIZE / 2));
+                values.put("list", Listing.unsorted(key.link(), parameters, rows, Listing.PAGE_SIZE / 2));
             }
             case Reply.Unanswered<?> it -> values.put("refusal", it.detail());
         }

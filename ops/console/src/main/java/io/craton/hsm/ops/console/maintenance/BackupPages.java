@@ -52,7 +52,11 @@ public record BackupPages(RouteCaller api, PageWriter writer) implements Area {
         return writer.page(
                 "backups.jte",
                 frame,
-                Map.of("report", report, "list", Listing.of(PATH, parameters, report.backups(), Map.of(), "")));
+                Map.of(
+                        "report",
+                        report,
+                        "list",
+                        Listing.unsorted(PATH, parameters, report.backups(), Listing.PAGE_SIZE)));
     }
 
     private FormResult create(SignedInRequest request) {

@@ -33,24 +33,20 @@ public record Listing<T>(
                 .orElse(byDefault);
     }
 
+    /** A list that keeps the order of {@code all}. */
+    public static <T> Listing<T> unsorted(String path, PageParameters request, List<T> all, int defaultSize) {
+        return of(path, request, all, Map.of(), "", defaultSize);
+    }
+
     /**
      * @param columns the sortable columns by name
      * @param defaultSort used if the request names no known column; empty to keep the order of {@code all}
+     * @param defaultSize {@link #PAGE_SIZE}, or less if the rows need more room than usual
      */
     public static <T> Listing<T> of(
             String path,
             PageParameters request,
-            Iterable<T> all,
-            Map<String, Comparator<T>> columns,
-            String defaultSort) {
-        return of(path, request, all, columns, defaultSort, PAGE_SIZE);
-    }
-
-    /** A list of rows that need more room than usual. */
-    public static <T> Listing<T> of(
-            String path,
-            PageParameters request,
-            Iterable<T> all,
+            List<T> all,
             Map<String, Comparator<T>> columns,
             String defaultSort,
             int defaultSize) {
@@ -58,8 +54,7 @@ public record Listing<T>(
         String sort = request.queryParam("sort")
                 .filter(asked -> columns.containsKey(column(asked)))
                 .orElse(defaultSort);
-        List<T> rows = new ArrayList<>();
-        all.forEach(rows::add);
+        List<T> rows = new ArrayList<>(all);
         Comparator<T> order = columns.get(column(sort));
         if (order != null) {
             rows.sort(sort.startsWith("-") ? order.reversed() : order);

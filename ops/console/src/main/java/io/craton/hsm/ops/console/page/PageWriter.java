@@ -25,32 +25,18 @@ public final class PageWriter {
 
     /** @param commandLine the equivalent {@code craton-admin} command */
     public Frame frame(SignedInRequest request, Section section, String title, String commandLine) {
-        return new Frame(
-                section,
-                title,
-                commandLine,
-                cluster,
-                node.local().name(),
-                request.operator(),
-                request.session().formToken(),
-                request.session().takeNotice(),
-                request.times(),
-                assets);
+        return frame(request, section, request.session().takeNotice()).titled(title, commandLine);
     }
 
     /** The frame for a fragment, which leaves the notice for the next whole page. */
     public Frame fragment(SignedInRequest request, Section section) {
-        return new Frame(
-                section,
-                "",
-                "",
-                cluster,
-                node.local().name(),
-                request.operator(),
-                request.session().formToken(),
-                Optional.empty(),
-                request.times(),
-                assets);
+        return frame(request, section, Optional.empty());
+    }
+
+    private Frame frame(SignedInRequest request, Section section, Optional<Frame.Notice> notice) {
+        String name = node.local().name();
+        String token = request.session().formToken();
+        return new Frame(section, "", "", cluster, name, request.operator(), token, notice, request.times(), assets);
     }
 
     /** Renders a template inside the standard layout. */

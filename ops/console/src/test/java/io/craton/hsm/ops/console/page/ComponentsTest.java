@@ -76,7 +76,8 @@ class ComponentsTest {
                 new PageParameters(Map.of(), query, false),
                 IntStream.range(0, count).boxed().toList(),
                 Map.of("n", Comparator.<Integer>naturalOrder()),
-                "n");
+                "n",
+                Listing.PAGE_SIZE);
     }
 
     @Test

@@ -199,9 +199,12 @@ class ConsolePicturesIT {
     }
 
     private void inspectKeys(Page page) {
-        post(page, "/slots/0/keys/name:billing-2026/self-sign", "subject", "CN=billing.example.com", "days", "10");
-        follow(page, "Keys");
-        assertThat(page.locator("main").innerText()).contains("Certificate issued.");
+        assertThat(selfSign(page)).contains("Approval required");
+        String request = page.locator("main .notice p").first().innerText().split("[ :]", 3)[1];
+        cluster.craton("operator-certificate", "--group", "administrators", "--group", "approvers", "nina");
+        AdminProgram.demo(cluster, cluster.home())
+                .done("approval approve " + request + AdminProgram.as(cluster, "nina"));
+        assertThat(selfSign(page)).contains("Certificate issued.");
         field(page, "Select billing-archive").check();
         field(page, "Select checkout-archive").check();
         inspect(page, "keys");
@@ -217,6 +220,13 @@ class ConsolePicturesIT {
         field(page, "Label").fill("billing-*");
         picture(page, "onboarding");
         page.keyboard().press("Escape");
+    }
+
+    /** Returns the notice. The certificate expires soon, which raises an alert. */
+    private static String selfSign(Page page) {
+        post(page, "/slots/0/keys/name:billing-2026/self-sign", "subject", "CN=billing.example.com", "days", "10");
+        follow(page, "Keys");
+        return page.locator("main .notice").innerText();
     }
 
     private static void operateNodes(Page page) {
