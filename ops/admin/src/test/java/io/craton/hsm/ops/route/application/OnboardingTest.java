@@ -32,6 +32,12 @@ class OnboardingTest {
     /** Onboards an application that exists for AWS with {@link #GRANT}. */
     private static Onboarding.Registered repeat(String clients, String description, String grant, long expiresMillis)
             throws IOException {
+        return repeat(ApplicationEntry.State.ACTIVE, clients, description, grant, expiresMillis);
+    }
+
+    private static Onboarding.Registered repeat(
+            ApplicationEntry.State state, String clients, String description, String grant, long expiresMillis)
+            throws IOException {
         Credential key = new Credential.Generated(SecretKind.ACCESS_KEY, ID, Octets.EMPTY, expiresMillis);
         ClientSettings settings = ClientSettingsReader.of(
                 "",
@@ -45,7 +51,7 @@ class OnboardingTest {
                 "shop",
                 "Shop",
                 ClientProfile.NONE.text(),
-                ApplicationEntry.State.ACTIVE,
+                state,
                 List.of("aws"),
                 List.of(new ApplicationEntry.Rule(key.text(), "")),
                 List.of(),
@@ -75,6 +81,12 @@ class OnboardingTest {
     @Test
     void aRepetitionReportsAnExpiredCredential() {
         assertThatThrownBy(() -> repeat("aws", "Shop", GRANT, 1)).hasMessageContaining("has expired");
+    }
+
+    @Test
+    void aRevokedApplicationCannotBeOnboardedAgain() {
+        assertThatThrownBy(() -> repeat(ApplicationEntry.State.REVOKED, "aws", "Shop", GRANT, Long.MAX_VALUE))
+                .hasMessageContaining("is revoked");
     }
 
     @ParameterizedTest
