@@ -4,5 +4,5 @@
 @param String value = "true"
 @param boolean checked = false
 @param String hint = ""
-<label class="check"><input type="checkbox" name="${name}" value="${value}" checked="${checked}">
-  <span>${label}@if(!hint.isEmpty()) <small class="muted">${hint}</small>@endif</span></label>
+<label class="check"><input type="checkbox" name="${name}" value="${value}"
+    checked="${checked}"><span>${label}@if(!hint.isEmpty()) <small class="muted">${hint}</small>@endif</span></label>

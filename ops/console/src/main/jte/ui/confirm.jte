@@ -20,8 +20,7 @@
     ${content}
   @endif
   @if(!type.isEmpty())
-    <label class="field">
-      <span>Type <code>${type}</code> to confirm</span><input name="confirmation" required data-expect="${type}" autocapitalize="off" spellcheck="false">
-    </label>
+    <label class="field"><span>Type <code>${type}</code> to confirm</span><input name="confirmation" required data-expect="${type}"
+        autocapitalize="off" spellcheck="false"></label>
   @endif
 `)
