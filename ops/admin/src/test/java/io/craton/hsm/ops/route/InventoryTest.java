@@ -2,9 +2,9 @@ package io.craton.hsm.ops.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.api.inventory.Cbom;
 import io.craton.hsm.ops.api.inventory.InventoryPage;
 import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
@@ -94,7 +94,7 @@ class InventoryTest {
     }
 
     private InventoryPage page(Map<String, String> query) {
-        return new ObjectMapper()
-                .convertValue(KeyFixture.done(keys.call(AdminOperation.KEY_INVENTORY, "", query)), InventoryPage.class);
+        return ApiJson.MAPPER.convertValue(
+                KeyFixture.done(keys.call(AdminOperation.KEY_INVENTORY, "", query)), InventoryPage.class);
     }
 }
