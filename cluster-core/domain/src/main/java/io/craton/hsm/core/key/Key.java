@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -54,7 +55,11 @@ public record Key(
         /** Has the label without a version suffix. */
         CURRENT,
         /** Was current before. After a rotation was undone, it is newer than the current version. */
-        PREVIOUS
+        PREVIOUS;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /**

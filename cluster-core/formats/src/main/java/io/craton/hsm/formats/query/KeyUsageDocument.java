@@ -1,6 +1,5 @@
 package io.craton.hsm.formats.query;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -12,7 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key usage report, as the API and the command line show it. Times are in ISO 8601.
+ * A key usage report, as the API and the command line show it.
  *
  * @param percent how much of the logs has been read; the counts are final at 100
  * @param complete whether the report is final and conclusive, and no records are missing from it
@@ -22,10 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param warnings why the final report may not answer the question, in addition to the gaps of the nodes
  * @param next the cursor that continues the report; absent when it is final
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record KeyUsageDocument(
-        String since,
-        String until,
+        Instant since,
+        Instant until,
         int percent,
         boolean complete,
         boolean truncated,
@@ -58,16 +56,16 @@ public record KeyUsageDocument(
             String operation,
             long succeeded,
             long refused,
-            String first,
-            String last,
+            Instant first,
+            Instant last,
             List<String> sources,
             boolean moreSources) {}
 
     public static KeyUsageDocument of(KeyUsageSearch.Report report, Optional<String> next) {
         boolean conclusive = namesKey(report) && !endsBeforeLogs(report);
         return new KeyUsageDocument(
-                report.query().since().toString(),
-                report.query().until().toString(),
+                report.query().since(),
+                report.query().until(),
                 report.percent(),
                 report.isFinished()
                         && conclusive
@@ -96,7 +94,7 @@ public record KeyUsageDocument(
     }
 
     private static Optional<Instant> begins(LogCoverage node) {
-        return Optional.ofNullable(node.begins()).map(Instant::parse);
+        return Optional.ofNullable(node.begins());
     }
 
     private static List<UsageWarning> warnings(KeyUsageSearch.Report report) {
@@ -135,8 +133,8 @@ public record KeyUsageDocument(
                 it.use().operation(),
                 it.succeeded(),
                 it.refused(),
-                it.first().toString(),
-                it.last().toString(),
+                it.first(),
+                it.last(),
                 it.sources(),
                 it.moreSources());
     }

@@ -1,6 +1,5 @@
 package io.craton.hsm.formats.query;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -10,12 +9,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * How completely an answer covers the log of one node.
  *
- * @param begins the time of the node's oldest record in ISO 8601; null if it is not known
+ * @param begins the time of the node's oldest record; null if it is not known
  * @param gaps one sentence for each reason why records may be missing; empty if none are
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record LogCoverage(
-        String node, boolean answered, @Nullable String begins, List<String> gaps) {
+        String node, boolean answered, @Nullable Instant begins, List<String> gaps) {
     static LogCoverage failed(String node, String reason) {
         return new LogCoverage(
                 node, false, null, List.of("Node " + node + " " + reason + ". Its records are missing."));
@@ -35,6 +33,6 @@ public record LogCoverage(
         if (!keyUses) {
             gaps.add("Node " + node + " did not record all uses of keys (audit.key-uses = false).");
         }
-        return new LogCoverage(node, true, begins == null ? null : begins.toString(), List.copyOf(gaps));
+        return new LogCoverage(node, true, begins, List.copyOf(gaps));
     }
 }

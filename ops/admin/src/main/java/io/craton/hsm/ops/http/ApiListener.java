@@ -185,15 +185,15 @@ public final class ApiListener implements AutoCloseable {
     }
 
     private static void answer(Context context, ApiResponse response) {
+        byte[] body = response.body();
         context.attribute(ANSWERED, true);
         context.status(response.status());
         context.contentType(response.contentType());
         SecurityHeaders.ALL.forEach(context::header);
         response.headers().forEach(context::header);
         // Open metrics may be of any length, and must not cost their reader its connection.
-        var _ = HttpsServer.client(context)
-                .charge(Math.min(response.body().length, OpenConnections.MAX_BYTES_EACH / 2));
-        context.result(response.body());
+        var _ = HttpsServer.client(context).charge(Math.min(body.length, OpenConnections.MAX_BYTES_EACH / 2));
+        context.result(body);
     }
 
     /** Stops listening and waits up to two seconds for requests in progress. */

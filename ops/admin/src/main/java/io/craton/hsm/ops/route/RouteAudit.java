@@ -7,6 +7,7 @@ import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.AuditedResponse;
 import io.craton.hsm.ops.api.FailureReport;
@@ -172,9 +173,11 @@ public final class RouteAudit {
     private static List<AuditAction.Detail> details(Map<String, ?> values) {
         List<AuditAction.Detail> details = new ArrayList<>();
         values.forEach((name, value) -> details.addAll(
-                value instanceof Record nested
-                        ? details(withoutSecrets(nested))
-                        : List.of(AuditAction.detail(name, value))));
+                switch (value) {
+                    case Record nested -> details(withoutSecrets(nested));
+                    case Enum<?> constant -> List.of(AuditAction.detail(name, ApiJson.text(constant.name())));
+                    default -> List.of(AuditAction.detail(name, value));
+                }));
         return details;
     }
 

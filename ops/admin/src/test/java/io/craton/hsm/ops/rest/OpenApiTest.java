@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Keeps the committed OpenAPI document of the administration API current. */
 class OpenApiTest {
-    private static final List<String> SOURCES = List.of("ops/api/src/main/java", "cluster-core/formats/src/main/java");
+    private static final List<String> SOURCES =
+            List.of("ops/api/src/main/java", "cluster-core/formats/src/main/java", "cluster-core/domain/src/main/java");
 
     @Test
     void theCommittedDocumentDescribesTheRoutes(@TempDir Path directory) throws Exception {

@@ -1,7 +1,8 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Empty;
+import io.craton.hsm.ops.api.cluster.ClusterApi;
+import io.craton.hsm.ops.api.cluster.MechanismView;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.Frame;
@@ -20,17 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The mechanisms by family: those in use, or the catalogue. Thread-safe. */
-final class MechanismPages implements Area {
+record MechanismPages(RouteCaller api, PageWriter writer) implements Area {
     private static final String IN_USE = "/mechanisms";
     private static final String ALL = "/mechanisms/all";
-
-    private final RouteCaller api;
-    private final PageWriter writer;
-
-    MechanismPages(RouteCaller api, PageWriter writer) {
-        this.api = api;
-        this.writer = writer;
-    }
 
     @Override
     public void addTo(Routes routes) {
@@ -42,23 +35,28 @@ final class MechanismPages implements Area {
         boolean inUse = path.equals(IN_USE);
         Frame frame = writer.frame(
                 request, Section.MECHANISMS, "Mechanisms", CommandLines.MECHANISMS + (inUse ? " --in-use" : ""));
-        return writer.answered(api.get(request.caller(), AdminOperation.MECHANISM_LIST), frame, value -> {
-            List<JsonNode> all = value.path("mechanisms").valueStream().toList();
-            List<JsonNode> shown = all.stream()
-                    .filter(each -> inUse ? !each.path("uses").isEmpty() : matches(each, parameters))
-                    .sorted(Comparator.comparing(MechanismFamily::of))
-                    .toList();
-            return writer.page(
-                    "mechanisms.jte",
-                    frame,
-                    Map.of("all", all, "inUse", inUse, "list", Listing.of(path, parameters, shown, Map.of(), "")));
-        });
+        MechanismView catalogue = writer.require(api.call(request.caller(), ClusterApi.MECHANISMS, new Empty()), frame);
+        List<MechanismView.Entry> all = catalogue.mechanisms();
+        List<MechanismView.Entry> shown = all.stream()
+                .filter(each -> inUse ? !each.uses().isEmpty() : matches(each, parameters))
+                .sorted(Comparator.comparing(MechanismFamily::of))
+                .toList();
+        return writer.page(
+                "mechanisms.jte",
+                frame,
+                Map.of(
+                        "all",
+                        all,
+                        "inUse",
+                        inUse,
+                        "list",
+                        Listing.unsorted(path, parameters, shown, Listing.PAGE_SIZE)));
     }
 
-    private static boolean matches(JsonNode mechanism, PageParameters parameters) {
+    private static boolean matches(MechanismView.Entry mechanism, PageParameters parameters) {
         Optional<String> part =
                 parameters.queryParam("name").map(text -> text.strip().toUpperCase(Locale.ROOT));
-        return part.map(("CKM_" + mechanism.path("name").asText())::contains).orElse(true)
+        return part.map(("CKM_" + mechanism.name())::contains).orElse(true)
                 && parameters
                         .queryParam("family")
                         .map(MechanismFamily.of(mechanism).name()::equals)

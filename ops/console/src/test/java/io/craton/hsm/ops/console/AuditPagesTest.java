@@ -2,7 +2,6 @@ package io.craton.hsm.ops.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.audit.AuditLog;
 import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
@@ -12,8 +11,9 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.audit.AuditApi;
 import io.craton.hsm.ops.config.NodeFiles;
-import io.craton.hsm.ops.console.key.KeyUsagePages;
 import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.ConsoleSession;
@@ -21,6 +21,7 @@ import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Page;
 import io.craton.hsm.ops.console.page.PageParameters;
 import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.rest.Api;
@@ -30,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -48,8 +50,7 @@ class AuditPagesTest {
 
     private AuditLog log;
     private PageWriter writer;
-    private AuditPages pages;
-    private KeyUsagePages usage;
+    private Routes routes;
 
     @BeforeEach
     void writeRecords() throws Exception {
@@ -73,8 +74,7 @@ class AuditPagesTest {
                 Api.routes(new NodeFiles(directory).load(), node, () -> new Route.Text("text/plain", ""), "test"),
                 new MemoryTrail().operators());
         writer = new PageWriter(node, "test", Assets.load());
-        pages = new AuditPages(api, writer);
-        usage = new KeyUsagePages(api, writer);
+        routes = Areas.routes(api, writer, new DashboardPages(api, writer));
     }
 
     @AfterEach
@@ -90,7 +90,7 @@ class AuditPagesTest {
     }
 
     private String page(boolean part, Map<String, String> query) {
-        return pages.audit(request(Role.AUDITOR), new PageParameters(Map.of(), query, part))
+        return render("/audit", request(Role.AUDITOR), new PageParameters(Map.of(), query, part))
                 .html();
     }
 
@@ -130,7 +130,7 @@ class AuditPagesTest {
 
     @Test
     void requiresPermissionToReadTheLog() {
-        Page refused = pages.audit(request(Role.OPERATOR), new PageParameters(Map.of(), Map.of(), false));
+        Page refused = render("/audit", request(Role.OPERATOR), new PageParameters(Map.of(), Map.of(), false));
         assertThat(refused.status()).isEqualTo(403);
         assertThat(refused.html()).doesNotContain("Act60", "href=\"/audit\"");
         assertThat(page(false, Map.of())).contains("href=\"/audit\"");
@@ -138,12 +138,12 @@ class AuditPagesTest {
 
     @Test
     void namesNodesWhoseLogWasChanged() throws Exception {
-        var tree = new ObjectMapper().readTree("""
+        var tree = ApiJson.MAPPER.readValue("""
             {"size": 1234, "checkpoint": "craton-hsm/demo\\n1230\\nAAAA\\n\\n", "logs": [
               {"node": "n1", "anchored": 42, "time": "2026-12-18T12:00:00Z", "key": "", "cosigned": true},
               {"node": "n2", "anchored": 7, "time": "2026-12-18T12:00:00Z", "key": "", "cosigned": false,
                "broken": "vouched for others"}]}
-            """);
+            """, AuditApi.TreeStatus.class);
         Frame frame = writer.frame(request(Role.AUDITOR), Frame.Section.AUDIT, "Audit", CommandLines.AUDIT);
         String page =
                 writer.page("audit-integrity.jte", frame, Map.of("tree", tree)).html();
@@ -152,8 +152,10 @@ class AuditPagesTest {
 
     @Test
     void exportsTheMatchingRecordsAndSaysThatANodeIsMissing() {
-        Page file =
-                pages.export(request(Role.AUDITOR), new PageParameters(Map.of(), Map.of("result", "refused"), false));
+        Page file = render(
+                "/audit/export",
+                request(Role.AUDITOR),
+                new PageParameters(Map.of(), Map.of("result", "refused"), false));
         assertThat(file.fileName()).isEqualTo("audit-incomplete.csv");
         assertThat(file.html().lines()).hasSize(31).first().asString().startsWith("time,node,");
     }
@@ -161,14 +163,14 @@ class AuditPagesTest {
     @Test
     void showsWhoUsedAKeyAndTheCommandForIt() {
         Map<String, String> query = Map.of("label", LABEL, "period", "9999d");
-        Page page = usage.usage(request(Role.AUDITOR), new PageParameters(Map.of(), query, false));
+        Page page = render("/audit/usage", request(Role.AUDITOR), new PageParameters(Map.of(), query, false));
         assertThat(page.html())
                 .contains("key usage --since ", "Node n2 did not answer", "The period is not")
                 .doesNotContain("<b>");
-        assertThat(usage.usage(request(Role.OPERATOR), new PageParameters(Map.of(), query, false))
+        assertThat(render("/audit/usage", request(Role.OPERATOR), new PageParameters(Map.of(), query, false))
                         .status())
                 .isEqualTo(403);
-        assertThat(usage.usage(request(Role.AUDITOR), new PageParameters(Map.of(), Map.of(), false))
+        assertThat(render("/audit/usage", request(Role.AUDITOR), new PageParameters(Map.of(), Map.of(), false))
                         .html())
                 .contains("Enter the label of a key");
     }
@@ -220,13 +222,14 @@ class AuditPagesTest {
     void theHistogramSaysWhatItCovers() {
         PageParameters all = new PageParameters(Map.of(), Map.of(), true);
 
-        assertThat(pages.histogram(request(Role.AUDITOR), all).html())
+        assertThat(render("/audit/histogram", request(Role.AUDITOR), all).html())
                 .contains("Records per 1s", "12:00:01: 1<", "60 found; the logs are incomplete")
                 .doesNotContain(">now<");
-        assertThat(pages.histogram(request(Role.OPERATOR), all).status()).isEqualTo(403);
+        assertThat(render("/audit/histogram", request(Role.OPERATOR), all).status())
+                .isEqualTo(403);
 
         IntStream.range(0, AuditPages.MAX_COUNTED).forEach(_ -> write(AuditAction.of("Sign")));
-        assertThat(pages.histogram(request(Role.AUDITOR), all).html())
+        assertThat(render("/audit/histogram", request(Role.AUDITOR), all).html())
                 .contains("older ones are not counted")
                 .doesNotContain("12:00:01");
     }
@@ -236,5 +239,9 @@ class AuditPagesTest {
         assertThat(log.write(
                         new AuditEntry(Instant.parse("2026-12-18T13:00:00Z"), person, act, AuditEntry.SUCCESS, "")))
                 .isTrue();
+    }
+
+    private Page render(String path, SignedInRequest request, PageParameters parameters) {
+        return Objects.requireNonNull(routes.pages().get(path)).render(request, parameters);
     }
 }

@@ -72,7 +72,7 @@ final class SealedListeners {
         }
         if (admin.console().isPresent()) {
             NodeConfiguration.Console address = admin.console().get();
-            started.add(UnsealPage.serveAlone(
+            started.add(UnsealPage.startSealed(
                     AdminEndpoint.listenOn(address.host(), address.port(), tls),
                     new RouteCaller(routes, trail),
                     configuration.cluster().name(),

@@ -25,6 +25,7 @@ import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyStateView;
 import io.craton.hsm.ops.api.key.ObjectView;
 import io.craton.hsm.ops.route.Periods;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
@@ -52,13 +53,11 @@ final class KeyRecords {
                 facts.algorithm(),
                 facts.usages(),
                 facts.extractable().orElse(null),
-                facts.main().isKey() || version.state() != KeyState.ACTIVE
-                        ? version.state().word()
-                        : "",
+                facts.main().isKey() || version.state() != KeyState.ACTIVE ? version.state() : null,
                 availability(keys, version),
                 facts.validFrom().map(LocalDate::toString).orElse(null),
                 facts.validUntil().map(LocalDate::toString).orElse(null),
-                key.deletion().map(it -> Periods.time(it.dueMillis())).orElse(null),
+                key.deletion().map(it -> Periods.instant(it.dueMillis())).orElse(null),
                 key.tags(),
                 version.certificates().size(),
                 facts.certifiedUntil().map(LocalDate::toString).orElse(null),
@@ -87,9 +86,8 @@ final class KeyRecords {
         return user.isOperator() ? "operator" : "application";
     }
 
-    /** To the second, so that the texts sort like the times. */
-    static String time(UserAndTime it) {
-        return Periods.time(it.atMillis());
+    static Instant time(UserAndTime it) {
+        return Periods.instant(it.atMillis());
     }
 
     static ObjectView brief(TokenObject object) {
@@ -133,7 +131,7 @@ final class KeyRecords {
         Optional<StateChange> end = status.record().scheduledEnd();
         return new KeyStateView(
                 KeyWording.handle(key),
-                status.stateAt(nowMillis).word(),
+                status.stateAt(nowMillis),
                 availability,
                 last.map(it -> it.to().word()).orElse(null),
                 last.map(it -> time(it.by())).orElse(null),
@@ -163,9 +161,9 @@ final class KeyRecords {
                 KeyWording.handle(version.handle()),
                 key.name(),
                 version.number(),
-                version.state().word(),
+                version.state(),
                 key.tags(),
-                key.deletion().map(it -> Periods.time(it.dueMillis())).orElse(null),
+                key.deletion().map(it -> Periods.instant(it.dueMillis())).orElse(null),
                 warnings,
                 words + Warning.text(warnings));
     }

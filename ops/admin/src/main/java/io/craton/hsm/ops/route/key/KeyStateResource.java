@@ -85,7 +85,7 @@ final class KeyStateResource {
                     Warning.Code.DELETION_SCHEDULED, "It is waiting for its deletion; see \"key deletion cancel\"."));
         }
         return new StateChanged(
-                changed.state().word(),
+                changed.state(),
                 KeyWording.handle(key.current().handle()),
                 warnings,
                 KeyWording.capitalized(call.keys().inWords(key))
@@ -203,7 +203,7 @@ final class KeyStateResource {
             warnings.addAll(restricted("It stays disabled; see \"key enable\"."));
         }
         return new StateChanged(
-                to.word(),
+                to,
                 changed.stream().map(KeyWording::handle).collect(Collectors.joining(",")),
                 warnings,
                 name + (obstacles.isEmpty() ? " is " + to.word() : " was activated") + " on all nodes"

@@ -24,6 +24,7 @@ import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.key.KeyRoutes.Plan;
 import io.craton.hsm.ops.route.token.TokenWording;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +64,7 @@ final class RotationResource {
                                 PeriodText.of(it.everyMillis()),
                                 PeriodText.of(it.overlapMillis()),
                                 it.isStaged(),
-                                Periods.time(it.dueMillis())))
+                                Periods.instant(it.dueMillis())))
                         .orElse(null),
                 warning(call, key).orElse(null));
     }
@@ -74,8 +75,8 @@ final class RotationResource {
                 KeyWording.handle(version.handle()),
                 version.label(),
                 version.id().toHex(),
-                KeyWording.word(version.stage()),
-                version.state().word(),
+                version.stage(),
+                version.state(),
                 KeyRecords.availability(keys, version),
                 !version.certificates().isEmpty(),
                 version.totals().created().map(KeyRecords::time).orElse(null),
@@ -83,10 +84,10 @@ final class RotationResource {
                 version.totals().used().map(it -> KeyRecords.time(it.last())).orElse(null));
     }
 
-    private static Optional<String> activeUntil(Key.Version version) {
+    private static Optional<Instant> activeUntil(Key.Version version) {
         return version.endMillis()
                 .filter(_ -> version.state() == KeyState.ACTIVE)
-                .map(Periods::time);
+                .map(Periods::instant);
     }
 
     /** A PKCS#11 ciphertext does not say which version made it, so the application has to know. */
@@ -323,7 +324,7 @@ final class RotationResource {
                 call.keys().slot().value(),
                 KeyWording.handle(newest.handle()),
                 newest.number(),
-                KeyWording.word(newest.stage()),
+                newest.stage(),
                 warnings,
                 words);
     }

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.api.key;
 
 import io.craton.hsm.ops.api.AuditedRequest;
+import io.craton.hsm.ops.api.HasMessage;
 import io.craton.hsm.ops.api.Warning;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,5 +26,5 @@ public interface Deletion {
     record DestroyObjects(@Nullable String with) implements AuditedRequest {}
 
     /** @param objects the handles of the objects that are gone */
-    record Destroyed(List<String> objects, List<Warning> warnings, String words) {}
+    record Destroyed(List<String> objects, List<Warning> warnings, String words) implements HasMessage {}
 }

@@ -1,6 +1,9 @@
 package io.craton.hsm.ops.api.key;
 
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.ops.api.HasMessage;
 import io.craton.hsm.ops.api.Warning;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +20,9 @@ public record KeyChanged(
         String key,
         String name,
         int version,
-        String state,
+        KeyState state,
         Map<String, String> tags,
-        @Nullable String deletionAt,
+        @Nullable Instant deletionAt,
         List<Warning> warnings,
-        String words) {}
+        String words)
+        implements HasMessage {}

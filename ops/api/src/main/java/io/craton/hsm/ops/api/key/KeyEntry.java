@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.api.key;
 
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.TagNotation;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param algorithm for example {@code RSA 3072}; empty for an object that is not a key
  * @param usages what any of its objects may be used for
  * @param extractable {@code plain} or {@code wrapped} if a private or secret key can leave the token
- * @param state the SP 800-57 state, such as {@code pre-active}; empty for an active object that is not a key
+ * @param state absent for an active object that is not a key
  * @param availability whether it can work now, which depends on more than the state
  * @param deletionAt when the key will be destroyed with all its versions
  * @param tags those of the current version, by name
@@ -34,17 +36,17 @@ public record KeyEntry(
         String algorithm,
         List<String> usages,
         @Nullable String extractable,
-        String state,
+        @Nullable KeyState state,
         AvailabilityView availability,
         @Nullable String validFrom,
         @Nullable String validUntil,
-        @Nullable String deletionAt,
+        @Nullable Instant deletionAt,
         Map<String, String> tags,
         int certificates,
         @Nullable String certifiedUntil,
-        @Nullable String createdAt,
+        @Nullable Instant createdAt,
         @Nullable String createdBy,
-        @Nullable String lastUsedAt,
+        @Nullable Instant lastUsedAt,
         @Nullable String lastUsedBy,
         long uses) {
 

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.api.key;
 
+import io.craton.hsm.core.lifecycle.KeyState;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record KeyStateView(
         String key,
-        String state,
+        KeyState state,
         @Nullable AvailabilityView availability,
         @Nullable String changedTo,
-        @Nullable String changedAt,
+        @Nullable Instant changedAt,
         @Nullable String changedBy,
         @Nullable String reason,
-        @Nullable String deactivatesAt,
+        @Nullable Instant deactivatesAt,
         @Nullable String deactivationReason,
         List<String> holds,
         @Nullable String name) {}

@@ -1,7 +1,9 @@
 package io.craton.hsm.ops.api.key;
 
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.ops.api.AuditedRequest;
 import io.craton.hsm.ops.api.AuditedResponse;
+import io.craton.hsm.ops.api.HasMessage;
 import io.craton.hsm.ops.api.NotAudited;
 import io.craton.hsm.ops.api.Warning;
 import java.util.List;
@@ -37,15 +39,14 @@ public interface Rotations {
 
     /**
      * @param newest the handle of the newest version
-     * @param newestStage {@code staged} or {@code current}
      * @param words without the warning that the list of versions gives before a rotation
      */
     record Result(
             int slot,
             String newest,
             int version,
-            String newestStage,
+            Key.Stage newestStage,
             @NotAudited List<Warning> warnings,
             @NotAudited String words)
-            implements AuditedResponse {}
+            implements AuditedResponse, HasMessage {}
 }

@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.api.key;
 
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.ops.api.AuditedResponse;
+import io.craton.hsm.ops.api.HasMessage;
 import io.craton.hsm.ops.api.NotAudited;
 import io.craton.hsm.ops.api.Warning;
 import java.util.List;
@@ -11,7 +13,7 @@ import java.util.List;
  * @param objects the handles of the objects that changed, separated by commas
  */
 public record StateChanged(
-        String state,
+        KeyState state,
         String objects,
         @NotAudited List<Warning> warnings,
-        @NotAudited String words) implements AuditedResponse {}
+        @NotAudited String words) implements AuditedResponse, HasMessage {}

@@ -1,6 +1,9 @@
 package io.craton.hsm.ops.api.key;
 
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.ops.api.Warning;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +19,6 @@ public record VersionList(
         @Nullable ScheduleEntry schedule,
         @Nullable Warning rotationWarning) {
     /**
-     * @param stage {@code staged}, {@code current} or {@code previous}
      * @param activeUntil the end of its overlap or its end date, while it is active
      */
     public record VersionEntry(
@@ -24,14 +26,14 @@ public record VersionList(
             String key,
             String label,
             String id,
-            String stage,
-            String state,
+            Key.Stage stage,
+            KeyState state,
             AvailabilityView availability,
             boolean hasCertificate,
-            @Nullable String createdAt,
-            @Nullable String activeUntil,
-            @Nullable String lastUsedAt) {}
+            @Nullable Instant createdAt,
+            @Nullable Instant activeUntil,
+            @Nullable Instant lastUsedAt) {}
 
     /** @param staged whether every new version waits for an operator */
-    public record ScheduleEntry(String every, String overlap, boolean staged, String nextAt) {}
+    public record ScheduleEntry(String every, String overlap, boolean staged, Instant nextAt) {}
 }

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api.operator;
 
+import io.craton.hsm.ops.api.HasMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,4 +10,4 @@ import org.jspecify.annotations.Nullable;
  * @param operator as {@code PROVIDER:NAME}; absent for a change of settings
  * @param words the result, for people
  */
-public record ActionResult(boolean changed, @Nullable String operator, String words) {}
+public record ActionResult(boolean changed, @Nullable String operator, String words) implements HasMessage {}

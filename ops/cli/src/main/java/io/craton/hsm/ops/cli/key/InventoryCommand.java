@@ -15,6 +15,7 @@ import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +80,7 @@ final class InventoryCommand extends AdminCommand {
     }
 
     /** The fields that are the same on every page. */
-    record Head(String cluster, String checkedAt, List<InventoryPage.InventoryCheck> rules) {
+    record Head(String cluster, Instant checkedAt, List<InventoryPage.InventoryCheck> rules) {
         static Head of(InventoryPage page) {
             return new Head(page.cluster(), page.checkedAt(), page.rules());
         }

@@ -109,7 +109,7 @@ final class KeyStateCommands {
                     _ -> describe(
                             target.entry()
                                     .map(KeyText::state)
-                                    .orElseGet(() -> now == null ? it.state() : now.inWords()),
+                                    .orElseGet(() -> now == null ? it.state().word() : now.inWords()),
                             shown));
         }
     }

@@ -6,6 +6,7 @@ import io.craton.hsm.formats.query.LogCoverage;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.cli.key.VerifiedKeyUsage.Verification;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,8 +103,8 @@ final class KeyUsageText {
         return lines;
     }
 
-    private static String time(String instant) {
-        return instant.replace("T", " ").replaceAll("(\\.\\d+)?Z$", "");
+    private static String time(Instant instant) {
+        return instant.toString().replace("T", " ").replaceAll("(\\.\\d+)?Z$", "");
     }
 
     private static String lines(List<String> lines) {

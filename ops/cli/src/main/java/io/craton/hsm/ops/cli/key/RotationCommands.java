@@ -166,7 +166,7 @@ final class RotationCommands {
                             it.version(),
                             it.label(),
                             it.id(),
-                            it.stage(),
+                            it.stage().word(),
                             it.availability().inWords(),
                             it.createdAt(),
                             it.activeUntil(),

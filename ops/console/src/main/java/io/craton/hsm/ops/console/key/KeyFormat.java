@@ -29,30 +29,21 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Puts the API's facts about keys into words for the templates. */
+/** Formats keys for the templates. */
 public final class KeyFormat {
     private static final int MAX_TYPED_CHARS = 40;
     private static final int EXPIRY_NOTICE_DAYS = 30;
 
     private static final Map<String, String> USAGES = Map.of(
-            "sign",
-            "sign",
-            "verify",
-            "verify signatures",
-            "encrypt",
-            "encrypt",
-            "decrypt",
-            "decrypt",
-            "wrap",
-            "wrap keys",
-            "unwrap",
-            "unwrap keys",
-            "derive",
-            "derive keys",
-            "encapsulate",
-            "encapsulate keys",
-            "decapsulate",
-            "decapsulate keys");
+            "sign", "sign",
+            "verify", "verify signatures",
+            "encrypt", "encrypt",
+            "decrypt", "decrypt",
+            "wrap", "wrap keys",
+            "unwrap", "unwrap keys",
+            "derive", "derive keys",
+            "encapsulate", "encapsulate keys",
+            "decapsulate", "decapsulate keys");
 
     private KeyFormat() {}
 
@@ -142,11 +133,12 @@ public final class KeyFormat {
 
     /** Whether an operator can give the key this state. */
     public static boolean mayBecome(KeyDetails details, KeyState next) {
-        String state = details.key().state();
+        KeyState state = details.key().state();
         return details.stateRecord() != null
                 && !List.of("data", "alias", "pending-import")
                         .contains(details.key().kind())
-                && Stream.of(KeyState.values()).anyMatch(from -> from.word().equals(state) && from.mayBecome(next));
+                && state != null
+                && state.mayBecome(next);
     }
 
     public static String validity(KeyEntry key) {
@@ -170,7 +162,7 @@ public final class KeyFormat {
     }
 
     public static boolean hasExpired(CertificateEntry certificate) {
-        return Instant.parse(certificate.notAfter()).isBefore(TimeOfDay.CLOCK.instant());
+        return certificate.notAfter().isBefore(TimeOfDay.CLOCK.instant());
     }
 
     /** The handles of the objects besides the main one, separated by commas. */

@@ -1,11 +1,12 @@
 package io.craton.hsm.ops.console.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One page of a list that is sorted and paged in memory. The query parameter {@code sort} names a column, with a
@@ -32,24 +33,20 @@ public record Listing<T>(
                 .orElse(byDefault);
     }
 
+    /** A list that keeps the order of {@code all}. */
+    public static <T> Listing<T> unsorted(String path, PageParameters request, List<T> all, int defaultSize) {
+        return of(path, request, all, Map.of(), "", defaultSize);
+    }
+
     /**
      * @param columns the sortable columns by name
      * @param defaultSort used if the request names no known column; empty to keep the order of {@code all}
+     * @param defaultSize {@link #PAGE_SIZE}, or less if the rows need more room than usual
      */
     public static <T> Listing<T> of(
             String path,
             PageParameters request,
-            Iterable<T> all,
-            Map<String, Comparator<T>> columns,
-            String defaultSort) {
-        return of(path, request, all, columns, defaultSort, PAGE_SIZE);
-    }
-
-    /** A list of rows that need more room than usual. */
-    public static <T> Listing<T> of(
-            String path,
-            PageParameters request,
-            Iterable<T> all,
+            List<T> all,
             Map<String, Comparator<T>> columns,
             String defaultSort,
             int defaultSize) {
@@ -57,8 +54,7 @@ public record Listing<T>(
         String sort = request.queryParam("sort")
                 .filter(asked -> columns.containsKey(column(asked)))
                 .orElse(defaultSort);
-        List<T> rows = new ArrayList<>();
-        all.forEach(rows::add);
+        List<T> rows = new ArrayList<>(all);
         Comparator<T> order = columns.get(column(sort));
         if (order != null) {
             rows.sort(sort.startsWith("-") ? order.reversed() : order);
@@ -74,9 +70,9 @@ public record Listing<T>(
         return new Listing<>(path, Map.copyOf(query), sort, List.copyOf(shown), page, size, rows.size());
     }
 
-    /** Orders by a text field, ignoring case. */
-    public static Comparator<JsonNode> byText(String field) {
-        return Comparator.comparing(row -> row.path(field).asText(""), String.CASE_INSENSITIVE_ORDER);
+    /** Orders by a text, ignoring case. Rows without it come first. */
+    public static <T> Comparator<T> byText(Function<T, @Nullable String> text) {
+        return Comparator.comparing(row -> Format.or(text.apply(row), ""), String.CASE_INSENSITIVE_ORDER);
     }
 
     private static String column(String sort) {
@@ -99,17 +95,17 @@ public record Listing<T>(
 
     /** The URL that sorts by a column, or reverses the order if the list is sorted by it. */
     public String sortedBy(String column) {
-        return Query.with(path, query, "sort", sort.equals(column) ? "-" + column : column);
+        return ListUrls.with(path, query, "sort", sort.equals(column) ? "-" + column : column);
     }
 
     /** The URL of the previous page; empty on the first page. */
     public String previous() {
-        return page > 1 ? Query.with(path, query, "page", Integer.toString(page - 1)) : "";
+        return page > 1 ? ListUrls.with(path, query, "page", Integer.toString(page - 1)) : "";
     }
 
     /** The URL of the next page; empty on the last page. */
     public String next() {
-        return page < pages(total, size) ? Query.with(path, query, "page", Integer.toString(page + 1)) : "";
+        return page < pages(total, size) ? ListUrls.with(path, query, "page", Integer.toString(page + 1)) : "";
     }
 
     /** For example "21–40 of 57". */

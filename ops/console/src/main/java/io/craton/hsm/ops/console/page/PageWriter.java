@@ -1,16 +1,14 @@
 package io.craton.hsm.ops.console.page;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 import io.craton.hsm.ops.console.page.Frame.Section;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.route.NodeAccess;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Renders API responses with the templates. Thread-safe. */
 public final class PageWriter {
@@ -27,32 +25,18 @@ public final class PageWriter {
 
     /** @param commandLine the equivalent {@code craton-admin} command */
     public Frame frame(SignedInRequest request, Section section, String title, String commandLine) {
-        return new Frame(
-                section,
-                title,
-                commandLine,
-                cluster,
-                node.local().name(),
-                request.operator(),
-                request.session().formToken(),
-                request.session().takeNotice(),
-                request.times(),
-                assets);
+        return frame(request, section, request.session().takeNotice()).titled(title, commandLine);
     }
 
     /** The frame for a fragment, which leaves the notice for the next whole page. */
     public Frame fragment(SignedInRequest request, Section section) {
-        return new Frame(
-                section,
-                "",
-                "",
-                cluster,
-                node.local().name(),
-                request.operator(),
-                request.session().formToken(),
-                Optional.empty(),
-                request.times(),
-                assets);
+        return frame(request, section, Optional.empty());
+    }
+
+    private Frame frame(SignedInRequest request, Section section, Optional<Frame.Notice> notice) {
+        String name = node.local().name();
+        String token = request.session().formToken();
+        return new Frame(section, "", "", cluster, name, request.operator(), token, notice, request.times(), assets);
     }
 
     /** Renders a template inside the standard layout. */
@@ -61,7 +45,7 @@ public final class PageWriter {
     }
 
     /** Renders a page without navigation, for users who are not signed in. */
-    public String alone(String template, Map<String, Object> values) {
+    public String standalone(String template, Map<String, Object> values) {
         return part(
                 template,
                 with(values, Map.of("cluster", cluster, "node", node.local().name(), "assets", assets)));
@@ -80,15 +64,15 @@ public final class PageWriter {
         return out.toString();
     }
 
-    /** Renders the page for a successful reply, or an error page. */
-    public Page answered(Reply reply, Frame frame, Function<JsonNode, Page> page) {
+    /** Returns the response. If there is none, it ends the page's {@link Routes.Renderer} with an error page. */
+    public <R> R require(Reply<R> reply, Frame frame) {
         return switch (reply) {
-            case Reply.Answered(JsonNode value) -> page.apply(value);
-            case Reply.Refused it -> refused(frame, it);
+            case Reply.Answered<R>(R value) -> value;
+            case Reply.Unanswered<R> it -> throw new ErrorPageException(refused(frame, it));
         };
     }
 
-    public Page refused(Frame frame, Reply.Refused it) {
+    public Page refused(Frame frame, Reply.Unanswered<?> it) {
         return new Page(
                 it.status(),
                 part(
@@ -99,16 +83,27 @@ public final class PageWriter {
     public Page notFound(SignedInRequest request) {
         return refused(
                 frame(request, Section.DASHBOARD, "Not found", CommandLines.HELP),
-                new Reply.Refused(404, "Page not found", "Use the menu to choose a page.", ""));
+                new Reply.Refused<>(404, "Page not found", "Use the menu to choose a page.", ""));
     }
 
     public Page refusedForm(SignedInRequest request) {
         return refused(
                 frame(request, Section.DASHBOARD, "Request rejected", CommandLines.HELP),
-                new Reply.Refused(
+                new Reply.Refused<>(
                         403,
                         "Nothing was changed",
                         "The form has expired or is too large. Reload the page and try again.",
                         ""));
+    }
+
+    /** Carries an error page to {@link Routes}. */
+    static final class ErrorPageException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        final transient Page page;
+
+        ErrorPageException(Page page) {
+            this.page = page;
+        }
     }
 }

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The pages and form handlers for signed-in operators, by path. Filled once, before the server starts. */
+/** The pages and form handlers for signed-in operators, by path. Registered once, before the server starts. */
 public final class Routes {
     @FunctionalInterface
     public interface Renderer {
@@ -28,11 +28,18 @@ public final class Routes {
 
     /** Adds a page or a download. If two paths match a request, the one added first is used. */
     public void page(String path, Renderer renderer) {
-        add(pages, path, renderer);
+        Renderer catching = (request, parameters) -> {
+            try {
+                return renderer.render(request, parameters);
+            } catch (PageWriter.ErrorPageException e) {
+                return e.page;
+            }
+        };
+        add(pages, path, catching);
     }
 
     /** Adds a form that maps to one API request. */
-    public void change(Change change) {
+    public void change(Change<?, ?> change) {
         form(change.path(), (request, parameters) -> change.make(api, request, parameters.path()));
     }
 
