@@ -40,6 +40,7 @@
       @template.ui.field(label = "Name claim", name = "nameClaim", value = values.getOrDefault("nameClaim", "sub"))
       @template.ui.field(label = "Groups claim", name = "groupsClaim", value = values.getOrDefault("groupsClaim", "groups"))
       @template.ui.field(label = "Further scopes", name = "scopes", value = values.getOrDefault("scopes", ""), hint = "Separated by commas.")
+      <input type="hidden" name="scopes-clears">
     @endif
   </div>
 </details>

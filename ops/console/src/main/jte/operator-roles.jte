@@ -48,7 +48,7 @@
           @template.ui.confirm(frame = frame, requires = AdminOperation.ROLE_REVOKE, label = "Revoke roles", about = "from " + name,
               action = "/operators/roles/revoke",
               loss = "The selected roles end at once on all nodes, also in open sessions. Roles from other groups are not affected.",
-              fields = Map.of("provider", entry.provider(), "type", type, "assignee", name), content = @`
+              fields = Map.of("provider", entry.provider(), "type", type, "assignee", name, "limited", tokens.isEmpty() ? "" : "true"), content = @`
             @for(String token : tokens)
               @template.ui.check(label = "In token " + token, name = "tokens[]", value = token, checked = true)
             @endfor

@@ -314,7 +314,7 @@ class ArchitectureTest {
                         not(
                                 nameMatching(
                                         ROOT
-                                                + "(raft.workaround.PrivateMember|actors.wire.Record(Part|Shape)|ops.http.RequestJson|ops.route.RequestText)(\\$.*)?")))
+                                                + "(raft.workaround.PrivateMember|actors.wire.Record(Part|Shape)|ops.route.RequestText)(\\$.*)?")))
                 .should()
                 .accessTargetWhere(describe(
                         "it opens a private member",

@@ -11,8 +11,8 @@ import io.craton.hsm.listener.HttpsServer;
 import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.token.TokenBackupApi;
+import io.craton.hsm.ops.route.RequestText;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -138,22 +138,29 @@ final class RequestJson {
         return path.isEmpty() ? "the request" : "the field " + path;
     }
 
-    /** Refuses a request that lacks a field that is not {@code @Nullable}. */
     private static <Q extends Record> Q complete(@Nullable Q request) throws MalformedException {
         if (request == null) {
             throw new MalformedException("the request is null");
         }
-        for (RecordComponent component : request.getClass().getRecordComponents()) {
-            try {
-                component.getAccessor().setAccessible(true);
-                if (!component.getAnnotatedType().isAnnotationPresent(Nullable.class)
-                        && component.getAccessor().invoke(request) == null) {
-                    throw new MalformedException("the field /" + component.getName() + " is missing");
+        requireFields(request, "");
+        return request;
+    }
+
+    /** Refuses a null element of a list, and a missing field that is not {@code @Nullable}, at any depth. */
+    private static void requireFields(@Nullable Object value, String path) throws MalformedException {
+        if (value == null) {
+            throw new MalformedException("the field " + path + " is missing");
+        } else if (value instanceof List<?> list) {
+            for (int i = 0; i < list.size(); i++) {
+                requireFields(list.get(i), path + "/" + i);
+            }
+        } else if (value instanceof Record record) {
+            for (RecordComponent component : record.getClass().getRecordComponents()) {
+                Object field = RequestText.value(component, record);
+                if (field != null || !component.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
+                    requireFields(field, path + "/" + component.getName());
                 }
-            } catch (IllegalAccessException | InvocationTargetException e) {
-                throw new IllegalStateException(component + " cannot be read", e);
             }
         }
-        return request;
     }
 }

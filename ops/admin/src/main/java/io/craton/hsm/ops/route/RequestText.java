@@ -94,7 +94,7 @@ public record RequestText(String shown, List<Pin> secrets) {
             case Enum<?> constant -> nodes.textNode(constant.name());
             case List<?> list -> {
                 ArrayNode array = nodes.arrayNode();
-                list.forEach(element -> array.add(element == null ? nodes.nullNode() : json(element, secrets)));
+                list.forEach(element -> array.add(json(element, secrets)));
                 yield array;
             }
             case Record nested -> {
@@ -134,7 +134,7 @@ public record RequestText(String shown, List<Pin> secrets) {
         return "sha256:" + Sha256.hex(text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    private static @Nullable Object value(RecordComponent component, Record request) {
+    public static @Nullable Object value(RecordComponent component, Record request) {
         try {
             component.getAccessor().setAccessible(true);
             return component.getAccessor().invoke(request);

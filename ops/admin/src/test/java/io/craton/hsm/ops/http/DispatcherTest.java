@@ -43,7 +43,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class DispatcherTest {
-    record Order(String name, Pin pin, @Nullable Integer count) {}
+    record Order(
+            String name,
+            Pin pin,
+            @Nullable Integer count,
+            @Nullable List<Item> items) {}
+
+    record Item(String what) {}
 
     record Query(@Nullable Integer limit, @Nullable Boolean all) {}
 
@@ -224,6 +230,8 @@ class DispatcherTest {
                 post("{\"name\":\"x\",\"name\":\"y\"}"),
                 "the request does not match the OpenAPI document.",
                 "the body is not JSON.");
+        assertDetail(post("{\"name\":\"x\",\"pin\":\"1\",\"items\":[{}]}"), "the field /items/0/what is missing.");
+        assertDetail(post("{\"name\":\"x\",\"pin\":\"1\",\"items\":[null]}"), "the field /items/0 is missing.");
         assertDetail(post("{\"name\":"), "the body is not JSON.", "the request does not match the OpenAPI document.");
         assertDetail(
                 post("{\"name\":\"x\",\"pin\":\"1\"} trailing"),

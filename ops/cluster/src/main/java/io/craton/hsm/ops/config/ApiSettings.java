@@ -69,7 +69,7 @@ public final class ApiSettings {
     public static Set<Role> roles(List<String> labels) {
         return read(
                 ConfigFactory.parseMap(Map.of("roles", labels)),
-                section -> RoleLists.roles(section, "roles", section.strings("roles", "a list of roles")));
+                section -> RoleLists.roles(section, "roles", section.strings("roles", "one or more roles")));
     }
 
     /** Describes the problem if too few operators could approve a change of a rule that needs this many approvals. */

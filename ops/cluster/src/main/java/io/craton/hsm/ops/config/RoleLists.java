@@ -32,7 +32,7 @@ final class RoleLists {
         for (Section entry :
                 section.isInFile() && section.has("roles") ? section.sections("roles") : List.<Section>of()) {
             String name = entry.string("group", group);
-            Set<Role> given = roles(entry, "roles", entry.strings("roles", "a list of roles"));
+            Set<Role> given = roles(entry, "roles", entry.strings("roles", "one or more roles"));
             if (roles.put(name, given) != null) {
                 entry.refuse("group", "the group is listed twice");
             }

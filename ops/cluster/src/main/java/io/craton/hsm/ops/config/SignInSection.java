@@ -31,8 +31,8 @@ final class SignInSection {
     static SignIn read(Section section) {
         SessionTimeouts terms = terms(section);
         SecondFactorPolicy policy = section.has("second-factor")
-                ? new SecondFactorPolicy(
-                        RoleLists.roles(section, "second-factor", section.strings("second-factor", "a list of roles")))
+                ? new SecondFactorPolicy(RoleLists.roles(
+                        section, "second-factor", section.strings("second-factor", "one or more roles")))
                 : SecondFactorPolicy.DEFAULT;
         Section certificate = section.optionalSection("certificate");
         boolean certificatesNeedCode = certificate

@@ -93,6 +93,7 @@ record OperatorPages(RouteCaller api, PageWriter writer) implements Area {
         return new Reply.Answered<>(new TestResult(test.ok(), test.words() + " Groups: " + groups, test.groups()));
     }
 
+    /** A form about roles in some tokens is {@code limited}: without a token, it must not apply to all of them. */
     private static RoleApi.Assignment assignment(Form form) {
         boolean isGroup = form.text("type").equals("group");
         List<String> tokens = form.texts("tokens");
@@ -101,7 +102,7 @@ record OperatorPages(RouteCaller api, PageWriter writer) implements Area {
                 isGroup ? form.text("assignee") : null,
                 isGroup ? null : form.text("assignee"),
                 form.texts("roles"),
-                tokens.isEmpty() ? null : tokens);
+                tokens.isEmpty() && !form.has("limited") ? null : tokens);
     }
 
     /** The form has a preset, or an effect and a number. */

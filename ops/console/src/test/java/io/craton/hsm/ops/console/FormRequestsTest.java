@@ -11,6 +11,8 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationApi.LimitSettings;
+import io.craton.hsm.ops.api.operator.ProviderApi;
+import io.craton.hsm.ops.api.operator.ProviderSettings;
 import io.craton.hsm.ops.api.operator.RoleApi;
 import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.ConsoleSession;
@@ -55,6 +57,29 @@ class FormRequestsTest {
                 .containsExactly(new RoleApi.Assignment("corp", "shop", null, List.of("viewer"), List.of("payments")));
         assertThat(received(RoleApi.GRANT, "/operators/roles/grant", fields))
                 .containsExactly(new RoleApi.Assignment("corp", "shop", null, List.of("viewer"), null));
+    }
+
+    @Test
+    void neverWidensRolesToAllTokens() throws IOException {
+        String fields = "provider=corp&type=group&assignee=shop&roles[]=viewer&";
+
+        assertThat(received(RoleApi.REVOKE, "/operators/roles/revoke", fields + "limited=true"))
+                .singleElement()
+                .returns(List.of(), RoleApi.Assignment::tokens);
+        assertThat(received(RoleApi.GRANT, "/operators/roles/grant", fields + "tokens[]=+"))
+                .singleElement()
+                .returns(List.of(" "), RoleApi.Assignment::tokens);
+    }
+
+    @Test
+    void clearsTheScopesOfAProviderAndKeepsOtherEmptySettings() throws IOException {
+        String fields = "provider=idp&skipTest=true&issuer=&scopes=&scopes-clears=&answerSeconds=08";
+
+        assertThat(received(ProviderApi.SET, "/operators/providers/save", fields))
+                .singleElement()
+                .returns("", ProviderSettings::scopes)
+                .returns(null, ProviderSettings::issuer)
+                .returns(8, ProviderSettings::answerSeconds);
     }
 
     @Test

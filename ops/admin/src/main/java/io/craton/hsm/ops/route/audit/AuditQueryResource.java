@@ -36,6 +36,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,11 @@ public final class AuditQueryResource {
     private static final Duration FOLLOW_WAIT = Duration.ofSeconds(10);
 
     private static final Duration FOLLOW_INTERVAL = Duration.ofMillis(250);
+
+    /** A waiting request holds one of the listener's threads, which the health checks need too. */
+    static final int MAX_FOLLOWERS = 32;
+
+    private final Semaphore followers = new Semaphore(MAX_FOLLOWERS);
 
     /** Enough for a position in the log of each node. */
     private static final int MAX_CURSOR_CHARS = 2_048;
@@ -157,6 +163,10 @@ public final class AuditQueryResource {
      */
     private NewRecords follow(ApiCall<FollowRequest> call) {
         FollowRequest request = call.request();
+        if (AdminOperation.AUDIT_FOLLOW.id().equals(request.operation())) {
+            throw Refusal.malformed(
+                    "Each request would find the record of the one before. Search for these records instead.");
+        }
         AuditFiles files = access.local().audit().files();
         long after = Objects.requireNonNullElse(request.after(), files.last());
         if (after < 0 || after > files.last()) {
@@ -185,7 +195,20 @@ public final class AuditQueryResource {
     }
 
     /** Returns the number up to which no record matches. */
-    private static long awaitRecord(AuditFiles files, Search search, long after) throws IOException, AuditLogException {
+    private long awaitRecord(AuditFiles files, Search search, long after) throws IOException, AuditLogException {
+        if (!followers.tryAcquire()) {
+            throw new Refusal(
+                    ProblemKind.TOO_MANY_REQUESTS,
+                    MAX_FOLLOWERS + " requests already wait for audit records at this node.");
+        }
+        try {
+            return poll(files, search, after);
+        } finally {
+            followers.release();
+        }
+    }
+
+    private static long poll(AuditFiles files, Search search, long after) throws IOException, AuditLogException {
         long reached = after;
         for (long begun = System.nanoTime(); System.nanoTime() - begun < FOLLOW_WAIT.toNanos(); ) {
             if (reached == files.last()) {

@@ -58,7 +58,7 @@ public final class OperatorResource {
                                         register.unlock(subject),
                                         "Operator unlocked.",
                                         "The operator has no failed sign-in attempts."))
-                        .describedAs(call -> "Unlock operator " + call.request().quoted())
+                        .describedAs(call -> "Unlock operator " + quoted(call.request()))
                         // The operator still has to sign in.
                         .assessedBy(
                                 _ -> Impact.of(AdminOperation.OPERATOR_UNLOCK).onlyItsOwnAnd(Effect.NONE)),
@@ -71,7 +71,7 @@ public final class OperatorResource {
                                                 + " at the next sign-in.",
                                         "The operator has no second factor and no sessions."))
                         .describedAs(call -> "Remove the second factor of operator "
-                                + call.request().quoted()
+                                + quoted(call.request())
                                 + " and end their sessions; their password or certificate then suffices to"
                                 + " enrol a new one")
                         .assessedBy(call -> impact(AdminOperation.OPERATOR_RESET_SECOND_FACTOR, call, call.request())),
@@ -82,8 +82,7 @@ public final class OperatorResource {
                                         register.endSessions(subject),
                                         "All sessions ended.",
                                         "The operator has no sessions."))
-                        .describedAs(call ->
-                                "End all sessions of operator " + call.request().quoted()));
+                        .describedAs(call -> "End all sessions of operator " + quoted(call.request())));
     }
 
     /** A change of one's own second factor gives no second identity. */
@@ -112,12 +111,21 @@ public final class OperatorResource {
             String provider,
             String name,
             BiFunction<OperatorAdministration, OperatorId, ActionResult> act) {
-        OperatorId subject = OperatorId.of(provider, name)
-                .orElseThrow(() -> Refusal.malformed("Invalid provider or operator name."));
+        OperatorId subject = requireValid(provider, name);
         ActionResult acted = withRegister(register -> act.apply(register, subject));
         LOG.info(
                 "request {} of {} about {}: {}", call.requestId(), call.caller().id(), subject, acted.words());
         return acted;
+    }
+
+    private static OperatorId requireValid(String provider, String name) {
+        return OperatorId.of(provider, name).orElseThrow(() -> Refusal.malformed("Invalid provider or operator name."));
+    }
+
+    /** For approvers, who must not be asked about a name that no operator can have. */
+    private static String quoted(OperatorName operator) {
+        requireValid(operator.provider(), operator.name());
+        return operator.quoted();
     }
 
     private Operators list(ApiCall<PageRequest> call) {

@@ -89,6 +89,8 @@ record ProviderChanges(ProviderSettings request) {
             String path = PATHS.get(field);
             if (path != null && value.toString().length() > MAX_SETTING_CHARS) {
                 throw new IllegalArgumentException(path + ": expected at most " + MAX_SETTING_CHARS + " characters");
+            } else if (path != null && value.toString().isEmpty()) {
+                values.remove(path);
             } else if (path != null) {
                 values.put(path, value.toString());
             }

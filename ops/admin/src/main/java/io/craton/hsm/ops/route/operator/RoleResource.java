@@ -28,7 +28,6 @@ import io.craton.hsm.ops.route.operator.SettingsRoutes.Edit;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -111,7 +110,7 @@ public final class RoleResource {
         if (labels == null) {
             return Roles.of(roles);
         }
-        if (labels.isEmpty() || labels.stream().anyMatch(Objects::isNull)) {
+        if (labels.isEmpty()) {
             throw new IllegalArgumentException("tokens: expected one or more labels");
         }
         TokenLookup names = new TokenLookup(node, call, call.caller().tokensFor(operation));

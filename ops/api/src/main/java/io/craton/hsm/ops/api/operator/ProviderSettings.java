@@ -6,7 +6,7 @@ import io.craton.hsm.ops.api.ShownAsDigest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to add or change a sign-in provider. Fields that are omitted stay as they are, and an empty text selects
+ * A request to add or change a sign-in provider. An empty text gives a setting its default again. Fields that are omitted stay as they are, and an empty text selects
  * the default.
  *
  * @param kind {@code ldap} or {@code oidc}; required for a new provider

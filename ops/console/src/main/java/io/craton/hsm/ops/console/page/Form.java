@@ -24,6 +24,9 @@ public final class Form implements AutoCloseable {
 
     private static final String REPEATED = "-repeated";
 
+    /** A hidden field with this suffix says that an empty value of its field means "none", and not "unchanged". */
+    private static final String CLEARS = "-clears";
+
     private final Map<String, byte[]> fields = new LinkedHashMap<>();
     private final List<Map.Entry<String, String>> listed = new ArrayList<>();
 
@@ -103,12 +106,12 @@ public final class Form implements AutoCloseable {
         return value == null ? "" : new String(value, StandardCharsets.UTF_8);
     }
 
-    /** Returns the values of all fields called {@code name[]} that are not blank. They must not be secret. */
+    /** Returns the values of all fields called {@code name[]} that are not empty. They must not be secret. */
     public List<String> texts(String name) {
         return listed.stream()
                 .filter(entry -> entry.getKey().equals(name + LIST))
                 .map(Map.Entry::getValue)
-                .filter(value -> !value.isBlank())
+                .filter(value -> !value.isEmpty())
                 .toList();
     }
 
@@ -159,9 +162,9 @@ public final class Form implements AutoCloseable {
             json.begin('{');
             for (String name : names) {
                 byte[] value = fields.getOrDefault(name, new byte[0]);
-                if (plain.contains(name) && text(name).matches("true|false|\\d{1,18}")) {
+                if (plain.contains(name) && text(name).matches("true|false|0|[1-9]\\d{0,17}")) {
                     json.name(name).literal(text(name));
-                } else if (value.length > 0) {
+                } else if (value.length > 0 || fields.containsKey(name + CLEARS)) {
                     json.name(name).string(value);
                 }
             }

@@ -309,6 +309,8 @@ class AdminApiIT {
             start = page.at("/after").asLong();
         }
         assertThat(api.get(follow + "&after=" + Long.MAX_VALUE).status()).isEqualTo(409);
+        assertThat(api.get("/api/v1/audit/following?operation=audit.follow").status())
+                .isEqualTo(400);
     }
 
     private static void assertDone(Reply reply) {
