@@ -857,6 +857,18 @@
 
   <profiles>
     <profile>
+      <!-- A class that -Dtest names runs whatever its tags. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
       <id>checked-tests</id>
       <properties>
         <test.compiler.checks>${compiler.checks}</test.compiler.checks>

@@ -95,7 +95,7 @@ public enum AdminOperation {
     SIGN_IN_ENROL(
             "sign-in.enrol", POST, "/api/v1/sign-in/enrolment", null, "Enrol an authenticator app", NONE, Trait.SECRET),
     SIGN_IN_SHOW("sign-in.show", GET, "/api/v1/operator", VIEW_STATUS, "Show your name and roles", NONE, Trait.TEAMS),
-    SIGN_IN_END("sign-in.end", POST, "/api/v1/sign-out", null, "Sign out", NONE, Trait.SECRET),
+    SIGN_IN_END("sign-in.end", POST, "/api/v1/sign-out", null, "Sign out", NONE, Trait.SECRET, Trait.READ_ONLY),
     SIGN_IN_BACK_CHANNEL_LOGOUT(
             "sign-in.back-channel-logout",
             POST,
@@ -176,7 +176,8 @@ public enum AdminOperation {
             "/api/v1/ceremonies/check",
             CHANGE_CLUSTER_KEY,
             "Check that a key ceremony can be completed",
-            NONE),
+            NONE,
+            Trait.READ_ONLY),
     CEREMONY_SIGN(
             "ceremony.sign",
             POST,
@@ -238,14 +239,21 @@ public enum AdminOperation {
             NONE),
     BACKUP_LIST("backup.list", GET, "/api/v1/backups", VIEW_STATUS, "List the backups and show their schedule", NONE),
     BACKUP_DOWNLOAD(
-            "backup.download", POST, "/api/v1/backups/{backup}/download", MAKE_BACKUP, "Read a part of a backup", NONE),
+            "backup.download",
+            POST,
+            "/api/v1/backups/{backup}/download",
+            MAKE_BACKUP,
+            "Read a part of a backup",
+            NONE,
+            Trait.READ_ONLY),
     BACKUP_VERIFY(
             "backup.verify",
             POST,
             "/api/v1/backups/{backup}/verify",
             MAKE_BACKUP,
             "Decrypt a backup and check its contents",
-            NONE),
+            NONE,
+            Trait.READ_ONLY),
     BACKUP_EXPIRE(
             "backup.expire",
             POST,
@@ -273,7 +281,8 @@ public enum AdminOperation {
             "/api/v1/diagnostics",
             OPERATE_NODES,
             "Collect the settings, recent log, threads and JVM facts of this node",
-            NONE),
+            NONE,
+            Trait.READ_ONLY),
     LOG_SHOW("log.show", GET, "/api/v1/log", VIEW_STATUS, "Show the log levels of this node", NONE),
     LOG_SET_LEVEL(
             "log.set-level",
@@ -304,7 +313,13 @@ public enum AdminOperation {
             "Show the latest self-test results of every node",
             NONE),
     SELF_TEST_RUN(
-            "self-test.run", POST, "/api/v1/self-tests", OPERATE_NODES, "Run the self-tests of this node again", NONE),
+            "self-test.run",
+            POST,
+            "/api/v1/self-tests",
+            OPERATE_NODES,
+            "Run the self-tests of this node again",
+            NONE,
+            Trait.READ_ONLY),
 
     // Tokens and applications
     TOKEN_LIST(
@@ -384,7 +399,8 @@ public enum AdminOperation {
             MANAGE_TOKENS,
             "Read a part of a token backup that you created",
             NONE,
-            Trait.TEAMS),
+            Trait.TEAMS,
+            Trait.READ_ONLY),
     TOKEN_BACKUP_UPLOAD(
             "token-backup.upload",
             PUT,
@@ -517,7 +533,8 @@ public enum AdminOperation {
             "/api/v1/devices/{device}/check",
             OPERATE_NODES,
             "Test what a device can do, with temporary keys",
-            NONE),
+            NONE,
+            Trait.READ_ONLY),
     DEVICE_KEYS(
             "device.keys",
             GET,
@@ -781,7 +798,8 @@ public enum AdminOperation {
             "Show what an import would create, without changing anything",
             NONE,
             Trait.SECRET,
-            Trait.LOGIN),
+            Trait.LOGIN,
+            Trait.READ_ONLY),
     KEY_EXPORT(
             "key.export",
             POST,
@@ -816,7 +834,8 @@ public enum AdminOperation {
             MANAGE_OBJECTS,
             "Sign a certificate signing request with a key",
             Set.of(DISCLOSURE),
-            Trait.LOGIN),
+            Trait.LOGIN,
+            Trait.READ_ONLY),
     KEY_SUSPEND(
             "key.suspend",
             POST,
@@ -969,7 +988,8 @@ public enum AdminOperation {
             MANAGE_OBJECTS,
             "Sign a statement about the origin and protection of a key",
             NONE,
-            Trait.LOGIN),
+            Trait.LOGIN,
+            Trait.READ_ONLY),
     KEY_USAGE_STATEMENT(
             "key.usage-statement",
             POST,
@@ -977,7 +997,8 @@ public enum AdminOperation {
             MANAGE_OBJECTS,
             "Sign a statement with the usage limits and counters of a key",
             NONE,
-            Trait.LOGIN),
+            Trait.LOGIN,
+            Trait.READ_ONLY),
     TRANSFER_LIST(
             "transfer.list",
             GET,
@@ -1069,7 +1090,8 @@ public enum AdminOperation {
             "/api/v1/audit/verification",
             VERIFY_AUDIT,
             "Let each node verify all records of its audit log",
-            NONE),
+            NONE,
+            Trait.READ_ONLY),
     AUDIT_VERIFICATION_SHOW(
             "audit.show-verification",
             GET,
@@ -1149,7 +1171,8 @@ public enum AdminOperation {
             "/api/v1/operators/providers/{provider}/test",
             MANAGE_OPERATORS,
             "Test whether a sign-in provider works, or show the groups and roles of one user",
-            NONE),
+            NONE,
+            Trait.READ_ONLY),
     PROVIDER_TEST_SETTINGS(
             "provider.test-settings",
             POST,
@@ -1157,7 +1180,8 @@ public enum AdminOperation {
             MANAGE_OPERATORS,
             "Test the settings of a sign-in provider without saving them",
             NONE,
-            Trait.SECRET),
+            Trait.SECRET,
+            Trait.READ_ONLY),
     PROVIDER_SET(
             "provider.set",
             POST,
@@ -1321,7 +1345,9 @@ public enum AdminOperation {
         /** The request logs in to its token, which takes the user PIN if the token is attended. */
         LOGIN,
         /** The response contains a secret that approvers must not see. */
-        RETURNS_SECRET
+        RETURNS_SECRET,
+        /** Although its method is not GET, it changes no keys, tokens, access or settings. */
+        READ_ONLY
     }
 
     /** The path variable that holds a {@link TokenSelector}. */
@@ -1341,6 +1367,7 @@ public enum AdminOperation {
     private final boolean carriesSecret;
     private final boolean returnsSecret;
     private final boolean logsIn;
+    private final boolean isReadOnly;
 
     AdminOperation(
             String id,
@@ -1359,6 +1386,7 @@ public enum AdminOperation {
         this.isForTeams = Arrays.asList(traits).contains(Trait.TEAMS);
         this.concernsAllTokens = Arrays.asList(traits).contains(Trait.ALL_TOKENS);
         this.carriesSecret = Arrays.asList(traits).contains(Trait.SECRET);
+        this.isReadOnly = Arrays.asList(traits).contains(Trait.READ_ONLY);
         this.logsIn = Arrays.asList(traits).contains(Trait.LOGIN);
         this.returnsSecret = Arrays.asList(traits).contains(Trait.RETURNS_SECRET);
     }
@@ -1473,5 +1501,10 @@ public enum AdminOperation {
      */
     public boolean executesOnApproval() {
         return supportsApproval() && !carriesSecret && !returnsSecret && !logsIn;
+    }
+
+    /** Whether a search of the audit log for changes includes it. */
+    public boolean changesState() {
+        return method.changes() && !isReadOnly;
     }
 }

@@ -8,23 +8,6 @@ import java.util.Set;
 
 /** Tells changes of keys, tokens, access and the cluster from uses, reads and sign-ins. Attempts count as changes. */
 final class RecordedChanges {
-    /** Every other admin operation with a writing method counts, so that a new one is not hidden by mistake. */
-    private static final Set<AdminOperation> READS = Set.of(
-            AdminOperation.BACKUP_DOWNLOAD,
-            AdminOperation.BACKUP_VERIFY,
-            AdminOperation.AUDIT_VERIFY,
-            AdminOperation.TOKEN_BACKUP_DOWNLOAD,
-            AdminOperation.CEREMONY_CHECK,
-            AdminOperation.DEVICE_CHECK,
-            AdminOperation.DIAGNOSTICS_COLLECT,
-            AdminOperation.SELF_TEST_RUN,
-            AdminOperation.KEY_IMPORT_CHECK,
-            AdminOperation.KEY_CSR,
-            AdminOperation.KEY_ATTEST,
-            AdminOperation.KEY_USAGE_STATEMENT,
-            AdminOperation.PROVIDER_TEST,
-            AdminOperation.PROVIDER_TEST_SETTINGS,
-            AdminOperation.SIGN_IN_END);
 
     private static final Set<String> OF_NODES =
             Set.of("CutAuditLog", "ReplaceAuditLog", "DeleteAuditRecords", "RepeatRevocations");
@@ -36,7 +19,7 @@ final class RecordedChanges {
 
     static boolean include(AuditRecord record) {
         return AdminOperation.named(record.operation())
-                .map(operation -> operation.method().changes() && !READS.contains(operation))
+                .map(AdminOperation::changesState)
                 .orElseGet(
                         () -> OF_NODES.contains(record.operation()) || (record.changesToken() && !isTransient(record)));
     }
