@@ -112,7 +112,7 @@
     <excludedGroups>full,long,cluster,faults,own-node,own-cluster</excludedGroups>
     <!-- Error Prone and NullAway. Where a build is tried often, -Dcompiler.checks=-Xdiags:compact leaves them out. The tests themselves are checked with
          -Pchecked-tests, which takes a minute more. -->
-    <compiler.checks>-Xplugin:ErrorProne ${compiler.warnings} -XepExcludedPaths:.*/target/generated-.*sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:FutureReturnValueIgnored:ERROR -Xep:DefaultCharset:ERROR -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</compiler.checks>
+    <compiler.checks>-Xplugin:ErrorProne ${compiler.warnings} -XepExcludedPaths:.*/target/generated-.*sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:FutureReturnValueIgnored:ERROR -Xep:DefaultCharset:ERROR -Xep:EqualsIncompatibleType:ERROR -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</compiler.checks>
     <test.compiler.checks>-Xdiags:compact</test.compiler.checks>
     <!-- bin/test shows no warnings and sets -XepDisableAllWarnings: most of Error Prone's time goes to checks that only warn. -->
     <compiler.warnings>-XepDisableWarningsInGeneratedCode</compiler.warnings>

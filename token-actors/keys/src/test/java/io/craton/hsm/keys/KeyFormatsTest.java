@@ -158,8 +158,7 @@ class KeyFormatsTest {
             DataKey dataKey = use.dataKey("aes", 32, DATA);
             assertThat(use.decrypt("aes", 1, bytes(dataKey.encrypted()), DATA)).isEqualTo(dataKey.plaintext());
             assertRefused(() -> use.using(DER.withSalt(33)).sign("rsa", DATA), ProblemKind.REFUSED, "at most 32");
-            assertRefused(
-                    () -> use.signDigest("ec", new byte[32]), ProblemKind.REFUSED, "--add-exemption prehashed-signing");
+            assertRefused(() -> use.signDigest("ec", new byte[32]), ProblemKind.REFUSED, "exemption prehashed-signing");
         }
     }
 

@@ -225,8 +225,9 @@ final class Dispatcher {
 
     private <Q extends Record, R> ApiResponse handle(
             Route<Q, R> route, ApiRequest request, String id, Optional<Operator> operator) {
-        // Required even without a body: sending JSON from another origin needs a CORS preflight, which no route allows.
-        if (route.method().changes() && !isOf(request.contentType(), route.bodyType())) {
+        // Required even if the body is empty: from another origin, JSON needs a CORS preflight, which no route allows.
+        // So does every DELETE, for which generated clients send no content type.
+        if (route.method().hasBody() && !isOf(request.contentType(), route.bodyType())) {
             return problem(
                     Problem.of(
                             ProblemKind.WRONG_CONTENT_TYPE, "Send the header Content-Type: " + route.bodyType() + "."),

@@ -142,7 +142,10 @@ class ForeignRequestsTest {
                     assertThat(foreign.body()).as("%s %s", change, header).contains("cross-origin");
                     assertThat(foreign.statusCode()).isEqualTo(403);
                 }
-                // A request that a browser sends without a CORS preflight.
+                // Requests that a browser sends without a CORS preflight. It never does that with DELETE.
+                if (change.method().equals(HandlerType.DELETE)) {
+                    continue;
+                }
                 HttpResponse<String> simple =
                         client.send(request(api, change, "text/plain").build(), BodyHandlers.ofString());
                 assertThat(simple.statusCode()).as("%s", change).isEqualTo(415);
@@ -273,7 +276,8 @@ class ForeignRequestsTest {
             Set<String> open = new HashSet<>();
             paths.properties()
                     .forEach(path -> path.getValue().properties().forEach(operation -> {
-                        if (operation.getValue().get("security").isEmpty()) {
+                        if (operation.getValue().has("security")
+                                && operation.getValue().get("security").isEmpty()) {
                             open.add(operation.getKey().toUpperCase(Locale.ROOT) + path.getKey());
                         }
                     }));

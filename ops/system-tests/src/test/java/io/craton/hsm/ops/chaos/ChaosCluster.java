@@ -150,6 +150,11 @@ final class ChaosCluster implements AutoCloseable {
                 .doneWhenAvailable("application onboard clients --for pkcs11-local --credential user:"
                         + System.getProperty("user.name")
                         + " --grant \"slot=all keys=all allow=use,export,create,destroy,lifecycle,so\"");
+        // The hostile application, which runs as another user so that it has budgets of its own.
+        operators()
+                .securityOfficer()
+                .doneWhenAvailable(
+                        "application onboard hostile --for pkcs11-local --credential user:nobody --grant \"slot=all keys=all allow=use,create,destroy\"");
         clients.prepare();
         operators()
                 .securityOfficer()

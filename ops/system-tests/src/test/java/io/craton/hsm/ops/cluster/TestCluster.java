@@ -58,7 +58,7 @@ public final class TestCluster implements AutoCloseable {
     private static final @Nullable String RUN = System.getProperty("craton.test.run");
 
     /** One slot for each class that takes one, plus one. Clients query every slot, so extra slots cost time. */
-    static final int SHARED_SLOTS = 28;
+    static final int SHARED_SLOTS = 30;
 
     /** The node of the shared cluster that continues to verify without a majority. */
     public static final String VERIFYING = "n3";

@@ -191,7 +191,9 @@ class KeyUsageSearchTest {
     void warnsIfTheLogsBeginAfterTheStartOfThePeriod() {
         sign("n1", 20_000, WEB, 14, "tls");
         assertThat(document("tls").complete()).isFalse();
-        assertThat(document("tls").warnings()).singleElement().asString().startsWith("The period is not covered");
+        assertThat(document("tls").warnings())
+                .extracting(KeyUsageDocument.UsageWarning::code)
+                .containsExactly(KeyUsageDocument.WarningCode.PERIOD_NOT_COVERED);
         sign("n2", 2_000, WEB, 14, "tls");
         assertThat(document("tls").complete()).isTrue();
         assertThat(document("tls").warnings())

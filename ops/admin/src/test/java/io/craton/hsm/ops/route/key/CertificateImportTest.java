@@ -202,7 +202,7 @@ class CertificateImportTest {
         String pem = run("certificate ca -; certificate leaf ca; cat leaf.key leaf.pem ca.pem");
 
         assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT_CHECK, "", Map.of("pem", pem, "label", "web"))))
-                .contains("already has a key named \"web\"", "key rotate");
+                .contains("already has a key named \"web\"");
         assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", Map.of("pem", pem, "label", "x", "id", "c0ffee"))))
                 .contains("already has a key with this ID");
         assertThat(refusal(

@@ -114,12 +114,12 @@ class ApprovedExecutionTest {
     @Test
     void executesAsTheRequesterAndNamesTheApprovers() {
         String id = n1.submit(ANNE);
-        assertThat(n1.approve(BOB, id).state()).isEqualTo("pending");
+        assertThat(n1.approve(BOB, id).state()).isEqualTo(ApprovalEntry.State.PENDING);
         assertThat(executed).isEmpty();
 
         ApprovalEntry entry = n1.approveAndWait(CAROL, id);
 
-        assertThat(entry.state()).isEqualTo("executed");
+        assertThat(entry.state()).isEqualTo(ApprovalEntry.State.EXECUTED);
         assertThat(entry.response()).isEqualTo("{\"on\":\"n1\"}");
         assertThat(entry.failure()).isNull();
         assertThat(executed).containsExactly("n1: anne drains n3");
@@ -156,13 +156,13 @@ class ApprovedExecutionTest {
         summary = ChangeSummary.of("Drain node n3").basedOn(2);
 
         assertThat(n1.approveAndWait(CAROL, id).failure()).contains("needs a new approval");
-        assertThat(n1.show(id).state()).isEqualTo("outdated");
+        assertThat(n1.show(id).state()).isEqualTo(ApprovalEntry.State.OUTDATED);
         assertThat(n1.show(id).words()).startsWith("Not executed.").doesNotContain("To execute it");
         String next = n1.submit(ANNE);
         assertThat(next).isNotEqualTo(id);
-        assertThat(n2.show(id).state()).isEqualTo("outdated");
+        assertThat(n2.show(id).state()).isEqualTo(ApprovalEntry.State.OUTDATED);
         assertThat(n2.show(id).words()).contains(next);
-        assertThat(n2.show(next).state()).isEqualTo("pending");
+        assertThat(n2.show(next).state()).isEqualTo(ApprovalEntry.State.PENDING);
         assertThat(executed).isEmpty();
     }
 
@@ -173,7 +173,7 @@ class ApprovedExecutionTest {
         approveOnN2(id);
 
         assertThat(executed).containsExactly("n1: anne drains n3");
-        assertThat(n2.show(id).state()).isEqualTo("executed");
+        assertThat(n2.show(id).state()).isEqualTo(ApprovalEntry.State.EXECUTED);
     }
 
     @Test
@@ -220,7 +220,7 @@ class ApprovedExecutionTest {
         };
         approveOnN2(id);
 
-        assertThat(n2.show(id).state()).isEqualTo("started");
+        assertThat(n2.show(id).state()).isEqualTo(ApprovalEntry.State.STARTED);
         assertRefused(n2.drain(ANNE, "n3"), 409, null);
         n1.service.executor().poll();
         assertThat(executed).hasSize(1);
@@ -234,7 +234,7 @@ class ApprovedExecutionTest {
 
         ApprovalEntry entry = n2.approve(CAROL, id);
 
-        assertThat(entry.state()).isEqualTo("approved");
+        assertThat(entry.state()).isEqualTo(ApprovalEntry.State.APPROVED);
         assertThat(entry.failure()).isNotNull();
         assertThat(executed).isEmpty();
         assertThat(value(n2.drain(ANNE, "n3"), Drained.class).on()).isEqualTo("n2");
@@ -249,7 +249,7 @@ class ApprovedExecutionTest {
         assertThat(n1.approveAndWait(CAROL, id).failure()).isEqualTo("Quorum would be lost.");
 
         duringExecution = Optional::empty;
-        assertThat(n1.approve(BOB, id).state()).isEqualTo("approved");
+        assertThat(n1.approve(BOB, id).state()).isEqualTo(ApprovalEntry.State.APPROVED);
         n1.service.executor().poll();
         assertThat(executed).hasSize(1);
         assertThat(value(n1.drain(ANNE, "n3"), Drained.class).on()).isEqualTo("n1");
@@ -283,7 +283,7 @@ class ApprovedExecutionTest {
 
         n1.vote(AdminOperation.APPROVAL_DENY, CAROL, id, System.nanoTime());
 
-        assertThat(n1.show(id).state()).isEqualTo("denied");
+        assertThat(n1.show(id).state()).isEqualTo(ApprovalEntry.State.DENIED);
         assertThat(n1.trail.entries).isEmpty();
     }
 
@@ -408,7 +408,7 @@ class ApprovedExecutionTest {
     private void assertNotExecuted(String id) {
         approveOnN2(id);
         assertThat(executed).isEmpty();
-        assertThat(n1.show(id).state()).isEqualTo("approved");
+        assertThat(n1.show(id).state()).isEqualTo(ApprovalEntry.State.APPROVED);
         assertThat(n1.show(id).failure()).isNotNull();
     }
 

@@ -84,7 +84,7 @@ public final class UnsealCommand extends AdminCommand {
                 answers.put(
                         endpoint, client.call(ClusterKeyApi.UNSEAL_RECIPIENTS).value());
             } catch (CliException e) {
-                continue; // if no endpoint answers, the submission reports why
+                // If no endpoint answers, the submission reports why.
             }
         }
         return answers;

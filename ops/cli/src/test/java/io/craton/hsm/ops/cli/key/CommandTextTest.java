@@ -73,7 +73,7 @@ class CommandTextTest {
     @Test
     void aUsageReportMergesAKeyPairAndGivesNoAllClearAfterAWarning() throws Exception {
         String text = KeyUsageText.of(ApiJson.MAPPER.readValue("""
-                {"since": "", "until": "", "nodes": [],
+                {"since": "2026-11-01T00:00:00Z", "until": "2026-11-01T00:00:00Z", "nodes": [],
                  "conclusive": false, "warnings": [{"code": "period-not-covered", "words": "The period is not covered."}], "uses": [], "keys": [
                   {"slot": 0, "token": "web", "handle": "1", "id": "", "labels": ["tls"]},
                   {"slot": 0, "token": "web", "handle": "2", "id": "", "labels": ["tls"]}]}""", KeyUsageDocument.class), null);
@@ -98,8 +98,8 @@ class CommandTextTest {
     @Test
     void keyUsageNamesAnOperatorWithoutTheCertificateProvider() throws Exception {
         KeyUsageDocument report = ApiJson.MAPPER.readValue("""
-                {"since": "", "until": "", "nodes": [], "warnings": [], "keys": [], "uses": [
-                  {"kind": "operator", "name": "certificate:anne", "operation": "Sign", "first": "", "last": "",
+                {"since": "2026-11-01T00:00:00Z", "until": "2026-11-01T00:00:00Z", "nodes": [], "warnings": [], "keys": [], "uses": [
+                  {"kind": "operator", "name": "certificate:anne", "operation": "Sign", "first": "2026-11-01T00:00:00Z", "last": "2026-11-01T00:00:00Z",
                    "sources": []}]}""", KeyUsageDocument.class);
 
         assertThat(KeyUsageText.of(report, null)).contains("operator anne ");

@@ -25,7 +25,7 @@ import java.util.function.Function;
 /** Sets up the programs of {@code docs/integrate/azure.md}, as {@link KmsGuides} does for the others. */
 record AzureGuides(TestCluster cluster, KmsGuides guides) {
     private static final Path CHECKS =
-            Repository.resolve("ops/system-tests/src/test/resources/io/craton/hsm/ops/cluster/azure");
+            Repository.resolve("ops/system-tests/src/test/resources/io/craton/hsm/ops/cluster/kms/azure");
     private static final String SECTION = "With Azure Key Vault";
     private static final String CHECK = "Check with Azure Key Vault";
     private static final String[] OUTPUT = {"decrypted: order 1001", "password: correct horse"};

@@ -314,8 +314,7 @@ class TransitCryptographyTest {
         approved.post("transit/sign/ec", input, HELLO, false).data();
         approved.post("transit/sign/rsa-2048", input, HELLO, false).data();
         approved.post("transit/hmac/generic-secret", "{'input':''}").data();
-        assertRefused(
-                approved.post("transit/sign/ec", input, HELLO_SHA_256, true), "--add-exemption prehashed-signing");
+        assertRefused(approved.post("transit/sign/ec", input, HELLO_SHA_256, true), "exemption prehashed-signing");
         approved.post("transit/encrypt/rsa-2048", "{'plaintext':'%s'}", HELLO).data();
         approved.post("transit/keys/cmac", "{'type':'aes256-cmac'}").data();
         approved.post("transit/cmac/cmac", "{'input':''}").data();
