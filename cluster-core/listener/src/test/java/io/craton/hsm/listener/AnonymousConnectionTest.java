@@ -163,6 +163,8 @@ class AnonymousConnectionTest {
                 assertThat(client.receive(RawHttp2.RESET).payload())
                         .as("NO_ERROR")
                         .containsOnly(0);
+                // Jetty forgets the stream only after it has sent the reset, and before it sends anything else.
+                var _ = client.ping();
                 assertThat(client.isClosedForTinyFrames(1, 1_000)).isEqualTo(context == withoutCertificate);
             }
         }
