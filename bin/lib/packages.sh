@@ -12,6 +12,9 @@ missing_packages() {
             podman) command -v podman >/dev/null || echo "podman podman" ;;
             runc) PATH=$PATH:/usr/sbin command -v runc >/dev/null || echo "runc runc" ;;
             mmdebstrap) command -v mmdebstrap >/dev/null || echo "mmdebstrap mmdebstrap" ;;
+            rpm) command -v rpmbuild >/dev/null || echo "rpm rpmbuild" ;;
+            zstd) command -v zstd >/dev/null || echo "zstd zstd" ;;
+            ca-certificates) [ -s /etc/ssl/certs/ca-certificates.crt ] || echo "ca-certificates the certificates of public CAs" ;;
             lintian) command -v lintian >/dev/null || echo "lintian lintian" ;;
             unzip) command -v unzip >/dev/null || echo "unzip unzip" ;;
             gpg) command -v gpg >/dev/null || echo "gpg gpg" ;;

@@ -8,7 +8,7 @@
 #   cache             a directory that is kept between runs
 #   version           such as 1.2.0 or 1.3.0-SNAPSHOT; for the names of tarballs and images
 #   source_version    the version in pom.xml
-#   debian_version    "version" in a form that dpkg orders correctly
+#   package_version   "version" in a form that dpkg and rpm order correctly
 #   fast              not empty if the files are for a test, and need no compression
 #   published         a file with the names of the finished files, for SHA256SUMS
 #   SOURCE_DATE_EPOCH the time of every file in a package
@@ -20,6 +20,12 @@ readonly OWN_AUTHORS="The Craton HSM authors"
 . "$repo/ops/packaging/components.sh"
 # shellcheck source=ops/packaging/notices.sh
 . "$repo/ops/packaging/notices.sh"
+# shellcheck source=ops/packaging/client/openssl.sh
+. "$repo/ops/packaging/client/openssl.sh"
+# shellcheck source=ops/packaging/client/glibc.sh
+. "$repo/ops/packaging/client/glibc.sh"
+# shellcheck source=ops/packaging/rpm.sh
+. "$repo/ops/packaging/rpm.sh"
 
 progress() {
     echo "$*" >&2
@@ -53,6 +59,11 @@ cached() {
         mv "$entry.new" "$entry"
     ) 7>"$entry.lock"
     echo "$entry"
+}
+
+# The cache for what takes long to download or compile. Cleaning the source tree does not delete it.
+lasting_cache() {
+    realpath -m "${CRATON_PACKAGE_CACHE:-${XDG_CACHE_HOME:-${HOME:-$repo/target}/.cache}/craton-hsm}"
 }
 
 # ---- staging ----
@@ -144,24 +155,16 @@ stage_site() {
     cp "$repo"/docs/operate/alerts/*.md "$1/site/docs/operate/alerts"
 }
 
-# Prints the path of the finished client library for this machine. The one in the build tree may contain an OpenSSL that
-# has been upgraded since.
-native_library() {
-    if [ -n "$fast" ]; then
-        finish_library "$repo/pkcs11-gateway/client/target/native/libcraton_hsm.so" strip "$work/native"
-    else
-        compile_library "$(host_architecture)" gcc strip ""
-    fi
-}
-
-# Compiles the library for the platform named $1, with the compiler $2, the strip command $3 and the OpenSSL in
-# directory $4. Prints the path of the finished library.
-compile_library() {
+# Compiles the client for the platform named $1 with the OpenSSL in directory $2, and prints the directory with the
+# results. The other arguments are for make.
+compile_client() {
     local objects=$scratch/.$1-objects
+    # Tests run bin/package many times.
+    [ -z "$fast" ] || objects=$repo/pkcs11-gateway/client/target/$1-${2##*/}
     [ -d "$objects" ] || progress "Compiling the library for $1..."
-    make -s -C "$repo/pkcs11-gateway/client/src/main/native" CC="$2" OPENSSL="$4" OUT="$objects" \
-        "$objects/libcraton_hsm.so" >&2
-    finish_library "$objects/libcraton_hsm.so" "$3" "$work/$1"
+    mkdir -p "$objects"
+    flock -w 1200 "$objects" make -s -C "$repo/pkcs11-gateway/client/src/main/native" OPENSSL="$2" OUT="$objects" "${@:3}" >&2
+    echo "$objects"
 }
 
 # Strips the library $1 with the command $2 into directory $3, adds its integrity file, and prints its path.
@@ -222,7 +225,7 @@ normalise_tree() {
 
 # Builds $output/PACKAGE_VERSION_ARCHITECTURE.deb from the tree $1, for the Debian architecture $3. Directory $2 has:
 #
-#   control             without Version, Architecture, Maintainer and Installed-Size
+#   control             without Version, Architecture, Maintainer and Installed-Size; @GLIBC@ is the version that it needs
 #   preinst, postinst, prerm, postrm, config, templates, triggers, lintian-overrides   each optional
 #
 # Every file in etc/ becomes a conffile. Everything belongs to root and is readable by all.
@@ -230,7 +233,7 @@ make_deb() {
     local root=$1 sources=$2 architecture=$3 package file compression=(-Zgzip -z6)
     require_packages dpkg || exit 1
     package=$(sed -n 's/^Package: //p' "$sources/control")
-    file=$output/${package}_${debian_version}_$architecture.deb
+    file=$output/${package}_${package_version}_$architecture.deb
     stage_debian_documents "$root" "$sources" "$package"
     describe_contents "$root" "$root/usr/share/doc/$package" "$file"
     # Packages that can be installed together must not have different files of the same name.
@@ -244,12 +247,17 @@ make_deb() {
     publish "$file"
 }
 
+# Adds what both kinds of package have in the documentation directory of package $2 to the tree $1.
+stage_package_documents() {
+    install -D -m 644 "$packaging/copyright" "$1/usr/share/doc/$2/copyright"
+    find "$1/usr" -maxdepth 3 -path "$1/usr/lib/*/site" -exec ln -sr {} "$1/usr/share/doc/$2/html" \;
+}
+
 stage_debian_documents() {
     local root=$1 sources=$2 package=$3 documents=$1/usr/share/doc/$3
-    install -D -m 644 "$packaging/copyright" "$documents/copyright"
-    find "$root/usr/lib" -maxdepth 2 -name site -exec ln -sr {} "$documents/html" \;
+    stage_package_documents "$root" "$package"
     gzip -9n >"$documents/changelog.gz" <<EOF
-$package ($debian_version) stable; urgency=medium
+$package ($package_version) stable; urgency=medium
 
   * CHANGELOG.md in the source tree lists the changes.
 
@@ -265,8 +273,8 @@ write_control_files() {
     # Not du, whose result depends on the file system.
     kibibytes=$(find "$root" -printf '%y %s\n' | awk '{ sum += $1 == "f" ? int(($2 + 1023) / 1024) : 1 } END { print sum }')
     mkdir "$control"
-    sed -e "s/@VERSION@/$debian_version/g" \
-        -e "/^Package: /a Version: $debian_version\nArchitecture: $architecture\nMaintainer: $MAINTAINER\nInstalled-Size: $kibibytes" \
+    sed -e "s/@VERSION@/$package_version/g" -e "s/@GLIBC@/$(required_glibc "$root")/" \
+        -e "/^Package: /a Version: $package_version\nArchitecture: $architecture\nMaintainer: $MAINTAINER\nInstalled-Size: $kibibytes" \
         "$sources/control" >"$control/control"
     for name in preinst postinst prerm postrm config; do
         [ ! -e "$sources/$name" ] || install -m 755 "$sources/$name" "$control"

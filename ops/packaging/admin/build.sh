@@ -1,21 +1,32 @@
 # shellcheck shell=bash disable=SC2154 # bin/package sets the variables
-# craton-admin: a Debian package, and a tarball for other distributions. Sourced by bin/package.
+# craton-admin: a Debian package, an RPM, and a tarball for other distributions. Sourced by bin/package.
 
 sources=$packaging/admin
 
 build_admin() {
     build_admin_deb
+    build_admin_rpm
     build_admin_tarball
 }
 
 build_admin_deb() {
-    local root=$work/deb
+    stage_admin_package "$work/deb" vendor-completions
+    make_deb "$work/deb" "$sources/debian" "$(host_architecture)"
+}
+
+build_admin_rpm() {
+    stage_admin_package "$work/rpm" site-functions
+    make_rpm "$work/rpm" "$sources" "$(host_architecture)"
+}
+
+# Creates the tree $1 of a package, with zsh's completion in its directory $2.
+stage_admin_package() {
+    local root=$1
     stage_admin "$root/usr/lib/craton-hsm-admin"
     ln -s /var/cache/craton-hsm-admin "$root/usr/lib/craton-hsm-admin/cache"
     mkdir -p "$root/usr/bin"
     ln -s ../lib/craton-hsm-admin/bin/craton-admin "$root/usr/bin/craton-admin"
-    stage_admin_reference "$root/usr/share" vendor-completions
-    make_deb "$root" "$sources/debian" "$(host_architecture)"
+    stage_admin_reference "$root/usr/share" "$2"
 }
 
 build_admin_tarball() {

@@ -1,11 +1,11 @@
 # shellcheck shell=bash disable=SC2154 # bin/package sets the variables
-# The PKCS#11 module: Debian packages, tarballs for other distributions, and a ZIP file for Windows.
+# The PKCS#11 module: Debian packages, RPMs, tarballs for other distributions, and a ZIP file for Windows.
 
-# shellcheck source=ops/packaging/client/openssl.sh
-. "$packaging/client/openssl.sh"
+sources=$packaging/client
 
 build_client() {
     build_client_deb
+    build_client_rpm
     build_client_tarball
     if [ "$(host_architecture)" = amd64 ]; then
         build_client_arm64
@@ -15,40 +15,42 @@ build_client() {
 }
 
 build_client_deb() {
-    local library
-    library=$(native_library)
-    client_deb "$library" "$(host_architecture)" "$(installed_openssl)"
+    client_deb "$(host_architecture)"
+}
+
+build_client_rpm() {
+    client_rpm "$(host_architecture)"
 }
 
 build_client_tarball() {
     local library
-    library=$(native_library)
+    library=$(glibc_library)
     client_tarball "$library" "$(host_architecture)" /usr/lib64/pkcs11
 }
 
 build_client_arm64() {
-    local openssl library
-    require_cross_build gcc-aarch64-linux-gnu libc6-dev-arm64-cross
-    openssl=$(cached_openssl openssl_arm64)
-    library=$(compile_library arm64 aarch64-linux-gnu-gcc aarch64-linux-gnu-strip "$openssl")
-    client_deb "$library" arm64 "$(cat "$openssl/version")"
+    local library
+    require_cross_build gcc-aarch64-linux-gnu
+    client_deb arm64
+    client_rpm arm64
+    library=$(glibc_library arm64)
     client_tarball "$library" arm64 /usr/lib64/pkcs11
 }
 
 build_client_musl() {
-    local openssl library
+    local openssl objects library
     require_cross_build musl-tools dpkg-dev
     openssl=$(cached_openssl openssl_musl)
-    library=$(compile_library musl musl-gcc strip "$openssl")
+    objects=$(compile_client musl "$openssl" CC=musl-gcc)
+    library=$(finish_library "$objects/libcraton_hsm.so" strip "$work/musl")
     client_tarball "$library" musl-amd64 /usr/lib/pkcs11
 }
 
 build_client_windows() {
-    local root=$work/craton-hsm-client-$version-windows-amd64 objects=$work/windows-objects openssl file
+    local root=$work/craton-hsm-client-$version-windows-amd64 objects openssl file
     require_cross_build gcc-mingw-w64-x86-64-win32 dpkg-dev zip
     openssl=$(cached_openssl openssl_windows)
-    progress "Compiling the library for Windows..."
-    make -s -C "$repo/pkcs11-gateway/client/src/main/native" PLATFORM=windows CC="$MINGW-gcc-win32" OPENSSL="$openssl" OUT="$objects" >&2
+    objects=$(compile_client windows "$openssl" PLATFORM=windows "CC=$MINGW-gcc-win32")
     mkdir "$root"
     for file in craton_hsm.dll craton_ksp.dll craton-cng.exe; do
         "$MINGW-strip" --strip-unneeded -o "$root/$file" "$objects/$file"
@@ -65,39 +67,42 @@ require_cross_build() {
     require_packages make "$@" || exit 1
 }
 
-# The oldest glibc that the library $1 runs on.
-required_glibc() {
-    readelf --version-info "$1" | sed -n 's/.*Name: GLIBC_\([0-9.]*\) .*/\1/p' | sort -V | tail -n 1
-}
-
 # Writes the configuration of SunPKCS11 for the library $1 to file $2.
 stage_java_configuration() {
     mkdir -p "$(dirname "$2")"
     sed "s|@MODULE@|$1|" "$packaging/client/java.conf" >"$2"
 }
 
-# Packages the finished library $1 for the Debian architecture $2. It contains OpenSSL version $3. Packages of several
-# architectures can be installed together, so every file that differs between them is below /usr/lib/TRIPLET.
-client_deb() {
-    local library=$1 architecture=$2 root=$work/deb-$2 debian=$work/debian-$2 sources=$packaging/client libraries
-    case $architecture in
-        amd64) libraries=/usr/lib/x86_64-linux-gnu ;;
-        arm64) libraries=/usr/lib/aarch64-linux-gnu ;;
-    esac
+# Creates the tree $1 of a package for the Debian architecture $2, on a system that has its libraries in directory $3.
+# Debian can install several architectures together, so every file that differs between them is in that directory.
+stage_client_package() {
+    local root=$1 libraries=$3 library
+    library=$(glibc_library "$2")
     install -D -m 644 -t "$root$libraries/pkcs11" "$library" "$library.hmac"
     stage_java_configuration "$libraries/pkcs11/libcraton_hsm.so" "$root$libraries/craton-hsm/java.conf"
     install -D -m 644 -t "$root/usr/share/p11-kit/modules" "$sources/craton-hsm.module"
     install -D -m 644 -t "$root/usr/share/doc/craton-hsm-client/examples" "$sources/client.conf"
     stage_manual_page "$sources/craton-hsm-client.conf.5" "$root/usr/share/man"
     mkdir -p "$root/etc/craton-hsm"
+}
+
+client_deb() {
+    local root=$work/deb-$1 debian=$work/debian-$1 openssl
+    stage_client_package "$root" "$1" "/usr/lib/$("$(tool_for "$1" gcc)" -print-multiarch)"
+    openssl=$(glibc_openssl "$1")
     cp -R "$sources/debian" "$debian"
-    sed -i -e "s/@GLIBC@/$(required_glibc "$library")/" -e "s/@OPENSSL@/$3/" "$debian/control"
-    make_deb "$root" "$debian" "$architecture"
+    sed -i "s/@OPENSSL@/$(<"$openssl/version")/" "$debian/control"
+    make_deb "$root" "$debian" "$1"
+}
+
+client_rpm() {
+    stage_client_package "$work/rpm-$1" "$1" /usr/lib64
+    make_rpm "$work/rpm-$1" "$sources" "$1"
 }
 
 # Packages the finished library $1 for the platform $2, where it is usually installed in directory $3.
 client_tarball() {
-    local root=$work/craton-hsm-client-$version-linux-$2 sources=$packaging/client
+    local root=$work/craton-hsm-client-$version-linux-$2
     install -D -m 644 -t "$root" "$1" "$1.hmac" "$sources/craton-hsm.module" "$sources/craton-hsm-client.conf.5"
     install -m 644 "$sources/client.conf" "$root/client.conf.example"
     stage_java_configuration "$3/libcraton_hsm.so" "$root/java.conf"

@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # the variables are shared with bin/package
-# Provides OpenSSL's headers and static archives for other platforms than the build machine's, from the Debian
-# repositories that this machine uses. Nothing is installed. Also checks that OpenSSL is current.
+# Provides OpenSSL's headers and static archives for each platform, from the Debian repositories that this machine
+# uses. Nothing is installed. Sourced by lib.sh.
 
 readonly MINGW=x86_64-w64-mingw32
 
@@ -11,44 +11,36 @@ readonly OPENSSL_OMITTED="afalgeng aria async autoload-config bf blake2 camellia
     rmd160 scrypt secure-memory seed shared siphash siv sm2 sm3 sm4 srp srtp ssl3 tests tls1 tls1_1 tls1_2 ts ui-console
     whirlpool"
 
-# The Debian version of the OpenSSL that the ordinary build links.
-installed_openssl() {
-    dpkg-query --show --showformat '${Version}' "libssl-dev:$(host_architecture)"
-}
-
-# The Debian versions that this machine knows, newest first. Those that are older than the installed one need
-# --allow-outdated-openssl: a mirror can have the binary package of a security update, but not its source.
+# The Debian versions that may be used, newest first. With --allow-outdated-openssl, these are all that this machine
+# knows: a mirror can have the binary package of a security update, but not its source.
 available_openssl() {
-    local candidate
-    for candidate in $(apt-cache show libssl-dev | sed -n 's/^Version: //p'); do
-        if [ -n "$any_openssl" ] || dpkg --compare-versions "$candidate" ge "$(installed_openssl)"; then
-            echo "$candidate"
-        fi
-    done
+    if [ -n "$any_openssl" ]; then
+        apt-cache show libssl-dev | sed -n 's/^Version: //p'
+    else
+        echo "$newest_openssl"
+    fi
 }
 
-# The library contains OpenSSL, so it gets security updates only by being built with them. This machine's package lists
-# may be old, so new ones are fetched.
-require_current_openssl() {
-    local options offered candidate otherwise="or use --allow-outdated-openssl"
+# Prints the newest version that Debian offers. The library contains OpenSSL, so it gets security updates only by being
+# built with them. This machine's package lists may be old, so new ones are fetched.
+find_newest_openssl() {
+    local options candidate newest=0 otherwise="or use --allow-outdated-openssl"
     require_packages libssl-dev || exit 1
     fetch_package_lists deb "$(host_architecture)" ||
         die "cannot find out whether OpenSSL has pending fixes; make \"apt-get update\" work, $otherwise"
     [ -n "$(apt-get "${options[@]}" indextargets 'Label: Debian-Security')" ] ||
         die "cannot find out whether OpenSSL has pending fixes; add Debian's security updates to apt's sources, $otherwise"
-    offered=$(apt-cache "${options[@]}" show libssl-dev | sed -n 's/^Version: //p')
-    for candidate in ${offered:?}; do
-        dpkg --compare-versions "$candidate" le "$(installed_openssl)" ||
-            die "OpenSSL $(installed_openssl) has fixes pending in $candidate; run \"apt-get update && apt-get install libssl-dev\", $otherwise"
+    for candidate in $(apt-cache "${options[@]}" show libssl-dev | sed -n 's/^Version: //p'); do
+        dpkg --compare-versions "$candidate" le "$newest" || newest=$candidate
     done
+    echo "$newest"
 }
 
-# Prints the directory with include/, lib/ and the file "version" that function $1 creates, and calls it if necessary.
-# Compiling takes minutes, so the result is kept where cleaning the source tree does not delete it.
+# Prints the directory with include/, lib/ and the file "version" that "$@ DIRECTORY" creates, and runs that if necessary.
 cached_openssl() {
-    local cache=${CRATON_PACKAGE_CACHE:-${XDG_CACHE_HOME:-${HOME:-$repo/target}/.cache}/craton-hsm} recipe
+    local recipe
     recipe=$({ declare -f "$1" compile_openssl; echo "$OPENSSL_OMITTED"; gcc -dumpfullversion; available_openssl; } | sha256sum)
-    cached "$1-${recipe:0:16}" "$1"
+    cache=$(lasting_cache) cached "$1${2:+-$2}-${recipe:0:16}" "$@"
 }
 
 # Fetches Debian's package lists for the entry type $1 and the architecture $2 into $work/apt. Sets the array "options",
@@ -82,15 +74,15 @@ download_openssl() {
     die "cannot download $package for $architecture (run apt-get update, or use --allow-outdated-openssl)"
 }
 
-# Unpacks libssl-dev for arm64 into directory $1.
-openssl_arm64() {
-    local unpacked=$work/libssl-dev
-    progress "Downloading OpenSSL for arm64..."
-    mkdir "$1"
-    download_openssl deb arm64 libssl-dev download >"$1/version"
+# Unpacks libssl-dev for the Debian architecture $1 into directory $2.
+openssl_debian() {
+    local unpacked=$work/libssl-dev-$1
+    progress "Downloading OpenSSL for $1..."
+    mkdir "$2"
+    download_openssl deb "$1" libssl-dev download >"$2/version"
     dpkg-deb --extract "$work"/apt/libssl-dev_*.deb "$unpacked"
-    install -D -m 644 -t "$1/include/openssl" "$unpacked"/usr/include/{,aarch64-linux-gnu/}openssl/*.h
-    install -D -m 644 -t "$1/lib" "$unpacked"/usr/lib/aarch64-linux-gnu/lib{ssl,crypto}.a
+    install -D -m 644 -t "$2/include/openssl" "$unpacked"/usr/include/{,*-linux-gnu/}openssl/*.h
+    install -D -m 644 -t "$2/lib" "$unpacked"/usr/lib/*-linux-gnu/lib{ssl,crypto}.a
 }
 
 openssl_musl() {

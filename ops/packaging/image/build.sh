@@ -58,7 +58,7 @@ image_arguments() {
 # The library that "craton-hsm pod install-client" gives to applications.
 stage_image_client() {
     local library
-    library=$(native_library)
+    library=$(glibc_library)
     install -D -m 644 -t "$1" "$library" "$library.hmac"
 }
 

@@ -1,22 +1,33 @@
 # shellcheck shell=bash disable=SC2154 # bin/package sets the variables
-# The node: a Debian package, and a tarball for other distributions. Sourced by bin/package.
+# The node: a Debian package, an RPM, and a tarball for other distributions. Sourced by bin/package.
 
 sources=$packaging/node
 
 build_node() {
     build_node_deb
+    build_node_rpm
     build_node_tarball
 }
 
 build_node_deb() {
-    local root=$work/deb
+    stage_node_package "$work/deb" /lib/systemd/system
+    make_deb "$work/deb" "$sources/debian" "$(host_architecture)"
+}
+
+build_node_rpm() {
+    stage_node_package "$work/rpm" /usr/lib/systemd/system
+    make_rpm "$work/rpm" "$sources" "$(host_architecture)"
+}
+
+# Creates the tree $1 of a package, for a system that has its units in directory $2.
+stage_node_package() {
+    local root=$1
     stage_installation "$root/usr/lib/craton-hsm"
     mkdir -p "$root/usr/bin"
     ln -s ../lib/craton-hsm/bin/craton-hsm "$root/usr/bin/craton-hsm"
-    stage_units "$root/lib/systemd/system"
+    stage_units "$root$2"
     install -D -m 644 "$sources/systemd/sysusers.conf" "$root/usr/lib/sysusers.d/craton-hsm.conf"
     stage_shared_files "$root/usr/share"
-    make_deb "$root" "$sources/debian" "$(host_architecture)"
 }
 
 build_node_tarball() {
@@ -46,13 +57,14 @@ stage_installation() {
 # The demo and the training of the start-up cache are bin/craton. They have their own copy of the client library, so that
 # they work without the client package.
 stage_demo() {
-    local root=$1 native=$repo/pkcs11-gateway/client/target/native library
+    local root=$1 native library
+    native=$(compile_for_glibc "$(host_architecture)")
     install -D -m 755 -t "$root/bin" "$repo"/bin/{craton,craton-admin}
     install -D -m 644 -t "$root/bin/lib" "$repo"/bin/lib/*.sh
     install -m 644 -t "$root/bin/lib" "$sources/layout.sh"
     install -D -s -m 755 -t "$root/demo" "$native/craton-token"
     install -s -m 755 -t "$root/demo" "$native/craton-load"
-    library=$(native_library)
+    library=$(glibc_library)
     install -m 644 -t "$root/demo" "$library" "$library.hmac"
 }
 

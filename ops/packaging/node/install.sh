@@ -72,10 +72,10 @@ install_program() {
 
 remove_program() {
     [ -e "$TARGET/build-id" ] || die "Craton HSM is not installed in $TARGET"
-    stop_installed_version
-    rm -f "${LINKED_FILES[@]/#//usr/local/}" "$UNITS"/{,*.wants/}craton-hsm{,@*,-join}.service /run/craton-hsm.stopped
+    "$TARGET/bin/installation" remove
+    rm -f "${LINKED_FILES[@]/#//usr/local/}" "$UNITS"/{,*.wants/}craton-hsm{,@*,-join}.service
     [ ! -d /run/systemd/system ] || systemctl daemon-reload
-    rm -rf /var/cache/craton-hsm "$TARGET"
+    rm -rf "$TARGET"
     echo "Removed Craton HSM. Keys and data are still in /etc/craton-hsm and /var/lib/craton-hsm."
 }
 

@@ -1,7 +1,8 @@
 # Builds the client library and the tools. Needs gcc, make, and the static archives of OpenSSL 3 (Debian: libssl-dev).
 #   make -f Makefile OUT=... GENERATED=...      all | the name of a test program or library below
 # Each test builds what it needs when it runs. For another platform, set CC, and OPENSSL to a directory with its include/
-# and lib/. For Windows, also set PLATFORM=windows.
+# and lib/. For Windows, also set PLATFORM=windows. For another glibc, set SYSROOT to a tree with its
+# usr/include, lib64 and usr/lib64.
 #
 # The layers of the library, from the lowest. A file can include only its own layer and those below, and check-layers
 # fails the build if the calls between files form a circle.

@@ -1,5 +1,11 @@
 # The part of the Makefile for Linux: libcraton_hsm.so, the tools, and the tests.
 CFLAGS += -D_GNU_SOURCE -fPIC -fvisibility=hidden
+ifdef SYSROOT
+COMPILER_HEADERS := $(shell $(CC) -print-file-name=include)
+# Debian's compilers search their own glibc first, even with --sysroot.
+override CC += --sysroot=$(SYSROOT) -ffile-prefix-map=$(SYSROOT)=sysroot -B$(SYSROOT)/usr/lib64 -L$(SYSROOT)/usr/lib64 \
+    -nostdinc -isystem $(COMPILER_HEADERS) -isystem $(SYSROOT)/usr/include
+endif
 EXPORTS := $(SRC)/platform/posix/exports.map
 # -Bsymbolic: p11-kit, which GnuTLS loads, exports functions with the same names.
 LDFLAGS += -shared -Wl,-Bsymbolic -Wl,-z,nodelete -Wl,-z,relro -Wl,-z,now -Wl,--no-undefined -Wl,--as-needed \
@@ -11,7 +17,7 @@ all: $(OUT)/libcraton_hsm.so $(OUT)/craton-token $(OUT)/craton-load
 
 $(OUT)/libcraton_hsm.so: $(OBJECTS) $(EXPORTS)
 	$(CHECK_LAYERS)
-	$(CC) $(LDFLAGS) -o $@ $(OBJECTS) $(TLS) -ldl
+	$(CC) $(LDFLAGS) -o $@ $(OBJECTS) $(TLS) -ldl -lpthread
 
 $(OUT)/craton-token: $(OUT)/obj/tool/craton_token.o $(OUT)/obj/tool/tool.o
 	$(CC) -pie -Wl,-z,relro -Wl,-z,now -o $@ $^ -ldl
@@ -24,7 +30,7 @@ $(OUT)/craton-load: $(addprefix $(OUT)/obj/tool/,craton_load.o workloads.o tool.
 SANITIZE := -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 TEST_CFLAGS := -std=c11 -D_GNU_SOURCE -O1 -g -fPIC -fvisibility=hidden $(filter-out -Wshadow,$(WARNINGS)) -MMD -MP $(call includes,test)
 TEST_LIBRARY := -shared -Wl,-Bsymbolic -Wl,-z,nodelete -Wl,--version-script=$(EXPORTS)
-TEST_LDLIBS := -lcrypto -lgnutls -ldl -lpthread
+TEST_LDLIBS := -lcrypto -lgnutls -ldl -lpthread -lrt
 
 # Only the fuzzer needs these. It is not built if either is empty.
 CLANG = $(firstword $(shell for name in clang clang-14 clang-16 clang-19; do command -v $$name; done; true))

@@ -9,17 +9,6 @@
 /* The longest that a fork waits for OpenSSL calls, and the reverse. A handshake step takes a few milliseconds. */
 #define FORK_WAIT_MS 500
 
-#ifdef __GLIBC__
-#define WAIT_CLOCK CLOCK_MONOTONIC
-#define READ_LOCK(lock, until) pthread_rwlock_clockrdlock(lock, WAIT_CLOCK, until)
-#define WRITE_LOCK(lock, until) pthread_rwlock_clockwrlock(lock, WAIT_CLOCK, until)
-#else
-/* musl's locks know only the wall clock. */
-#define WAIT_CLOCK CLOCK_REALTIME
-#define READ_LOCK(lock, until) pthread_rwlock_timedrdlock(lock, until)
-#define WRITE_LOCK(lock, until) pthread_rwlock_timedwrlock(lock, until)
-#endif
-
 static pthread_rwlock_t inside = PTHREAD_RWLOCK_INITIALIZER;
 /* The number of forks that wait for the write lock. The lock itself prefers readers, which could starve them. */
 static atomic_uint waiting_forks;
@@ -28,9 +17,10 @@ static _Atomic pthread_t forking;
 /* Whether this thread holds the read lock. */
 static CH_THREAD_LOCAL bool shares;
 
+/* On the wall clock, because the locks of musl and of glibc before 2.30 know no other. */
 static struct timespec end_of_wait(void) {
     struct timespec until;
-    clock_gettime(WAIT_CLOCK, &until);
+    clock_gettime(CLOCK_REALTIME, &until);
     until.tv_nsec += FORK_WAIT_MS * 1000000L;
     until.tv_sec += until.tv_nsec / 1000000000L;
     until.tv_nsec %= 1000000000L;
@@ -44,7 +34,7 @@ static bool is_forking(void) {
 static void before_fork(void) {
     struct timespec until = end_of_wait();
     (void)atomic_fetch_add(&waiting_forks, 1);
-    if (WRITE_LOCK(&inside, &until) == 0) {
+    if (pthread_rwlock_timedwrlock(&inside, &until) == 0) {
         atomic_store(&forking, pthread_self());
     }
     (void)atomic_fetch_sub(&waiting_forks, 1);
@@ -76,7 +66,7 @@ static bool share(void) {
     for (uint64_t end = ch_now() + FORK_WAIT_MS; atomic_load(&waiting_forks) != 0 && ch_now() < end;) {
         (void)nanosleep(&(struct timespec){.tv_nsec = 1000000}, NULL);
     }
-    return READ_LOCK(&inside, &until) == 0;
+    return pthread_rwlock_timedrdlock(&inside, &until) == 0;
 }
 
 /* The wait is bounded, because the application's fork handlers may call the library or wait for a thread that does. */

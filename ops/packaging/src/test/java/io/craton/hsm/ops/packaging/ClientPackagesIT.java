@@ -162,7 +162,6 @@ class ClientPackagesIT {
     void theTarballForGlibcSigns() {
         Path module = unpack("client-tarball");
         signs(module, "gcc");
-        needsGlibcAsDocumented(module);
     }
 
     @Test
@@ -171,7 +170,7 @@ class ClientPackagesIT {
         Packages.assumePrograms("qemu-aarch64-static");
         Path module = unpack("client-arm64");
         signs(module, "aarch64-linux-gnu-gcc", "qemu-aarch64-static", "-L", ARM64_ROOT);
-        needsGlibcAsDocumented(module);
+        OldGlibcIT.assertRunsOnRedHat8(module);
     }
 
     @Test
@@ -244,14 +243,5 @@ class ClientPackagesIT {
                 new ProcessBuilder(Stream.concat(Stream.of(emulator), command).toList());
         builder.environment().put("CRATON_HSM_CONFIG", cluster + "/www/client.conf");
         assertThat(Result.of(builder).succeeds().out()).contains("signed and verified");
-    }
-
-    /** docs/install/linux.md promises 2.34, which Red Hat Enterprise Linux 9 has. */
-    private static void needsGlibcAsDocumented(Path module) {
-        assertThat(Result.of("readelf", "--version-info", module.toString())
-                        .succeeds()
-                        .out())
-                .contains("GLIBC_2.")
-                .doesNotContainPattern("GLIBC_(2\\.(3[5-9]|[4-9]\\d)|ABI)");
     }
 }

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs every command of README.md on a Debian system that has only the sources and a JDK. It shares this machine's
- * network, because the commands download from Debian and Maven Central.
+ * network, because the commands download from Debian, Maven Central and conda-forge.
  */
 @Tag("long")
 @Tag("own-cluster")
 class ReadmeIT {
     private static final Duration DEADLINE = Duration.ofMinutes(30);
 
-    /** Copies the sources, the JDK, and the settings with which this machine reaches the two repositories. */
+    /** Copies the sources, the JDK, and the settings with which this machine reaches these repositories. */
     private static final String PREPARATION = """
             root=$1
             mkdir "$root/root/craton"
@@ -29,6 +29,7 @@ class ReadmeIT {
                 tar --null --ignore-failed-read -T - -cf - | tar -C "$root/root/craton" -xf -
             cp -RL "$2" "$root/opt/jdk"
             cp /etc/resolv.conf "$root/etc"
+            [ ! -d /usr/local/share/ca-certificates ] || cp -R /usr/local/share/ca-certificates "$root/usr/local/share"
             apt-config dump | sed -nE '/^Acquire::(Check-|https?::Proxy)/p' >"$root/etc/apt/apt.conf.d/host"
             apt-get indextargets --format 'deb $(REPO_URI) $(RELEASE) main' 'Origin: Debian' 'Component: main' |
                 sort -u >"$root/etc/apt/sources.list"

@@ -21,6 +21,7 @@ class ReleaseFilesIT {
             "--allow-outdated-openssl",
             "node",
             "client-deb",
+            "client-rpm",
             "client-tarball",
             "admin",
             "kubernetes",
@@ -86,7 +87,7 @@ class ReleaseFilesIT {
                         .contains("openjdk", "openssl", "bc-fips", "AmazonCorrettoCryptoProvider", "ratis-server");
             }
         }
-        assertThat(endingWith(".cdx.json")).hasSize(9);
+        assertThat(endingWith(".cdx.json")).hasSize(12);
     }
 
     @Test

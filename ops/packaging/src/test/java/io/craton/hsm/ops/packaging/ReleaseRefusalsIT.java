@@ -33,18 +33,15 @@ class ReleaseRefusalsIT {
     }
 
     @Test
-    void refusesAnOpenSslWithPendingFixes() throws IOException {
-        Files.writeString(directory.resolve("status"), """
-                Package: libssl-dev
-                Status: install ok installed
-                Architecture: amd64
-                Version: 3.0.0-1
-                Maintainer: nobody
-                Description: outdated
-                """);
+    void usesTheNewestOpenSslWhicheverIsInstalled() {
+        Result.of(Packages.command(directory, List.of("client-deb"))).succeeds();
 
-        assertThat(refusal("DPKG_ADMINDIR", directory, "client-windows"))
-                .contains("OpenSSL 3.0.0-1 has fixes pending", "--allow-outdated-openssl");
+        Result.of("bash", "-euxc", """
+                used=$(dpkg-deb --field "$0"/*.deb Static-Built-Using | sed 's/.*= \\(.*\\))/\\1/')
+                for known in $(apt-cache show libssl-dev | sed -n 's/^Version: //p'); do
+                    dpkg --compare-versions "$used" ge "$known"
+                done
+                """, directory.toString()).succeeds();
     }
 
     @Test

@@ -74,8 +74,7 @@ final class Summary {
                 conf.self().host(),
                 token.userPinFile(),
                 token.soPinFile(),
-                "/usr/lib/" + System.getProperty("os.arch").replace("amd64", "x86_64")
-                        + "-linux-gnu/pkcs11/libcraton_hsm.so",
+                module(),
                 Files.exists(key) ? key : "sudo systemd-creds decrypt --name=cluster.key " + credential + " FILE",
                 breakGlassPassword(installation),
                 installation.directory(Purpose.OPERATORS),
@@ -127,5 +126,13 @@ final class Summary {
         return size % 2 == 0
                 ? tolerance + ", as it would with " + (size - 1) + ". Use an odd number of nodes."
                 : tolerance + ".";
+    }
+
+    /** Where the client package has the library: the RPM and the tarball's instructions differ from Debian. */
+    private static String module() {
+        String triplet = System.getProperty("os.arch").replace("amd64", "x86_64") + "-linux-gnu";
+        Path own = Path.of("/usr/lib64/pkcs11/libcraton_hsm.so");
+        boolean isDebian = Files.exists(Path.of("/etc/debian_version")) && !Files.exists(own);
+        return isDebian ? "/usr/lib/" + triplet + "/pkcs11/libcraton_hsm.so" : own.toString();
     }
 }

@@ -1,0 +1,1 @@
+Suggests: opensc, p11-kit
