@@ -1,5 +1,5 @@
-# See docs/install/kubernetes.md. The chart contains and creates no secrets: create them first with
-# "craton-hsm kubernetes-secrets".
+# See docs/install/kubernetes.md. The values contain no secrets. A Job generates the cluster key and
+# the certificates, unless you name Secrets of your own under clusterKey and tls.
 
 image:
   # The registry and name to which you have pushed the image.
@@ -31,15 +31,19 @@ cluster:
 clusterDomain: cluster.local
 
 clusterKey:
-  # Secret with the entry cluster.key. Default: RELEASE-cluster-key.
+  # Secret with the entry cluster.key. Default: the key is generated.
   secret: ""
 
 tls:
-  # Secret with the CA certificates and revocation lists: ca.pem, ca.crl, operators.pem and
-  # operators.crl. Default: RELEASE-trust.
+  # Further DNS names of the nodes, such as that of a load balancer.
+  extraHosts: []
+  # To use a CA of your own for the nodes, set this, and either nodeSecret or certManager. The Secret
+  # has the CA's certificate and revocation list: ca.pem and ca.crl.
   trustSecret: ""
-  # Secret with POD.pem and POD.key for each pod. Not used with cert-manager. Default: RELEASE-nodes.
+  # Secret with POD.pem and POD.key for each pod.
   nodeSecret: ""
+  # To use a CA of your own for the operators: Secret with operators.pem and operators.crl.
+  operatorSecret: ""
   # Disable the list of a CA that issues none. Its certificates then cannot be revoked.
   revocationLists:
     nodes: true
@@ -53,8 +57,6 @@ tls:
       kind: Issuer
       group: cert-manager.io
     duration: 2160h
-    # Further DNS names of the nodes, such as that of a load balancer.
-    extraHosts: []
 
 # The applications to register, as in a file for "craton-admin apply". A new cluster admits nobody. For example:
 #   web:
@@ -65,7 +67,8 @@ tls:
 applications: {}
 
 applyJob:
-  # Secret with tls.crt and tls.key of a security officer, as whom the Job acts. Required with applications.
+  # Secret with tls.crt and tls.key of a security officer, as whom the Job acts.
+  # Default: the generated security officer.
   secret: ""
 
 # admin.operators.roles: the roles of each group of operators. They are imported only when the
@@ -79,16 +82,14 @@ roles:
   - {group: ou=auditors, roles: [auditor]}
   - {group: ou=approvers, roles: [approver]}
 
-# admin.operators.break-glass-verifier: the content of operators/break-glass.verifier, which
-# `craton-hsm kubernetes-secrets` writes. Without it, the cluster starts with no break-glass account.
-breakGlassVerifier: ""
-
 console:
   enabled: true
 
-# Appended to node.conf (docs/reference/configuration.md). It is stored in a ConfigMap: mount files
-# with secrets through extraVolumes, with defaultMode 0440.
-extraConfig: ""
+# Further settings of node.conf (docs/reference/configuration.md), as nested maps. For example:
+#   backup:
+#     s3: {url: "https://s3.example.org", bucket: hsm, credentials-file: /etc/s3/credentials}
+# They are stored in a ConfigMap: mount files with secrets through extraVolumes, with defaultMode 0440.
+config: {}
 extraVolumes: []
 extraVolumeMounts: []
 
@@ -130,7 +131,13 @@ networkPolicy:
   operators: []
   # Prometheus.
   monitoring: []
-  # Egress rules in addition to DNS and the other nodes: LDAP, OpenID Connect, JWT issuers, audit collectors.
+  # Where the servers in "config" are: backup storage, LDAP, OpenID Connect and audit collectors. The
+  # nodes may connect to their ports. A NetworkPolicy cannot name hosts, so the default is anywhere.
+  servers:
+    - ipBlock: {cidr: 0.0.0.0/0}
+    - ipBlock: {cidr: "::/0"}
+    - namespaceSelector: {}
+  # Further egress rules: for JWT issuers, devices, and providers that you add with craton-admin.
   extraEgress: []
 
 # The provider for the Secrets Store CSI driver (docs/integrate/kubernetes-csi.md). The KMS plugin and

@@ -11,10 +11,11 @@ cluster.nodes = [
 {{/* All other settings. Changing them restarts the pods. */}}
 {{- define "craton-hsm.settings" -}}
 {{- $lists := .Values.tls.revocationLists -}}
-{{- $managed := .Values.tls.certManager.enabled -}}
+{{- $trust := include "craton-hsm.trustDirectory" . -}}
+{{- $operators := ternary "files" "operators" (empty .Values.tls.operatorSecret) | printf "/etc/craton-hsm/%s" -}}
 cluster {
   name = {{ .Values.cluster.name | default .Release.Name | quote }}
-  key-file = "/etc/craton-hsm/key/cluster.key"
+  key-file = "/etc/craton-hsm/{{ if .Values.clusterKey.secret }}key{{ else }}files{{ end }}/cluster.key"
   token-groups = {{ .Values.cluster.tokenGroups }}
   slots = {{ .Values.cluster.slots }}
 }
@@ -24,10 +25,18 @@ node {
   listen-address = "0.0.0.0"
 }
 tls {
-  ca = "/etc/craton-hsm/trust/ca.pem"
-  certificate = {{ if $managed }}"/etc/craton-hsm/tls/tls.crt"{{ else }}"/etc/craton-hsm/node.pem"{{ end }}
-  private-key = {{ if $managed }}"/etc/craton-hsm/tls/tls.key"{{ else }}"/etc/craton-hsm/node.key"{{ end }}
-  revocation-lists = {{ ternary `[ "/etc/craton-hsm/trust/ca.crl" ]` "none" $lists.nodes }}
+  ca = "{{ $trust }}/ca.pem"
+  {{- if .Values.tls.certManager.enabled }}
+  certificate = "/etc/craton-hsm/tls/tls.crt"
+  private-key = "/etc/craton-hsm/tls/tls.key"
+  {{- else if .Values.tls.nodeSecret }}
+  certificate = "/etc/craton-hsm/node.pem"
+  private-key = "/etc/craton-hsm/node.key"
+  {{- else }}
+  certificate = "/etc/craton-hsm/files/"${POD_NAME}".pem"
+  private-key = "/etc/craton-hsm/files/"${POD_NAME}".key"
+  {{- end }}
+  revocation-lists = {{ ternary (printf `[ "%s/ca.crl" ]` $trust) "none" $lists.nodes }}
 }
 gateway {
   socket = "/tmp/gateway.sock"
@@ -43,19 +52,17 @@ admin {
   host = "0.0.0.0"
   port = 7103
   operators {
-    authorities = "/etc/craton-hsm/trust/operators.pem"
-    revocation-lists = {{ ternary `[ "/etc/craton-hsm/trust/operators.crl" ]` "none" $lists.operators }}
+    authorities = "{{ $operators }}/operators.pem"
+    revocation-lists = {{ ternary (printf `[ "%s/operators.crl" ]` $operators) "none" $lists.operators }}
     roles = {{ toJson .Values.roles }}
-    {{- with .Values.breakGlassVerifier }}
-    break-glass-verifier = {{ toJson . }}
-    {{- end }}
+    break-glass-verifier = ${?BREAK_GLASS_VERIFIER}
   }
   {{- if .Values.console.enabled }}
   console.port = 7104
   {{- end }}
   health.port = 7108
 }
-{{- with .Values.extraConfig }}
-{{ . }}
+{{- range $section, $settings := .Values.config }}
+{{ $section }} = {{ toJson $settings }}
 {{- end }}
 {{- end }}

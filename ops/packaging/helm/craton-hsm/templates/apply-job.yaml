@@ -1,6 +1,8 @@
 {{- if and .Values.applications (not .Values.maintenance) -}}
 {{- $name := printf "%s-apply" (include "craton-hsm.name" .) -}}
-{{- $secret := required "applyJob.secret is required with applications" .Values.applyJob.secret -}}
+{{- if and .Values.tls.operatorSecret (not .Values.applyJob.secret) -}}
+{{- fail "applyJob.secret is required with applications and tls.operatorSecret" -}}
+{{- end -}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -10,7 +12,7 @@ metadata:
 data:
   state.yaml: {{ toYaml (dict "applications" .Values.applications) | quote }}
 ---
-{{- /* Not a hook, which would block the installation until the cluster is created. A Job cannot be changed, so other values give it another name. */}}
+{{- /* Not a hook, which would block the installation until the tokens exist. A Job cannot be changed, so other values give it another name. */}}
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -18,7 +20,7 @@ metadata:
   namespace: {{ .Release.Namespace | quote }}
   labels: {{- include "craton-hsm.labels" . | nindent 4 }}
 spec:
-  # About two hours, in which an operator creates the cluster and its tokens, or approves the changes.
+  # About two hours, in which an operator creates the tokens, or approves the changes.
   backoffLimit: 25
   template:
     metadata:
@@ -26,21 +28,7 @@ spec:
     spec:
       restartPolicy: OnFailure
       automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        seccompProfile: {type: RuntimeDefault}
-        {{- range $key, $id := .Values.podSecurityContext }}
-        {{- if $id }}
-        {{ $key }}: {{ int64 $id }}
-        {{- end }}
-        {{- end }}
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets:
-        {{- range . }}
-        - name: {{ quote . }}
-        {{- end }}
-      {{- end }}
+      {{- include "craton-hsm.podBasics" . | nindent 6 }}
       containers:
         - name: apply
           image: {{ include "craton-hsm.image" . | quote }}
@@ -68,9 +56,15 @@ spec:
         - name: trust
           secret:
             secretName: {{ include "craton-hsm.trustSecret" . | quote }}
+            items: [{key: ca.pem, path: ca.pem}]
             defaultMode: 288 # 0440
         - name: operator
           secret:
-            secretName: {{ quote $secret }}
+            {{- with .Values.applyJob.secret }}
+            secretName: {{ quote . }}
+            {{- else }}
+            secretName: {{ .Release.Name }}-authority
+            items: [{key: security-officer.pem, path: tls.crt}, {key: security-officer.key, path: tls.key}]
+            {{- end }}
             defaultMode: 288
 {{- end }}

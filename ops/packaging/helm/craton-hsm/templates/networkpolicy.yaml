@@ -14,6 +14,11 @@ spec:
         - podSelector:
             matchLabels: {{- include "craton-hsm.selector" . | nindent 14 }}
       ports: [{port: 7101}, {port: 7102}, {port: 7109}]
+    # The Job asks whether the volumes are empty.
+    - from:
+        - podSelector:
+            matchLabels: {{- include "craton-hsm.setupSelector" . | nindent 14 }}
+      ports: [{port: 7101}, {port: 7109}]
     {{- /* A rule without peers would admit everyone, so it is left out. */}}
     {{- with .Values.networkPolicy.applications }}
     - from: {{- toYaml . | nindent 8 }}
@@ -39,6 +44,14 @@ spec:
             matchLabels: {{- include "craton-hsm.selector" . | nindent 14 }}
       ports: [{port: 7101}, {port: 7102}, {port: 7109}]
     - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
+    {{- $ports := include "craton-hsm.serverPorts" . }}
+    {{- if and $ports .Values.networkPolicy.servers }}
+    - to: {{- toYaml .Values.networkPolicy.servers | nindent 8 }}
+      ports:
+        {{- range splitList " " $ports }}
+        - port: {{ . }}
+        {{- end }}
+    {{- end }}
     {{- with .Values.networkPolicy.extraEgress }}
     {{- toYaml . | nindent 4 }}
     {{- end }}

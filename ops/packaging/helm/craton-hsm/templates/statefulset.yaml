@@ -1,4 +1,5 @@
 {{- $name := include "craton-hsm.name" . -}}
+{{- $own := dict "key" .Values.clusterKey.secret "trust" .Values.tls.trustSecret "operators" .Values.tls.operatorSecret -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -25,32 +26,10 @@ spec:
         {{- end }}
     spec:
       automountServiceAccountToken: false
-      enableServiceLinks: false
       terminationGracePeriodSeconds: {{ add .Values.stopWaitSeconds 60 }}
-      securityContext:
-        runAsNonRoot: true
-        seccompProfile: {type: RuntimeDefault}
-        # Otherwise every start would make the node's private files writable for the group.
-        fsGroupChangePolicy: OnRootMismatch
-        {{- range $key, $id := .Values.podSecurityContext }}
-        {{- if $id }}
-        {{ $key }}: {{ int64 $id }}
-        {{- end }}
-        {{- end }}
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets:
-        {{- range . }}
-        - name: {{ quote . }}
-        {{- end }}
-      {{- end }}
+      {{- include "craton-hsm.podBasics" . | nindent 6 }}
       {{- with .Values.priorityClassName }}
       priorityClassName: {{ quote . }}
-      {{- end }}
-      {{- with .Values.nodeSelector }}
-      nodeSelector: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.tolerations }}
-      tolerations: {{- toYaml . | nindent 8 }}
       {{- end }}
       affinity:
         {{- with .Values.nodeAffinity }}
@@ -71,13 +50,15 @@ spec:
                 labelSelector:
                   matchLabels: {{- include "craton-hsm.selector" $ | nindent 20 }}
             {{- end }}
-      {{- if not .Values.maintenance }}
       initContainers:
-        # Holds back a pod with an empty volume until another node runs, or an operator creates the cluster.
+        # Waits for the Secret, and holds back a pod with an empty volume unless it is a founder or another pod has data.
         - name: bootstrap
           image: {{ include "craton-hsm.image" . | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
-          args: [pod, await-cluster]
+          args:
+            - pod
+            - await-cluster
+            {{- include "craton-hsm.startOptions" . | indent 12 }}
           env:
             - name: POD_NAME
               valueFrom:
@@ -88,7 +69,8 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /var/lib/craton-hsm}
             - {name: config, mountPath: /etc/craton-hsm/config, readOnly: true}
-      {{- end }}
+            - {name: secret, mountPath: /etc/craton-hsm/secret, readOnly: true}
+            - {name: files, mountPath: /etc/craton-hsm/files}
       containers:
         - name: node
           image: {{ include "craton-hsm.image" . | quote }}
@@ -102,6 +84,9 @@ spec:
             - name: POD_NAME
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
+            - name: BREAK_GLASS_VERIFIER
+              valueFrom:
+                secretKeyRef: {name: {{ $name }}-cluster, key: break-glass.verifier, optional: true}
             - name: CRATON_HEALTH_URL
               value: https://$(POD_NAME).{{ include "craton-hsm.podDomain" . }}:7108
             {{- with .Values.javaOptions }}
@@ -145,7 +130,7 @@ spec:
                   - craton-hsm
                   - pod
                   - await-safe-to-stop
-                  - --ca=/etc/craton-hsm/trust/ca.pem
+                  - --ca={{ include "craton-hsm.trustDirectory" . }}/ca.pem
                   - --timeout={{ .Values.stopWaitSeconds }}
           {{- end }}
           {{- end }}
@@ -156,11 +141,15 @@ spec:
             - {name: data, mountPath: /var/lib/craton-hsm}
             - {name: tmp, mountPath: /tmp}
             - {name: config, mountPath: /etc/craton-hsm/config, readOnly: true}
-            - {name: cluster-key, mountPath: /etc/craton-hsm/key, readOnly: true}
-            - {name: trust, mountPath: /etc/craton-hsm/trust, readOnly: true}
+            - {name: files, mountPath: /etc/craton-hsm/files, readOnly: true}
+            {{- range $volume, $secret := $own }}
+            {{- if $secret }}
+            - {name: {{ $volume }}, mountPath: /etc/craton-hsm/{{ $volume }}, readOnly: true}
+            {{- end }}
+            {{- end }}
             {{- if .Values.tls.certManager.enabled }}
             - {name: tls, mountPath: /etc/craton-hsm/tls, readOnly: true}
-            {{- else }}
+            {{- else if .Values.tls.nodeSecret }}
             # The container sees only its own private key.
             - {name: tls, mountPath: /etc/craton-hsm/node.pem, subPathExpr: $(POD_NAME).pem, readOnly: true}
             - {name: tls, mountPath: /etc/craton-hsm/node.key, subPathExpr: $(POD_NAME).key, readOnly: true}
@@ -174,18 +163,24 @@ spec:
           emptyDir: {}
         - name: config
           configMap: {name: {{ $name }}}
-        - name: cluster-key
+        # Optional, because the Job creates it only after all pods have answered.
+        - name: secret
           secret:
-            secretName: {{ .Values.clusterKey.secret | default (printf "%s-cluster-key" $name) | quote }}
+            secretName: {{ $name }}-cluster
+            optional: true
             defaultMode: 288 # 0440
-        - name: trust
-          secret:
-            secretName: {{ include "craton-hsm.trustSecret" . | quote }}
-            defaultMode: 288
+        - name: files
+          emptyDir: {medium: Memory, sizeLimit: 4Mi}
+        {{- range $volume, $secret := $own }}
+        {{- if $secret }}
+        - name: {{ $volume }}
+          secret: {secretName: {{ quote $secret }}, defaultMode: 288}
+        {{- end }}
+        {{- end }}
+        {{- if .Values.tls.certManager.enabled }}
         - name: tls
-          {{- if .Values.tls.certManager.enabled }}
           {{- $manager := .Values.tls.certManager }}
-          {{- $hosts := list "${POD_NAME}" (printf "${POD_NAME}.%s" (include "craton-hsm.podDomain" .)) (include "craton-hsm.clientHost" .) (include "craton-hsm.adminHost" .) }}
+          {{- $hosts := list "${POD_NAME}" (printf "${POD_NAME}.%s" (include "craton-hsm.podDomain" .)) (include "craton-hsm.sharedHosts" .) }}
           # The driver generates the key for this pod alone. It is in no Secret.
           csi:
             driver: csi.cert-manager.io
@@ -195,7 +190,7 @@ spec:
               csi.cert-manager.io/issuer-kind: {{ $manager.issuerRef.kind | quote }}
               csi.cert-manager.io/issuer-group: {{ $manager.issuerRef.group | quote }}
               csi.cert-manager.io/common-name: "${POD_NAME}"
-              csi.cert-manager.io/dns-names: {{ concat $hosts $manager.extraHosts | join "," | quote }}
+              csi.cert-manager.io/dns-names: {{ join "," $hosts | quote }}
               csi.cert-manager.io/duration: {{ $manager.duration | quote }}
               csi.cert-manager.io/key-usages: "digital signature,server auth,client auth"
               csi.cert-manager.io/key-algorithm: ECDSA
@@ -203,11 +198,10 @@ spec:
               {{- with .Values.podSecurityContext.fsGroup }}
               csi.cert-manager.io/fs-group: {{ int64 . | quote }}
               {{- end }}
-          {{- else }}
-          secret:
-            secretName: {{ .Values.tls.nodeSecret | default (printf "%s-nodes" $name) | quote }}
-            defaultMode: 288
-          {{- end }}
+        {{- else if .Values.tls.nodeSecret }}
+        - name: tls
+          secret: {secretName: {{ quote .Values.tls.nodeSecret }}, defaultMode: 288}
+        {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Runs the image with podman, in a storage of its own and without a network. Needs root. */
 final class Containers implements AutoCloseable {
@@ -62,49 +61,26 @@ final class Containers implements AutoCloseable {
         return podman(command);
     }
 
-    /** Runs a container of a pod with its user, environment, memory limit, mounts and arguments. */
-    Result run(PodVolumes volumes, String path, String... options) throws IOException {
-        JsonObject container = at(volumes.pod(), path).getAsJsonObject();
-        return run(
-                Stream.concat(options(volumes, container).stream(), Stream.of(options))
-                        .toList(),
-                strings(list(container, "args")));
-    }
-
-    static List<String> options(PodVolumes volumes, JsonObject container) throws IOException {
+    /** The user, environment, memory limit, mounts and command of a container of a pod. */
+    static List<String> options(PodVolumes volumes, JsonObject container, Manifests objects) throws IOException {
         JsonElement security = volumes.pod().get("securityContext");
         List<String> options = new ArrayList<>();
         options.add("--user=" + at(security, "runAsUser") + ":" + at(security, "runAsGroup"));
         options.add("--group-add=" + at(security, "fsGroup"));
-        if (container.has("resources")) {
+        if (container.has("resources") && container.getAsJsonObject("resources").has("limits")) {
             String limit = at(container, "resources.limits.memory").getAsString();
             options.add("--memory=" + limit.replace("Mi", "m"));
         }
-        for (JsonElement variable : list(container, "env")) {
-            String value = variable.getAsJsonObject().has("value")
-                    ? volumes.expand(at(variable, "value").getAsString())
-                    : volumes.podName();
-            options.add("--env=" + at(variable, "name").getAsString() + "=" + value);
-        }
+        volumes.environment(container, objects).forEach((name, value) -> options.add("--env=" + name + "=" + value));
         for (PodVolumes.Mount mount : volumes.mounts(container)) {
             options.add("--volume=" + mount.source() + ":" + mount.target() + (mount.readOnly() ? ":ro" : ""));
         }
+        strings(list(container, "command")).forEach(command -> options.add("--entrypoint=" + command));
         return options;
     }
 
     static List<String> strings(List<JsonElement> elements) {
         return elements.stream().map(JsonElement::getAsString).toList();
-    }
-
-    /** Runs a program of this machine in the network of a container. */
-    Result inNetworkOf(String container, String... command) {
-        String pid = podman("inspect", "--format", "{{.State.Pid}}", container)
-                .succeeds()
-                .out()
-                .strip();
-        ProcessBuilder builder = new ProcessBuilder("nsenter", "--net", "--target", pid);
-        builder.command().addAll(List.of(command));
-        return Result.of(builder);
     }
 
     @Override

@@ -11,11 +11,15 @@ import com.google.gson.JsonObject;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.LintResult;
 import io.craton.hsm.core.Repository;
+import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.ops.config.NodeConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,14 +39,19 @@ class HelmChartTest {
         cluster: {name: recovered, tokenGroups: 5, slots: 8}
         tls:
           revocationLists: {nodes: false, operators: false}
-          certManager: {enabled: true, issuerRef: {name: hsm}, extraHosts: [hsm.example.org]}
+              certManager: {enabled: true, issuerRef: {name: hsm}}
+              trustSecret: own
+              operatorSecret: own
+              extraHosts: [hsm.example.org]
+            clusterKey: {secret: own}
         applications: {web: {interfaces: [vault], grants: [{token: first, key: tls}]}}
         applyJob: {secret: officer}
         console: {enabled: false}
-        extraConfig: |
-          pkcs11.min-pin-length = 12
-          audit.keep-megabytes = 1024
-        extraVolumes: [{name: extra, emptyDir: {}}]
+        config:
+              pkcs11: {min-pin-length: 12}
+              audit: {keep-megabytes: 1024, syslog: {host: log.example.org, authorities: /etc/craton-hsm/trust/ca.pem}}
+              admin: {metrics: loopback}
+            extraVolumes: [{name: extra, emptyDir: {}}]
         extraVolumeMounts: [{name: extra, mountPath: /extra}]
         javaOptions: [-Xmx1g, -Xms1g]
         persistence: {storageClass: fast}
@@ -85,6 +94,9 @@ class HelmChartTest {
         manifests.validate();
         assertThat(manifests.all("Secret")).isEmpty();
         assertRestricted(manifests.pod());
+        manifests
+                .all("Job")
+                .forEach(job -> assertRestricted(at(job, "spec.template.spec").getAsJsonObject()));
     }
 
     @ParameterizedTest
@@ -108,10 +120,13 @@ class HelmChartTest {
         cluster: {name: Prod}                      | name
         cluster: {slots: 257}                      | slots
         applications: {web: {}}                    | interfaces
-        applications: {web: {interfaces: [aws]}}   | applyJob.secret
+        {applications: {web: {interfaces: [aws]}}, tls: {operatorSecret: a}} | applyJob.secret
+            config: {backup.s3.url: a}                 | backup.s3.url
+            tls: {nodeSecret: a}                       | tls.trustSecret
+            tls: {trustSecret: a}                      | tls.nodeSecret
         javaOptions: [-Xmx1g -Xms1g]               | javaOptions
         podSecurityContext: {runAsUser: 0}         | runAsUser
-        tls: {certManager: {enabled: true}}        | issuerRef.name
+        tls: {trustSecret: a, certManager: {enabled: true}} | issuerRef.name
         serviceMonitor: {enabled: true}            | networkPolicy.monitoring
         csiProvider: {enabled: true}               | csiProvider.ca
         """)
@@ -124,13 +139,16 @@ class HelmChartTest {
     void registersApplicationsWithAJobOnlyIfThereAreAny() throws IOException {
         Manifests manifests = Manifests.render(scratch, EVERYTHING);
 
-        JsonObject job = manifests.all("Job").getFirst();
+        JsonObject job = manifests.all("Job").stream()
+                .filter(it -> text(it, "metadata.name").startsWith("hsm-apply"))
+                .findFirst()
+                .orElseThrow();
         assertRestricted(Manifests.at(job, "spec.template.spec").getAsJsonObject());
         assertThat(job.toString())
                 .contains("\"apply\"", "\"secretName\":\"officer\"", "https://hsm-admin.hsm.svc:7103");
         assertThat(manifests.get("ConfigMap", "hsm-apply").toString()).contains("applications:", "- vault");
         assertThat(manifests.get("NetworkPolicy", RELEASE).toString()).contains("craton-hsm-apply");
-        assertThat(Manifests.render(scratch, "").all("Job")).isEmpty();
+        assertThat(Manifests.render(scratch, "").all("Job")).hasSize(1);
     }
 
     @Test
@@ -172,7 +190,7 @@ class HelmChartTest {
     @Test
     void scalingRestartsNoPodButChangingASettingDoes() throws IOException {
         assertThat(podTemplate("replicas: 5")).isEqualTo(podTemplate(""));
-        assertThat(podTemplate("extraConfig: audit.key-uses = false")).isNotEqualTo(podTemplate(""));
+        assertThat(podTemplate("config: {audit: {key-uses: false}}")).isNotEqualTo(podTemplate(""));
     }
 
     @Test
@@ -193,8 +211,66 @@ class HelmChartTest {
                 Manifests.render(scratch, "networkPolicy: {applications: []}").get("NetworkPolicy", RELEASE);
 
         assertThat(list(policy.get("spec"), "ingress"))
-                .singleElement()
-                .satisfies(rule -> assertThat(list(rule, "from")).hasSize(1));
+                .hasSize(2)
+                .allSatisfy(rule -> assertThat(list(rule, "from")).hasSize(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            config: {}                                                                      |
+            config: {backup: {s3: {url: "https://s3.example.org"}}}                         | 443
+            config: {backup: {s3: {url: "https://[2001:db8::1]:9000"}}}                     | 9000
+            config: {sign-in: {oidc: [{issuer: "https://id.example.org:8443/realms/a"}]}}   | 8443
+            config: {sign-in: {directories: [{servers: [{port: 636}, {port: 389}]}]}}       | 636 389
+            config: {audit: {syslog: {host: a}, witness: {url: "https://b/c"}}}             | 443 6514
+            config: {audit: {open-telemetry: {url: "https://a:4318/v1/logs"}}}              | 4318
+            {config: {backup: {s3: {url: "https://a"}}}, networkPolicy: {servers: []}}      |
+            """)
+    void nodesMayConnectToTheConfiguredServersAndNoOthers(String values, @Nullable String ports) throws IOException {
+        JsonObject policy = Manifests.render(scratch, values).get("NetworkPolicy", RELEASE);
+
+        assertThat(list(policy.get("spec"), "egress").stream()
+                        .flatMap(rule -> list(rule, "ports").stream())
+                        .map(port -> text(port, "port"))
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo("7101 7102 7109 53 53" + (ports == null ? "" : " " + ports));
+    }
+
+    @Test
+    void withCertManagerANodeAcceptsItsConfigurationAndHasAKeyThatIsInNoSecret(@TempDir Path own) throws Exception {
+        TestAuthority.create(own, "ca").issue("hsm-1");
+        Files.copy(own.resolve("ca.pem"), own.resolve("operators.pem"));
+        Files.write(own.resolve("cluster.key"), new byte[32]);
+        Manifests objects = Manifests.render(scratch, EVERYTHING).and(Manifests.secret("own", own));
+        PodVolumes volumes = PodVolumes.create(scratch.toRealPath().resolve("pod"), "hsm-1", objects.pod());
+        assertThat(volumes.update(objects)).isTrue();
+        // What the driver of cert-manager would write.
+        Files.copy(own.resolve("ca-hsm-1.pem"), volumes.directory().resolve("tls/tls.crt"));
+        Files.copy(own.resolve("ca-hsm-1.key"), volumes.directory().resolve("tls/tls.key"));
+        String text = Files.readString(volumes.directory().resolve("config/node.conf"))
+                .replace("${POD_NAME}", "hsm-1");
+        for (PodVolumes.Mount mount : volumes.mounts(at(objects.pod(), "containers.0"))) {
+            text = text.replace("\"" + mount.target(), "\"./" + mount.source().getFileName());
+        }
+
+        assertThat(NodeConfiguration.load(Files.writeString(volumes.directory().resolve("node.conf"), text))
+                        .cluster()
+                        .nodes())
+                .hasSize(5);
+        assertThat(objects.pod().toString())
+                .contains(
+                        "${POD_NAME},${POD_NAME}.hsm-nodes.hsm.svc.cluster.local,hsm.hsm.svc,hsm-admin.hsm.svc,hsm.example.org")
+                .doesNotContain("--generated");
+    }
+
+    @Test
+    void theServiceMonitorTrustsTheGeneratedCa() throws IOException {
+        String values = "{serviceMonitor: {enabled: true}, networkPolicy: {enabled: false}}";
+        JsonElement tls =
+                at(Manifests.render(scratch, values).get("ServiceMonitor", RELEASE), "spec.endpoints.0.tlsConfig");
+
+        assertThat(List.of(text(tls, "serverName"), text(tls, "ca.secret.name"), text(tls, "ca.secret.key")))
+                .containsExactly("hsm-admin.hsm.svc", "hsm-cluster", "ca.pem");
     }
 
     @Test

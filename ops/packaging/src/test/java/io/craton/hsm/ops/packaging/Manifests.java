@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.packaging;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
@@ -13,8 +14,11 @@ import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1NetworkPolicy;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
+import io.kubernetes.client.openapi.models.V1Role;
+import io.kubernetes.client.openapi.models.V1RoleBinding;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
+import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -22,6 +26,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -81,9 +87,9 @@ record Manifests(List<JsonObject> objects) {
         return chart;
     }
 
-    /** The first YAML example of the installation guide that contains {@code text}. */
+    /** The first example of the installation guide that contains {@code text}. */
     static String example(String text) throws IOException {
-        return Pattern.compile("(?s)```yaml\n(.*?)```")
+        return Pattern.compile("(?s)```(?:yaml|sh)\n(.*?)```")
                 .matcher(Files.readString(Repository.resolve("docs/install/kubernetes.md")))
                 .results()
                 .map(block -> block.group(1))
@@ -159,6 +165,9 @@ record Manifests(List<JsonObject> objects) {
                 case "NetworkPolicy" -> V1NetworkPolicy.fromJson(json);
                 case "Pod" -> V1Pod.fromJson(json);
                 case "PodDisruptionBudget" -> V1PodDisruptionBudget.fromJson(json);
+                case "Role" -> V1Role.fromJson(json);
+                case "RoleBinding" -> V1RoleBinding.fromJson(json);
+                case "ServiceAccount" -> V1ServiceAccount.fromJson(json);
                 case "Secret" -> V1Secret.fromJson(json);
                 case "Service" -> V1Service.fromJson(json);
                 case "StatefulSet" -> V1StatefulSet.fromJson(json);
@@ -167,5 +176,20 @@ record Manifests(List<JsonObject> objects) {
                 default -> throw new AssertionError("unexpected object " + json);
             }
         }
+    }
+
+    /** The entries of a ConfigMap or a Secret; none if it does not exist. */
+    Map<String, byte[]> entries(String kind, String name) {
+        Map<String, byte[]> entries = new TreeMap<>();
+        all(kind).stream()
+                .filter(object -> at(object, "metadata.name").getAsString().equals(name))
+                .flatMap(object -> object.getAsJsonObject("data").entrySet().stream())
+                .forEach(entry -> {
+                    String text = entry.getValue().getAsString();
+                    entries.put(
+                            entry.getKey(),
+                            kind.equals("Secret") ? Base64.getDecoder().decode(text) : text.getBytes(UTF_8));
+                });
+        return entries;
     }
 }

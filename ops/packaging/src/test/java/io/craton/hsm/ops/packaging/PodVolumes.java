@@ -9,63 +9,86 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Base64;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** The volumes of a pod as directories, laid out as the kubelet does it. */
 record PodVolumes(Path directory, String podName, JsonObject pod) {
     record Mount(Path source, String target, boolean readOnly) {}
 
-    /** Creates the volumes with the ConfigMaps and Secrets in {@code objects}. The files belong to this process. */
-    static PodVolumes create(Path directory, String podName, JsonObject pod, Manifests objects) throws IOException {
-        for (JsonElement element : list(pod, "volumes")) {
-            JsonObject volume = element.getAsJsonObject();
-            Path root =
-                    Files.createDirectories(directory.resolve(volume.get("name").getAsString()));
-            if (volume.has("configMap")) {
-                write(root, entries(objects, "ConfigMap", at(volume, "configMap.name")));
-            } else if (volume.has("secret")) {
-                write(root, entries(objects, "Secret", at(volume, "secret.secretName")));
-            }
+    /** Creates the directories that are missing. Those that it creates belong to the pod's {@code fsGroup} if root runs it. */
+    static PodVolumes create(Path directory, String podName, JsonObject pod) {
+        for (JsonElement volume : list(pod, "volumes")) {
+            createDirectory(directory.resolve(at(volume, "name").getAsString()), pod);
         }
-        Files.createDirectories(directory.resolve("data"));
+        createDirectory(directory.resolve("data"), pod);
         return new PodVolumes(directory, podName, pod);
     }
 
-    static Map<String, byte[]> entries(Manifests objects, String kind, JsonElement name) {
-        Map<String, byte[]> entries = new TreeMap<>();
-        objects.get(kind, name.getAsString()).getAsJsonObject("data").asMap().forEach((key, value) -> {
-            String text = value.getAsString();
-            entries.put(key, kind.equals("Secret") ? Base64.getDecoder().decode(text) : text.getBytes(UTF_8));
-        });
-        return entries;
-    }
-
-    private static void write(Path root, Map<String, byte[]> files) throws IOException {
-        Path version = Files.createDirectory(root.resolve("..1"));
-        Files.createSymbolicLink(root.resolve("..data"), version.getFileName());
-        for (Map.Entry<String, byte[]> file : files.entrySet()) {
-            Files.setAttribute(Files.write(version.resolve(file.getKey()), file.getValue()), "unix:mode", 0400);
-            Files.createSymbolicLink(root.resolve(file.getKey()), Path.of("..data", file.getKey()));
+    static void createDirectory(Path path, JsonObject pod) {
+        if (!Files.exists(path)) {
+            Result.of("install", "-d", "-m", "2775", path.toString()).succeeds();
+            JsonElement group = pod.getAsJsonObject("securityContext").get("fsGroup");
+            Result.of("chgrp", String.valueOf(group), path.toString());
         }
     }
 
-    /** Applies the volumes' modes and the pod's {@code fsGroup}. Needs root. */
-    void applyOwnership() {
+    /** Writes the ConfigMaps and Secrets in {@code objects}. Returns false if one that is not optional is missing. */
+    boolean update(Manifests objects) throws IOException {
         for (JsonElement element : list(pod, "volumes")) {
             JsonObject volume = element.getAsJsonObject();
-            int mode = volume.has("secret") ? at(volume, "secret.defaultMode").getAsInt() | 0440 : 0644;
-            String root = directory.resolve(volume.get("name").getAsString()).toString();
-            Result.of("find", root, "-type", "f", "-exec", "chmod", Integer.toOctalString(mode), "{}", "+")
-                    .succeeds();
+            String name = volume.get("name").getAsString();
+            if (volume.has("configMap")) {
+                write(
+                        name,
+                        objects.entries(
+                                "ConfigMap", at(volume, "configMap.name").getAsString()),
+                        0644);
+            } else if (volume.has("secret")) {
+                JsonObject source = volume.getAsJsonObject("secret");
+                Map<String, byte[]> entries =
+                        objects.entries("Secret", source.get("secretName").getAsString());
+                Map<String, byte[]> files = source.has("items") ? new TreeMap<>() : entries;
+                for (JsonElement item : list(source, "items")) {
+                    files.put(
+                            at(item, "path").getAsString(),
+                            entries.get(at(item, "key").getAsString()));
+                }
+                if ((files.isEmpty() || files.values().stream().anyMatch(Objects::isNull)) && !source.has("optional")) {
+                    return false;
+                }
+                write(name, files, source.get("defaultMode").getAsInt() | 0440);
+            }
         }
-        Result.of("chgrp", "-hR", at(pod, "securityContext.fsGroup").getAsString(), directory.toString())
-                .succeeds();
-        Result.of("find", directory.toString(), "-type", "d", "-exec", "chmod", "2775", "{}", "+")
-                .succeeds();
+        return true;
+    }
+
+    /** Replaces all files of a volume at once. */
+    void write(String volume, Map<String, byte[]> files, int mode) throws IOException {
+        Path root = directory.resolve(volume);
+        Path version = root.resolve(".."
+                + files.entrySet().stream()
+                        .map(it -> it.getKey() + Arrays.hashCode(it.getValue()))
+                        .toList()
+                        .hashCode());
+        if (!Files.exists(version)) {
+            Files.setAttribute(Files.createDirectory(version), "unix:mode", 02755);
+            for (Map.Entry<String, byte[]> file : files.entrySet()) {
+                Files.setAttribute(Files.write(version.resolve(file.getKey()), file.getValue()), "unix:mode", mode);
+            }
+        }
+        Path link = Files.createSymbolicLink(root.resolve("..next"), version.getFileName());
+        Files.move(link, root.resolve("..data"), StandardCopyOption.ATOMIC_MOVE);
+        for (String name : files.keySet()) {
+            if (!Files.isSymbolicLink(root.resolve(name))) {
+                Files.createSymbolicLink(root.resolve(name), Path.of("..data", name));
+            }
+        }
     }
 
     List<Mount> mounts(JsonElement container) throws IOException {
@@ -81,7 +104,24 @@ record PodVolumes(Path directory, String podName, JsonObject pod) {
         return mounts;
     }
 
-    String expand(String text) {
+    Map<String, String> environment(JsonElement container, Manifests objects) {
+        Map<String, String> environment = new TreeMap<>();
+        for (JsonElement variable : list(container, "env")) {
+            String name = at(variable, "name").getAsString();
+            if (variable.getAsJsonObject().has("value")) {
+                environment.put(name, expand(at(variable, "value").getAsString()));
+            } else if (at(variable, "valueFrom").getAsJsonObject().get("secretKeyRef") instanceof JsonObject source) {
+                byte[] value = objects.entries("Secret", source.get("name").getAsString())
+                        .get(source.get("key").getAsString());
+                environment.compute(name, (_, _) -> value == null ? null : new String(value, UTF_8));
+            } else {
+                environment.put(name, podName);
+            }
+        }
+        return environment;
+    }
+
+    private String expand(String text) {
         return text.replace("$(POD_NAME)", podName);
     }
 }

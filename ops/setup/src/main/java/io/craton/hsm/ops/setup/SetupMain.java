@@ -12,7 +12,6 @@ import io.craton.hsm.ops.setup.commands.CertificateCommands;
 import io.craton.hsm.ops.setup.commands.HomeCommand;
 import io.craton.hsm.ops.setup.commands.InitCommand;
 import io.craton.hsm.ops.setup.commands.InstallCommand;
-import io.craton.hsm.ops.setup.commands.KubernetesSecretsCommand;
 import io.craton.hsm.ops.setup.commands.OperatorCertificateCommand;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.guided.JoinCommand;
@@ -49,7 +48,6 @@ public final class SetupMain {
         commands.put("join-token", JoinTokenCommands.class);
         commands.put("init", InitCommand.class);
         commands.put("install", InstallCommand.class);
-        commands.put("kubernetes-secrets", KubernetesSecretsCommand.class);
         commands.put("operator-certificate", OperatorCertificateCommand.class);
         commands.put("certificate", CertificateCommands.class);
         commands.put("ca", CaCommands.class);

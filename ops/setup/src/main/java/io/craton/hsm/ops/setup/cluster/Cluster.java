@@ -138,7 +138,8 @@ public final class Cluster implements AutoCloseable {
         return files;
     }
 
-    X509Certificate issueNode(String name, List<String> hosts, PublicKey key, Duration lifetime) {
+    /** Issues and records a certificate, and writes no file of the node. */
+    public X509Certificate issueNode(String name, List<String> hosts, PublicKey key, Duration lifetime) {
         return authority(Purpose.NODES).issue(new Subject(name, List.of()), hosts, key, lifetime);
     }
 

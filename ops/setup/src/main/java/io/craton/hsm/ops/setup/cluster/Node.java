@@ -41,7 +41,7 @@ public record Node(String name, String host, Ports ports, List<String> aliases) 
     }
 
     /** The subject alternative names of its certificate. */
-    List<String> certified() {
+    public List<String> certified() {
         return Stream.concat(Stream.of(name, host), aliases.stream()).distinct().toList();
     }
 

@@ -7,7 +7,6 @@ import io.craton.hsm.ops.setup.cluster.Home;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.Layout;
 import io.craton.hsm.ops.setup.cluster.NewNodes;
-import io.craton.hsm.ops.setup.kubernetes.SecretManifests;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -118,10 +117,6 @@ abstract class FilesCommand implements Callable<Integer> {
 
     final void printDelivery(Cluster cluster, List<String> nodes) {
         Layout layout = cluster.layout();
-        if (new SecretManifests(layout).exist()) {
-            print("To apply this, update the Secrets: " + program() + " kubernetes-secrets --home " + layout.secrets());
-            return;
-        }
         StringBuilder portable = new StringBuilder();
         StringBuilder inPlace = new StringBuilder();
         for (String node : nodes) {

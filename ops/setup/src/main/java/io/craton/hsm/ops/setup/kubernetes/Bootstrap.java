@@ -3,99 +3,107 @@ package io.craton.hsm.ops.setup.kubernetes;
 import io.craton.hsm.ops.setup.cluster.BootstrapFile;
 import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
-import io.craton.hsm.ops.setup.files.SetupException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
- * Decides when the node of a pod with an empty volume may start, so that a cluster is created exactly once.
+ * Decides when the node of a pod may start, and whether it takes part in creating the cluster ({@code docs/adr/0068}).
  *
- * <p>Nothing in a chart can create the cluster, because it would do so again after the loss of a volume or a
- * reinstallation. Instead, an operator gives each pod the {@code founding} marker. This is refused unless all other pods
- * are waiting without data, and no node starts before all pods have the marker. Once a node runs, a pod without the
- * marker starts too: its node gets the data from the others, and has no vote until then.
+ * <p>An empty volume gets a random ID. It gets the {@code founding} marker only if the cluster's Secret lists this ID,
+ * and the ID is deleted before the node starts. A volume that replaces a lost one is therefore never a founder. Its node
+ * starts once another pod has data, and has no vote until it has copied that data.
  *
  * <p>The other pods' answers are not authenticated. They can hold a pod back or start it without a vote, but never
  * create the marker.
  *
- * @param dataDirectory {@code node.data-directory}
- * @param peers asks the other pods for their states; by name
+ * @param data {@code node.data-directory}
+ * @param secret where the cluster's Secret is mounted; empty until the Secret exists
+ * @param members the names of all pods
+ * @param peers asks the other pods
  */
-record Bootstrap(Path dataDirectory, Supplier<SortedMap<String, State>> peers) {
-    /** The state of a pod. */
-    enum State {
-        /** It waits with an empty volume. */
-        EMPTY,
-        /** It waits with the marker. */
-        MARKED,
-        /** Its node has started. */
-        STARTED,
-        /** It does not answer. */
-        UNKNOWN
+record Bootstrap(Path data, Path secret, Set<String> members, Supplier<Collection<Volume>> peers) {
+    /** The content of the entry {@link ClusterSecrets#FOUNDERS} for the IDs of the volumes, by pod. */
+    static String founders(Map<String, String> ids) {
+        return ids.entrySet().stream()
+                .map(id -> id.getKey() + " " + id.getValue() + "\n")
+                .collect(Collectors.joining());
     }
 
-    State state() {
-        if (Files.exists(raft().resolve("identity"))) {
-            return State.STARTED;
+    /** Gives an empty volume its ID, unless it has one. */
+    Volume volume() {
+        if (Files.exists(data.resolve("raft/identity")) || Files.exists(data.resolve("raft/founding"))) {
+            return new Volume.Used();
         }
-        return Files.exists(raft().resolve("founding")) ? State.MARKED : State.EMPTY;
-    }
-
-    /** What the node has to wait for; empty if it may start. */
-    Optional<String> obstacle() {
-        State own = state();
-        if (own == State.STARTED) {
-            return Optional.empty();
+        if (!Files.exists(idFile())) {
+            SafeFiles.directory(data, FileAccess.PRIVATE);
+            SafeFiles.write(idFile(), UUID.randomUUID().toString(), FileAccess.PRIVATE);
         }
-        Map<String, State> others = peers.get();
-        if (others.containsValue(State.STARTED)) {
-            return Optional.empty();
-        }
-        if (own == State.EMPTY) {
-            return Optional.of("The volume is empty and no other node is running. To create a new cluster,"
-                    + " run \"craton-hsm pod create-cluster\" in this container of every pod.");
-        }
-        List<String> unmarked = others.keySet().stream()
-                .filter(name -> others.get(name) != State.MARKED)
-                .toList();
-        return unmarked.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Waiting for \"craton-hsm pod create-cluster\" in " + String.join(", ", unmarked) + ".");
+        return new Volume.Empty(SafeFiles.readText(idFile()));
     }
 
     /**
-     * Writes the marker, unless a pod does not answer. It can be repeated.
+     * Copies entries of the Secret into {@code directory}. The node gets copies, so that it sees no key of another node,
+     * and so that deleting the Secret does not take the cluster key from running pods.
      *
-     * @return the pods that do not answer
-     * @throws SetupException if the cluster exists
+     * @return what has to be waited for; empty if they were copied
      */
-    List<String> mark() {
-        if (state() == State.STARTED) {
-            throw new SetupException("the cluster already exists: this pod has data");
+    Optional<String> copy(List<String> entries, Path directory) {
+        if (!Files.exists(secret.resolve(ClusterSecrets.FOUNDERS))) {
+            return Optional.of(
+                    "Waiting for the cluster's Secret. The log of the Job \"setup\" says why it is missing.");
         }
-        Map<String, State> others = peers.get();
-        List<String> started = having(others, State.STARTED);
-        if (!started.isEmpty()) {
-            throw new SetupException("the cluster already exists: a node runs in " + String.join(", ", started));
+        // The kubelet replaces this directory as a whole.
+        Path version;
+        try {
+            version = secret.resolve(ClusterSecrets.FOUNDERS).toRealPath();
+        } catch (IOException e) {
+            throw SafeFiles.failure("read", secret, e);
         }
-        List<String> unknown = having(others, State.UNKNOWN);
-        if (unknown.isEmpty()) {
-            SafeFiles.directory(dataDirectory, FileAccess.PRIVATE);
-            BootstrapFile.write(dataDirectory, FileAccess.PRIVATE);
+        List<String> missing = entries.stream()
+                .filter(name -> !Files.exists(version.resolveSibling(name)))
+                .toList();
+        if (!missing.isEmpty()) {
+            return Optional.of("Waiting for " + String.join(", ", missing) + " in the cluster's Secret.");
         }
-        return unknown;
+        for (String name : entries) {
+            SafeFiles.write(directory.resolve(name), SafeFiles.read(version.resolveSibling(name)), FileAccess.PRIVATE);
+        }
+        return Optional.empty();
     }
 
-    private static List<String> having(Map<String, State> pods, State state) {
-        return pods.keySet().stream().filter(name -> pods.get(name) == state).toList();
+    /** Prepares the volume, once the Secret exists. Returns what has to be waited for; empty if the node may start. */
+    Optional<String> admit() {
+        if (volume() instanceof Volume.Empty(String id)) {
+            Map<String, String> founders = SafeFiles.readText(secret.resolve(ClusterSecrets.FOUNDERS))
+                    .lines()
+                    .map(line -> line.split(" ", 2))
+                    .collect(Collectors.toMap(words -> words[0], words -> words[words.length - 1]));
+            if (founders.containsValue(id)) {
+                if (!founders.keySet().equals(members)) {
+                    return Optional.of("The cluster is being created with " + founders.size()
+                            + " nodes. Set replicas to this number until they are ready.");
+                }
+                BootstrapFile.write(data, FileAccess.PRIVATE);
+            } else if (!peers.get().contains(new Volume.Used())) {
+                return Optional.of(
+                        "The cluster was created before, but this volume is empty. Waiting for a pod with data."
+                                + " If all volumes are lost, see \"Recover\" in docs/install/kubernetes.md.");
+            }
+        }
+        SafeFiles.delete(idFile());
+        return Optional.empty();
     }
 
-    private Path raft() {
-        return dataDirectory.resolve("raft");
+    private Path idFile() {
+        return data.resolve("empty-volume");
     }
 }

@@ -1,59 +1,56 @@
 package io.craton.hsm.ops.setup.kubernetes;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.ops.setup.cluster.Member;
-import io.craton.hsm.ops.setup.kubernetes.Bootstrap.State;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.function.Supplier;
 
-/** The port at which a waiting pod tells the others its {@link State}: one byte for each connection. */
+/** The port at which a waiting pod tells others about its {@link Volume}: the ID if it is empty, or else "used". */
 final class BootstrapPort implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    private static final int EMPTY = 'E';
-    private static final int MARKED = 'M';
+    private static final String USED = "used";
+    private static final int ID_LENGTH = 36;
 
     private final ServerSocket server;
 
-    BootstrapPort(int port, Supplier<State> state) throws IOException {
+    BootstrapPort(int port, Volume volume) throws IOException {
+        byte[] answer = (volume instanceof Volume.Empty(String id) ? id : USED).getBytes(US_ASCII);
         server = new ServerSocket(port);
-        Thread.ofPlatform().daemon().name("bootstrap-port").start(() -> serve(state));
+        Thread.ofPlatform().daemon().name("bootstrap-port").start(() -> serve(answer));
     }
 
     int port() {
         return server.getLocalPort();
     }
 
-    private void serve(Supplier<State> state) {
+    private void serve(byte[] answer) {
         while (!server.isClosed()) {
             try (Socket client = server.accept()) {
-                switch (state.get()) {
-                    case EMPTY -> client.getOutputStream().write(EMPTY);
-                    case MARKED -> client.getOutputStream().write(MARKED);
-                    case STARTED, UNKNOWN -> {}
-                }
+                client.getOutputStream().write(answer);
             } catch (IOException _) {
                 // The client asks again.
             }
         }
     }
 
-    /** The state of the pod of {@code member}. Its node has started if its Raft port is open. */
-    static State ask(Member member, int port) {
+    /** The volume of the pod of {@code member}. If its Raft port is open, its node has started. */
+    static Volume ask(Member member, int port) {
         try (Deadline deadline = Deadline.after(TIMEOUT);
                 Socket waiting = deadline.connect(member.host(), port)) {
-            return switch (waiting.getInputStream().read()) {
-                case EMPTY -> State.EMPTY;
-                case MARKED -> State.MARKED;
-                default -> State.UNKNOWN;
-            };
+            String answer = new String(waiting.getInputStream().readNBytes(ID_LENGTH), US_ASCII);
+            if (answer.equals(USED)) {
+                return new Volume.Used();
+            }
+            return answer.matches("[0-9a-f-]{" + ID_LENGTH + "}") ? new Volume.Empty(answer) : new Volume.Unknown();
         } catch (IOException _) {
             try (Socket _ = Deadline.within(TIMEOUT, it -> it.connect(member.host(), member.raftPort()))) {
-                return State.STARTED;
+                return new Volume.Used();
             } catch (IOException _) {
-                return State.UNKNOWN;
+                return new Volume.Unknown();
             }
         }
     }

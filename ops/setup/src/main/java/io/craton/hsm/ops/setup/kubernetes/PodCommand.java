@@ -1,11 +1,13 @@
 package io.craton.hsm.ops.setup.kubernetes;
 
 import io.craton.hsm.ops.setup.cluster.Member;
+import io.craton.hsm.ops.setup.cluster.Node;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
+import io.craton.hsm.ops.setup.cluster.Ports;
+import io.craton.hsm.ops.setup.cluster.ProfileOption;
 import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
-import io.craton.hsm.ops.setup.kubernetes.Bootstrap.State;
 import java.io.Console;
 import java.io.IOException;
 import java.net.URI;
@@ -14,17 +16,24 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.Security;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** What a shell and its tools would do in a container. The image has neither. */
+/** The start-up of the chart's pods, and what a shell and its tools would do there. The image has neither. */
 @Command(
         name = "pod",
         description = "Run a task inside the container image, which has no shell.",
@@ -41,6 +50,14 @@ public final class PodCommand {
 
     /** Where the chart mounts {@code node.conf}. */
     private static final Path CONFIGURATION = Path.of("/etc/craton-hsm/config");
+
+    /** Where it mounts the cluster's Secret, and the volume through which the node gets its part of that. */
+    private static final Path SECRET = Path.of("/etc/craton-hsm/secret");
+
+    private static final Path FILES = Path.of("/etc/craton-hsm/files");
+
+    /** The Job's {@code /tmp} is in memory. */
+    private static final Path SCRATCH = Path.of("/tmp/cluster");
 
     /** The port of {@code join}, which pods do not use. */
     private static final int BOOTSTRAP_PORT = 7109;
@@ -65,60 +82,111 @@ public final class PodCommand {
         say("Installed " + directory.resolve(LIBRARY) + ".");
     }
 
-    @Command(name = "await-cluster", description = "Wait until this pod's node has data or can get it.")
-    void awaitCluster() throws IOException, InterruptedException {
-        Bootstrap bootstrap = bootstrap();
-        try (BootstrapPort _ = new BootstrapPort(BOOTSTRAP_PORT, bootstrap::state)) {
-            String reported = "";
-            // No time limit: an operator decides when the cluster is created.
-            for (var obstacle = bootstrap.obstacle(); obstacle.isPresent(); obstacle = bootstrap.obstacle()) {
-                if (!obstacle.get().equals(reported)) {
-                    reported = obstacle.get();
-                    say(reported);
-                }
-                Thread.sleep(INTERVAL);
+    /** The options that the chart gives to both the Job and the pods. */
+    static final class ChartOptions {
+        @Option(
+                names = "--generated",
+                split = ",",
+                paramLabel = "PART",
+                description = "What the chart generates: key, nodes or operators.")
+        Set<Generated> generated = EnumSet.noneOf(Generated.class);
+
+        @Option(names = "--maintenance", description = "Prepare a recovery, and never create a cluster.")
+        boolean maintenance;
+    }
+
+    @Command(
+            name = "create-secrets",
+            description = "Create the Secrets of a Helm release, or add missing certificates.")
+    void createSecrets(
+            @Parameters(paramLabel = "RELEASE", description = "The name of the release.") String release,
+            @Option(
+                            names = "--hosts",
+                            split = ",",
+                            required = true,
+                            paramLabel = "HOST",
+                            description = "Further names of all nodes.")
+                    List<String> hosts,
+            @Mixin ChartOptions chart)
+            throws InterruptedException {
+        NodeConf conf = configuration();
+        new ProfileOption().resume(conf);
+        List<Node> nodes = conf.members().stream()
+                .map(member -> new Node(member.name(), member.host(), Ports.STANDARD, hosts))
+                .toList();
+        try (KubernetesSecrets store = new KubernetesSecrets()) {
+            ClusterSecrets secrets = new ClusterSecrets(store, release, nodes, chart.generated, SCRATCH);
+            if (chart.maintenance) {
+                secrets.prepareRecovery();
+            } else {
+                await(
+                        PEER_TIMEOUT,
+                        () -> Optional.of(secrets.found(() -> volumes(conf.members())))
+                                .filter(silent -> !silent.isEmpty())
+                                .map(silent -> "Waiting for an answer from " + String.join(", ", silent) + "."));
             }
-            if (bootstrap.state() == State.MARKED) {
-                // The end of the container would kill a "create-cluster" that has not reported its success yet.
-                Thread.sleep(INTERVAL.multipliedBy(2));
-            }
+            secrets.certify();
+        }
+        say("The Secrets are complete.");
+    }
+
+    @Command(
+            name = "await-cluster",
+            description = "Wait until this pod's node has its files, and has data or can get it.")
+    void awaitCluster(@Mixin ChartOptions chart) throws IOException, InterruptedException {
+        NodeConf conf = configuration();
+        List<Member> others = conf.members().stream()
+                .filter(member -> !member.equals(conf.self()))
+                .toList();
+        Bootstrap bootstrap = new Bootstrap(
+                conf.path("node.data-directory", CONFIGURATION),
+                SECRET,
+                conf.members().stream().map(Member::name).collect(Collectors.toSet()),
+                () -> volumes(others).values());
+        List<String> entries = chart.generated.stream()
+                .flatMap(part -> part.entriesFor(conf.self().name()).stream())
+                .toList();
+        if (chart.maintenance) {
+            await(PEER_TIMEOUT, () -> bootstrap.copy(entries, FILES));
+            return;
+        }
+        try (BootstrapPort _ = new BootstrapPort(BOOTSTRAP_PORT, bootstrap.volume())) {
+            // No time limit: the Job needs the answers of all pods at once, which pods in a restart delay would not
+            // give.
+            await(
+                    ChronoUnit.FOREVER.getDuration(),
+                    () -> bootstrap.copy(entries, FILES).or(bootstrap::admit));
         }
         say("Starting the node.");
     }
 
-    @Command(name = "create-cluster", description = "Let this pod take part in creating a new, empty cluster.")
-    void createCluster() throws InterruptedException {
-        Bootstrap bootstrap = bootstrap();
+    /** Repeats a step until it returns no obstacle, and prints each new obstacle. */
+    private void await(Duration limit, Supplier<Optional<String>> step) throws InterruptedException {
         long start = System.nanoTime();
-        List<String> reported = List.of();
-        for (List<String> silent = bootstrap.mark(); !silent.isEmpty(); silent = bootstrap.mark()) {
-            if (System.nanoTime() - start >= PEER_TIMEOUT.toNanos()) {
-                throw new SetupException("no answer from " + String.join(", ", silent)
-                        + "; a cluster is created only while all pods wait with an empty volume");
+        String reported = "";
+        for (Optional<String> obstacle = step.get(); obstacle.isPresent(); obstacle = step.get()) {
+            if (Duration.ofNanos(System.nanoTime() - start).compareTo(limit) >= 0) {
+                throw new SetupException("timed out; Kubernetes starts this container again. " + obstacle.get());
             }
-            if (!silent.equals(reported)) {
-                reported = silent;
-                say("Waiting for an answer from " + String.join(", ", silent) + "...");
+            if (!obstacle.get().equals(reported)) {
+                reported = obstacle.get();
+                say(reported);
             }
             Thread.sleep(INTERVAL);
         }
-        say("This pod is ready. The nodes start when the command has run in every pod.");
     }
 
-    private static Bootstrap bootstrap() {
+    private static NodeConf configuration() {
         // The names of pods appear late, and their addresses change.
         Security.setProperty("networkaddress.cache.ttl", "0");
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
-        NodeConf conf = NodeConf.read(CONFIGURATION.resolve("node.conf"));
-        return new Bootstrap(conf.path("node.data-directory", CONFIGURATION), () -> {
-            SortedMap<String, State> states = new TreeMap<>();
-            for (Member member : conf.members()) {
-                if (!member.equals(conf.self())) {
-                    states.put(member.name(), BootstrapPort.ask(member, BOOTSTRAP_PORT));
-                }
-            }
-            return states;
-        });
+        return NodeConf.read(CONFIGURATION.resolve("node.conf"));
+    }
+
+    private static SortedMap<String, Volume> volumes(List<Member> members) {
+        SortedMap<String, Volume> volumes = new TreeMap<>();
+        members.forEach(member -> volumes.put(member.name(), BootstrapPort.ask(member, BOOTSTRAP_PORT)));
+        return volumes;
     }
 
     @Command(name = "await-safe-to-stop", description = "Wait until stopping this node does not cost the majority.")

@@ -1,4 +1,4 @@
-/** The commands that the Helm chart needs: one creates its Secrets, the others run inside its pods. */
+/** The commands that run in the pods of the Helm chart ({@code docs/adr/0068}). */
 @NullMarked
 package io.craton.hsm.ops.setup.kubernetes;
 
