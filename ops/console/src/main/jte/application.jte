@@ -49,6 +49,9 @@
     @template.ui.select(label = "KMIP profile", name = "profile", value = profile.text(),
         options = Stream.of(ClientProfile.values()).flatMap(it -> Stream.of(it.text(), Format.capitalized(it.title()))).toList(),
         hint = "Adapts KMIP to a product. It changes no grant.")
+    <input type="hidden" name="shownSelfRenewal" value="${String.valueOf(application.selfRenewal())}">
+    @template.ui.select(label = "Self-renewal", name = "selfRenewal", value = String.valueOf(application.selfRenewal()),
+        options = List.of("true", "Allowed", "false", "Forbidden"), hint = "Whether it may renew its own credentials.")
     <div class="fields">
       @template.ui.field(label = "Signatures per second", name = "signaturesPerSecond", type = "number",
           value = ApplicationFormat.limitField(limits.signaturesPerSecond()), placeholder = "No limit")
@@ -81,6 +84,9 @@
   @template.ui.fact(name = "Interfaces", value = String.join(", ", interfaces))
   @if(profile != ClientProfile.NONE)
     @template.ui.fact(name = "KMIP profile", value = profile.title())
+  @endif
+  @if(!application.selfRenewal())
+    @template.ui.fact(name = "Self-renewal", value = "Forbidden")
   @endif
   @template.ui.fact(name = "Changed by", value = Format.operator(application.changedBy()))
   @template.ui.fact(name = "Changed", content = @`@template.ui.time(frame = frame, at = application.changedAt())`)

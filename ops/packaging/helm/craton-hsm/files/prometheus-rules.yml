@@ -88,7 +88,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "A certificate or revocation list has expired: {{ $labels.subject }}"
-          description: "Replace the file now, for example with 'craton-hsm certificate renew --all'."
+          description: "Replace it now. The runbook has the command for each kind."
           runbook: docs/operate/alerts/certificate-expired.md
       - alert: CratonDeviceUnavailable
         expr: craton:alert_start_timestamp_seconds:min{id="device-unavailable"}
@@ -232,7 +232,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A certificate or revocation list expires soon: {{ $labels.subject }}"
-          description: "Renew it, for example with 'craton-hsm certificate renew --all'."
+          description: "It does not renew itself. The runbook has the command for each kind."
           runbook: docs/operate/alerts/certificate-expiring.md
       - alert: CratonCredentialExpiring
         expr: craton:alert_start_timestamp_seconds:min{id="credential-expiring"}

@@ -172,3 +172,12 @@ int gettimeofday(struct timeval *restrict now, void *restrict zone) {
     now->tv_usec = precise.tv_nsec / 1000;
     return result;
 }
+
+time_t time(time_t *result) {
+    struct timespec now;
+    clock_gettime(CLOCK_REALTIME, &now);
+    if (result) {
+        *result = now.tv_sec;
+    }
+    return now.tv_sec;
+}

@@ -6,6 +6,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.SecretKind;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Arrays;
@@ -28,7 +29,7 @@ public final class AccessKeys {
     private static final String BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
     private static final int RANDOM_ID_CHARS = 16;
 
-    private record Scoped(String id, String scope) {}
+    private record Scoped(String id, Octets verifier, String scope) {}
 
     private final BiFunction<byte[], byte[], Octets> seal;
     private final BiFunction<Octets, byte[], Optional<byte[]>> open;
@@ -53,13 +54,32 @@ public final class AccessKeys {
                 .mapToObj(digit -> BASE32.substring(digit, digit + 1))
                 .collect(Collectors.joining("", "CRAT", ""));
         String secret = IssuedSecret.hex(random, IssuedSecret.RANDOM_BYTES);
-        Octets sealed = seal.apply(secret.getBytes(StandardCharsets.US_ASCII), context(id));
         return new IssuedSecret(
-                secret, new Credential.Generated(SecretKind.ACCESS_KEY, id, sealed, expires.toEpochMilli()));
+                secret,
+                new Credential.Generated(SecretKind.ACCESS_KEY, id, sealed(id, secret), expires.toEpochMilli()));
+    }
+
+    Octets sealed(String id, String secret) {
+        return seal.apply(secret.getBytes(StandardCharsets.US_ASCII), context(id));
+    }
+
+    /** Compares in constant time. */
+    void verifySecret(Credential.Generated key, String shown) throws InvalidProof {
+        byte[] secret = opened(key);
+        boolean isEqual = MessageDigest.isEqual(shown.getBytes(StandardCharsets.UTF_8), secret);
+        Arrays.fill(secret, (byte) 0);
+        if (!isEqual) {
+            throw new InvalidProof("wrong secret for the " + key.describe());
+        }
+    }
+
+    private byte[] opened(Credential.Generated key) throws InvalidProof {
+        return open.apply(key.verifier(), context(key.id()))
+                .orElseThrow(() -> new InvalidProof("this node's cluster key does not open the " + key.describe()));
     }
 
     void verify(Credential.Generated key, Proof.SignedRequest request) throws InvalidProof {
-        Scoped scoped = new Scoped(key.id(), request.scope());
+        Scoped scoped = new Scoped(key.id(), key.verifier(), request.scope());
         SigningKey known = signingKeys.get(scoped);
         SigningKey signingKey = known == null ? derive(key, request.scope()) : known;
         if (!signingKey.verifies(request.stringToSign(), request.signature())) {
@@ -74,8 +94,7 @@ public final class AccessKeys {
         if (!SCOPE.matcher(scope).matches()) {
             throw new InvalidProof.WrongSignature("malformed scope for the " + key.describe());
         }
-        byte[] secret = open.apply(key.verifier(), context(key.id()))
-                .orElseThrow(() -> new InvalidProof("this node's cluster key does not open the " + key.describe()));
+        byte[] secret = opened(key);
         try {
             return new SigningKey(secret, scope);
         } finally {

@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.application;
 
+import io.craton.hsm.core.time.ClusterTime;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +55,8 @@ public final class AdmissionControl {
     private volatile long confirmedNanos = System.nanoTime() - VALIDITY_NANOS;
     private volatile long requestedNanos = System.nanoTime() - IN_USE_NANOS;
     private volatile @Nullable Gateway gateway;
+    private volatile @Nullable RenewalStore renewals;
+
     private volatile Consumer<RefusedClient> rejections = _ -> {};
 
     /**
@@ -166,6 +169,26 @@ public final class AdmissionControl {
     public void rejected(RefusedClient client) {
         refused.accept(client.application().orElse(AllowList.UNKNOWN_APPLICATION));
         rejections.accept(client);
+    }
+
+    /** Without this, no credential is renewed. */
+    public void renewIn(RenewalStore store) {
+        renewals = store;
+    }
+
+    Optional<RenewalStore> renewals() {
+        return Optional.ofNullable(renewals);
+    }
+
+    /**
+     * Renews a self-signed certificate if that is due. Does not block. Call it only after the handshake, because anyone
+     * can show a certificate, and only the end of the handshake proves that the client has its key.
+     */
+    public void inUse(ClientIdentity client, ClusterTime time) {
+        RenewalStore store = renewals;
+        if (store != null && client instanceof ClientIdentity.Enrolled enrolled && time.isAgreed()) {
+            list.dueRenewal(enrolled, time.millis()).ifPresent(store::renewSoon);
+        }
     }
 
     public void connected() {

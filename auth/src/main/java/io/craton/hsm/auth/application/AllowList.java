@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.application;
 
+import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
@@ -83,11 +84,35 @@ public final class AllowList {
     public boolean isEnrolled(X509Certificate certificate) {
         Instant now = TimeOfDay.CLOCK.instant();
         return !now.isBefore(certificate.getNotBefore().toInstant())
-                && !now.isAfter(certificate.getNotAfter().toInstant())
+                && !now.isAfter(end(certificate))
                 && EnrolledClients.applicationFingerprint(certificate)
                         .map(Credential.Enrolled::new)
                         .filter(entries::containsKey)
                         .isPresent();
+    }
+
+    /** Until when a certificate is accepted. That is later than it says if it is self-signed and was renewed. */
+    Instant end(X509Certificate certificate) {
+        long notAfterMillis = certificate.getNotAfter().getTime();
+        return Instant.ofEpochMilli(EnrolledClients.applicationFingerprint(certificate)
+                .flatMap(fingerprint ->
+                        holderOf(fingerprint).map(it -> it.renewals().endMillis(fingerprint, notAfterMillis)))
+                .orElse(notAfterMillis));
+    }
+
+    /** The renewal that a client's certificate needs now, if any. */
+    Optional<ApplicationCommand.RenewCertificate> dueRenewal(ClientIdentity.Enrolled client, long nowMillis) {
+        return holderOf(client.fingerprint())
+                .flatMap(holder -> Optional.of(new ApplicationCommand.RenewCertificate(
+                                holder.name(), client.fingerprint(), client.notAfterMillis(), client.lifetimeMillis()))
+                        .filter(it -> holder.renewals().isDue(it, nowMillis)));
+    }
+
+    private Optional<RegisteredApplication> holderOf(String fingerprint) {
+        return entriesOf(new Credential.Enrolled(fingerprint))
+                .filter(it -> !it.isBlocked())
+                .map(Entry::application)
+                .findFirst();
     }
 
     /** May look up the groups of a local user in the system's database. */
@@ -97,7 +122,7 @@ public final class AllowList {
                 decide(local.stream().filter(entry -> matches(entry.credential(), user)), "user " + user.name(), used);
             case ClientIdentity.Remote(String subject, String name, String address) ->
                 decide(entriesOf(new Credential.Subject(subject), new Credential.CommonName(name)), address, used);
-            case ClientIdentity.Enrolled(String fingerprint, String address) ->
+            case ClientIdentity.Enrolled(String fingerprint, String address, long _, long _) ->
                 decide(entriesOf(new Credential.Enrolled(fingerprint)), address, used);
         };
     }

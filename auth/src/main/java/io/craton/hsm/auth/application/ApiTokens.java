@@ -21,11 +21,15 @@ public final class ApiTokens {
 
     public static IssuedSecret issue(SecureRandom random, Instant expires) {
         String id = IssuedSecret.hex(random, ID_BYTES);
-        String token = PREFIX + id + "_" + IssuedSecret.hex(random, IssuedSecret.RANDOM_BYTES);
+        String token = text(id, IssuedSecret.hex(random, IssuedSecret.RANDOM_BYTES));
         return new IssuedSecret(
                 token,
                 new Credential.Generated(
                         SecretKind.API_TOKEN, id, BearerCredentials.digest(token), expires.toEpochMilli()));
+    }
+
+    static String text(String id, String secret) {
+        return PREFIX + id + "_" + secret;
     }
 
     /** Empty unless the text has the prefix and the length of a token. */

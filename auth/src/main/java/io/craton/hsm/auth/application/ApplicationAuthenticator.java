@@ -80,4 +80,26 @@ public interface ApplicationAuthenticator {
      * @throws Refusal as {@link #authenticate}, and if the proof is itself a sign-in token
      */
     SignInToken signIn(Proof proof, ApplicationInterface used, String address);
+
+    /**
+     * The secret that a client should use from now on.
+     *
+     * @param application its {@code expires} is that of this secret
+     * @param isNew whether it differs from the one that the client has shown
+     */
+    record Renewed(String secret, Authenticated application, boolean isNew) {
+        @Override
+        public String toString() {
+            return "a renewed secret";
+        }
+    }
+
+    /**
+     * Renews an API token or access key if that is due, whatever the interfaces of its application. Repeating the call
+     * with the same secret gives the same result.
+     *
+     * @param shown an API token, or {@code ID:SECRET} of an access key
+     * @throws Refusal as {@link #authenticate}, and NOT_ALLOWED if an operator has forbidden it
+     */
+    Renewed renew(String shown, String address);
 }

@@ -30,7 +30,7 @@ final class BearerCredentials {
     }
 
     private final List<JwtIssuer> issuers;
-    private final Map<String, Held> generatedById = new HashMap<>();
+    private final Map<String, List<Held>> generatedById = new HashMap<>();
     private final Map<Octets, Held> byBinding = new HashMap<>();
 
     /** By the name of the issuer. Includes those of revoked applications, which must not fall back to a wider match. */
@@ -44,7 +44,11 @@ final class BearerCredentials {
             for (Credential credential : application.revoked() ? application.blocked() : application.credentials()) {
                 if (credential instanceof Credential.Generated it) {
                     generatedById.put(
-                            it.id(), hold(it, application, it.verifier().toHex()));
+                            it.id(),
+                            it.secrets().stream()
+                                    .map(each -> hold(
+                                            each, application, each.verifier().toHex()))
+                                    .toList());
                 } else if (credential instanceof Credential.Jwt jwt && generations.containsKey(jwt.issuer())) {
                     String basis = generations.get(jwt.issuer()) + "\n" + application.unblockings();
                     jwts.computeIfAbsent(jwt.issuer(), _ -> new ArrayList<>()).add(hold(jwt, application, basis));
@@ -72,16 +76,24 @@ final class BearerCredentials {
         return issuers;
     }
 
+    /** The result has the secret that was shown: the present one of the credential, or the one that it has replaced. */
     Held ofGenerated(SecretKind kind, String id, SecretCheck check, Instant now) throws InvalidProof {
-        Held held = generatedById.get(id);
-        if (held == null || !(held.credential() instanceof Credential.Generated stored) || stored.kind() != kind) {
-            throw new InvalidProof("the " + kind.noun() + " is unknown or revoked");
+        InvalidProof failure = null;
+        for (Held held : generatedById.getOrDefault(id, List.of())) {
+            if (held.credential() instanceof Credential.Generated stored && stored.kind() == kind) {
+                try {
+                    check.verify(stored);
+                } catch (InvalidProof wrong) {
+                    failure = wrong;
+                    continue;
+                }
+                if (stored.isExpired(now.toEpochMilli())) {
+                    throw new InvalidProof(held.application().name(), "the " + stored.describe() + " has expired");
+                }
+                return held;
+            }
         }
-        check.verify(stored);
-        if (stored.isExpired(now.toEpochMilli())) {
-            throw new InvalidProof(held.application().name(), "the " + stored.describe() + " has expired");
-        }
-        return held;
+        throw failure == null ? new InvalidProof("the " + kind.noun() + " is unknown or revoked") : failure;
     }
 
     /** The only application that the claims match. */

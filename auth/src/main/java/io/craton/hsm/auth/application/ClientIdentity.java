@@ -18,7 +18,8 @@ public sealed interface ClientIdentity {
     record Remote(String subject, String commonName, String address) implements ClientIdentity {}
 
     /** The holder of a self-signed certificate. Its subject proves nothing. */
-    record Enrolled(String fingerprint, String address) implements ClientIdentity {}
+    record Enrolled(String fingerprint, String address, long notAfterMillis, long lifetimeMillis)
+            implements ClientIdentity {}
 
     /** What the client has shown, for the audit log. */
     default String credential() {
@@ -38,7 +39,12 @@ public sealed interface ClientIdentity {
     static ClientIdentity of(X509Certificate certificate, String address) throws SSLPeerUnverifiedException {
         Optional<String> enrolled = EnrolledClients.applicationFingerprint(certificate);
         if (enrolled.isPresent()) {
-            return new Enrolled(enrolled.get(), address);
+            long notAfterMillis = certificate.getNotAfter().getTime();
+            return new Enrolled(
+                    enrolled.get(),
+                    address,
+                    notAfterMillis,
+                    notAfterMillis - certificate.getNotBefore().getTime());
         }
         return new Remote(certificate.getSubjectX500Principal().getName(), CommonName.of(certificate), address);
     }

@@ -77,6 +77,16 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
                 expires);
     }
 
+    @Override
+    public Renewed renew(String shown, String address) {
+        clock.requireAgreed();
+        try {
+            return new SecretRenewal(shown, accessKeys).in(list(), admission.renewals(), clock.instant(), address);
+        } catch (InvalidProof invalid) {
+            throw refused(invalid, address);
+        }
+    }
+
     private Proven prove(Proof proof, ApplicationInterface used, String address) {
         clock.requireAgreed();
         try {
@@ -231,14 +241,16 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
             throws InvalidProof {
         ClientIdentity identity = identity(chain, address);
         Instant now = clock.instant();
-        Instant expires = chain.getFirst().getNotAfter().toInstant();
+        AllowList list = list();
+        Instant expires = list.end(chain.getFirst());
         if (now.isAfter(expires)) {
             throw new InvalidProof("the certificate has expired");
         }
         if (identity instanceof ClientIdentity.Remote) {
             chains.check(chain, now);
         }
-        Admission admitted = admitted(list().admit(identity, used), identity.credential());
+        Admission admitted = admitted(list.admit(identity, used), identity.credential());
+        admission.inUse(identity, clock);
         RegisteredApplication application = admitted.application();
         // Like that of a bearer credential, it is never valid again once the certificate has been removed.
         Octets binding = BearerCredentials.digest(

@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -84,6 +86,18 @@ public record UsedCertificates(List<Used> certificates, long updatedMillis) {
             return kept;
         }
 
+        /** Moves both dates, because the notice of an alert depends on the lifetime. */
+        public Used renewedUntil(long endMillis) {
+            return new Used(
+                    ofApplication,
+                    name,
+                    serial,
+                    fingerprint,
+                    notBeforeMillis + endMillis - notAfterMillis,
+                    endMillis,
+                    groups);
+        }
+
         boolean isBounded() {
             return name.length() <= MAX_NAME_CHARS
                     && fitting(groups).equals(groups)
@@ -105,9 +119,15 @@ public record UsedCertificates(List<Used> certificates, long updatedMillis) {
 
     /** Adds certificates, and forgets those that expired long before. */
     public UsedCertificates after(UsedCertificates added) {
+        // A self-signed certificate is listed once, however often it was renewed.
+        Map<Object, Used> latest = new LinkedHashMap<>();
+        Stream.concat(certificates.stream(), added.certificates.stream())
+                .forEach(it -> latest.merge(
+                        it.fingerprint().isEmpty() ? it : it.fingerprint(),
+                        it,
+                        (one, other) -> other.outlasts(one) ? other : one));
         return new UsedCertificates(
-                Stream.concat(certificates.stream(), added.certificates.stream())
-                        .distinct()
+                latest.values().stream()
                         .filter(it -> it.notAfterMillis() >= added.updatedMillis - KEPT.toMillis())
                         .sorted(Comparator.comparingLong(Used::notAfterMillis))
                         .limit(MAX_CERTIFICATES)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.application.ApplicationCodec;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationCommand.Settings;
 import io.craton.hsm.core.application.ApplicationInterface;
@@ -35,7 +36,7 @@ import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.X509TrustManager;
 
 /** The real state machine of the registry, and an authenticator that follows it under a manual clock. */
-final class TestRegistry implements X509TrustManager {
+final class TestRegistry implements X509TrustManager, RenewalStore {
     static final String ADDRESS = "192.0.2.1";
     static final ApplicationInterface USED = ApplicationInterface.NATIVE;
 
@@ -48,6 +49,9 @@ final class TestRegistry implements X509TrustManager {
 
     /** How often a sealed secret was opened. */
     int openings;
+
+    /** Runs once, between the check of a secret and its renewal. */
+    Runnable beforeRenewal = () -> {};
 
     /** Stores secrets as they are. The tests of the cluster cover the sealing. */
     private final AccessKeys accessKeys = new AccessKeys((secret, _) -> Octets.wrap(secret), (stored, _) -> {
@@ -68,6 +72,7 @@ final class TestRegistry implements X509TrustManager {
         SignInTokens tokens = new SignInTokens(
                 message -> mac(clusterKey, message),
                 (message, tag) -> MessageDigest.isEqual(mac(clusterKey, message), tag));
+        control.renewIn(this);
         control.recordRejectionsWith(client -> failures.add(client.reason()));
         return new RegistryAuthenticator(control, tokens, accessKeys, this, warnings::add, ClusterTime.of(() -> now));
     }
@@ -80,6 +85,33 @@ final class TestRegistry implements X509TrustManager {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    @Override
+    public void renewSoon(ApplicationCommand.RenewCertificate renewal) {
+        change(renewal);
+    }
+
+    @Override
+    public ApplicationRegistry renew(ApplicationCommand.RenewSecret renewal) {
+        Runnable first = beforeRenewal;
+        beforeRenewal = () -> {};
+        first.run();
+        if (ApplicationMachine.decide(registry, renewal, new Author("", now.toEpochMilli()))
+                instanceof ApplicationMachine.Decision.Accepted it) {
+            registry = ApplicationCodec.decode(ApplicationCodec.encode(registry.afterAll(it.events())));
+            admission.replace(new AllowList(registry));
+        }
+        return registry;
+    }
+
+    @Override
+    public SecureRandom random() {
+        return new SecureRandom();
+    }
+
+    ApplicationRegistry current() {
+        return registry;
     }
 
     AllowList list() {

@@ -5,6 +5,9 @@ import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.SignInToken;
 import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
+import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.NodeRefusal;
 import io.craton.hsm.core.fault.Outcome;
@@ -120,6 +123,34 @@ public final class KmsAccess {
             throw Refusal.of(new Outcome.Refused<>(
                     NodeRefusal.AUDIT_LOG_FAILED.fault(), Optional.of(NodeRefusal.AUDIT_LOG_FAILED)));
         }
+    }
+
+    /**
+     * Renews the secret that a request shows as its bearer token. A new secret is withheld unless it is audited.
+     *
+     * @throws Refusal as {@link ApplicationAuthenticator#renew}
+     */
+    public ApplicationAuthenticator.Renewed renew(KmsRequest request) {
+        String shown = request.bearerToken()
+                .orElseThrow(() -> new Refusal(
+                        ProblemKind.NOT_SIGNED_IN,
+                        "Send the API token, or ID:SECRET of the access key, as a bearer token."));
+        ApplicationAuthenticator.Renewed renewed = authenticator.renew(shown, request.address());
+        Authenticated application = noted(renewed.application());
+        if (renewed.isNew()) {
+            AuditAction act = AuditAction.of(
+                    "RenewCredential",
+                    AuditAction.detail("name", application.peer().name()),
+                    AuditAction.detail("credential", application.credential()),
+                    AuditAction.detail("expires", String.valueOf(application.expires())));
+            RequestTrace.current()
+                    .orElseThrow()
+                    .add(new RequestTrace.Event(
+                            new AuditEntry(time.instant(), Actor.Itself.NODE, act, AuditEntry.SUCCESS, ""),
+                            RequestTrace.Kind.CHANGE,
+                            true));
+        }
+        return renewed;
     }
 
     /** @throws Refusal as {@link ApplicationAuthenticator#signIn} */

@@ -316,6 +316,12 @@ public final class KmsFixture {
 
     private final class Credentials implements ApplicationAuthenticator {
         @Override
+        public Renewed renew(String shown, String address) {
+            return new Renewed(
+                    shown, authenticate(new Proof.Bearer(shown), ApplicationInterface.NATIVE, address), false);
+        }
+
+        @Override
         public Authenticated authenticate(Proof proof, ApplicationInterface used, String address) {
             Authenticated application = applications.get(token(proof));
             if (application == null) {

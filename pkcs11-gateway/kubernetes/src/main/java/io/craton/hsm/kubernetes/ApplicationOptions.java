@@ -23,7 +23,7 @@ final class ApplicationOptions {
             names = "--api-token-file",
             paramLabel = "FILE",
             defaultValue = "${env:CRATON_API_TOKEN_FILE}",
-            description = "The application's API token (CRATON_API_TOKEN_FILE).")
+            description = "The application's API token, which is renewed in this file (CRATON_API_TOKEN_FILE).")
     private @Nullable Path apiToken;
 
     @Option(
@@ -40,12 +40,14 @@ final class ApplicationOptions {
             description = "The private key of that certificate (CRATON_CLIENT_KEY).")
     private @Nullable Path privateKey;
 
-    /** Checks the files, but does not need the cluster. */
+    /** Checks the files, but does not need the cluster. An API token is renewed from now on. */
     RemoteKey key(String name) throws SSLException {
         if (apiToken != null && certificate == null && privateKey == null) {
             ApiTokenFile file = new ApiTokenFile(apiToken);
             file.requireValid();
-            return new RemoteKey(cluster.client(null), file, token, name);
+            ClusterClient client = cluster.client(null);
+            Thread.ofPlatform().daemon().name("api-token-renewal").start(new ApiTokenRenewal(file, client)::run);
+            return new RemoteKey(client, file, token, name);
         }
         if (apiToken == null && certificate != null && privateKey != null) {
             return new RemoteKey(

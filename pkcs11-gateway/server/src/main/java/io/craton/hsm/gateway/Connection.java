@@ -12,6 +12,7 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.RetryMark;
 import io.craton.hsm.core.hsm.StageClock;
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.gateway.request.RequestContent;
 import io.craton.hsm.gateway.request.WireResult;
 import io.craton.hsm.gateway.wire.Ckr;
@@ -200,6 +201,7 @@ final class Connection implements Runnable {
                 }
                 admitted = new AdmittedClient(identity, quota.get(), list, admission);
                 frames.chargeTo(quota.get());
+                service.settings().admission().inUse(identity, TimeOfDay.CLOCK);
                 yield service.handshake(handshake, admission);
             }
         };

@@ -9,6 +9,7 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.object.rules.KeyRule;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.RefusedHandshakes;
 import io.craton.hsm.gateway.request.RequestDispatcher;
 import io.craton.hsm.gateway.request.WireResult;
@@ -40,6 +41,8 @@ final class GatewayService {
     /** Tells the client to retry, here or on another node, until its timeout. */
     static final WireResult RETRY = new WireResult(Ckr.DEVICE_ERROR, ReplyHeader.RETRY, 0, null);
 
+    private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(5);
+
     private final HsmService hsm;
     private final GatewaySettings settings;
     private final GatewayCounters counters = new GatewayCounters();
@@ -55,6 +58,9 @@ final class GatewayService {
     private final Map<KeyRule, RefusalLog> ruleRefusals = new ConcurrentHashMap<>();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private volatile boolean closing;
+
+    /** Used only by {@link #sweep}. */
+    private long renewedNanos = System.nanoTime();
 
     GatewayService(HsmService hsm, GatewaySettings settings, GatewayDirectory gateways) {
         this.hsm = hsm;
@@ -214,6 +220,7 @@ final class GatewayService {
      */
     void sweep(long nowNanos) {
         gateways.refresh();
+        renewCertificates(nowNanos);
         for (Connection connection : connections) {
             Progress progress = connection.progress();
             long stalled = progress.stalledNanos(nowNanos);
@@ -237,6 +244,14 @@ final class GatewayService {
             counters.applicationsGone.increment();
             report(application, hsm::applicationGone);
         });
+    }
+
+    /** A process can stay connected for longer than its certificate is valid, and must then still be able to move. */
+    private void renewCertificates(long nowNanos) {
+        if (exceeds(nowNanos - renewedNanos, RENEWAL_INTERVAL)) {
+            renewedNanos = nowNanos;
+            applications.byHolder().keySet().forEach(it -> settings.admission().inUse(it.identity(), TimeOfDay.CLOCK));
+        }
     }
 
     private static boolean exceeds(long nanos, Duration limit) {

@@ -12,6 +12,8 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The persisted form of the {@link ApplicationRegistry} and its events, as {@link SmallRecord}s. Lists start with a
@@ -99,6 +101,11 @@ public final class ApplicationCodec {
         out.writeLong(application.changed().atMillis());
         out.writeInt(application.unblockings());
         out.writeUTF(application.profile().text());
+        out.writeBoolean(application.renewals().allowed());
+        writeList(out, List.copyOf(application.renewals().certificates().entrySet()), (to, it) -> {
+            to.writeUTF(it.getKey());
+            to.writeLong(it.getValue());
+        });
     }
 
     private static RegisteredApplication application(DataInputStream in) throws IOException {
@@ -115,7 +122,17 @@ public final class ApplicationCodec {
                 in.readBoolean(),
                 new Author(in.readUTF(), in.readLong()),
                 in.readInt(),
-                ClientProfile.parse(in.readUTF()));
+                ClientProfile.parse(in.readUTF()),
+                renewals(in));
+    }
+
+    private static Renewals renewals(DataInputStream in) throws IOException {
+        boolean allowed = in.readBoolean();
+        Map<String, Long> certificates = new TreeMap<>();
+        for (int left = in.readUnsignedShort(); left > 0; left--) {
+            certificates.put(in.readUTF(), in.readLong());
+        }
+        return new Renewals(allowed, certificates);
     }
 
     private static void write(DataOutputStream out, Credential credential) throws IOException {
@@ -123,13 +140,30 @@ public final class ApplicationCodec {
         if (credential instanceof Credential.Generated it) {
             out.writeUTF(it.verifier().toHex());
             out.writeLong(it.expiresMillis());
+            out.writeLong(it.lifetimeMillis());
+            Credential.Generated.Replaced replaced = it.replaced();
+            out.writeBoolean(replaced != null);
+            if (replaced != null) {
+                out.writeUTF(replaced.verifier().toHex());
+                out.writeLong(replaced.expiresMillis());
+                out.writeUTF(replaced.salt().toHex());
+            }
         }
     }
 
     private static Credential credential(DataInputStream in) throws IOException {
         Credential credential = Credential.decode(in.readUTF());
         return credential instanceof Credential.Generated it
-                ? new Credential.Generated(it.kind(), it.id(), Octets.ofHex(in.readUTF()), in.readLong())
+                ? new Credential.Generated(
+                        it.kind(),
+                        it.id(),
+                        Octets.ofHex(in.readUTF()),
+                        in.readLong(),
+                        in.readLong(),
+                        in.readBoolean()
+                                ? new Credential.Generated.Replaced(
+                                        Octets.ofHex(in.readUTF()), in.readLong(), Octets.ofHex(in.readUTF()))
+                                : null)
                 : credential;
     }
 

@@ -1,12 +1,13 @@
 package io.craton.hsm.core.application;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.id.SlotId;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** An operator's change of the {@link ApplicationRegistry}. */
+/** A change of the {@link ApplicationRegistry}. All but the renewals come from operators. */
 public sealed interface ApplicationCommand {
     /** The settings to change. Null leaves a value as it is, and 0 removes a limit. */
     record Settings(
@@ -19,15 +20,38 @@ public sealed interface ApplicationCommand {
             @Nullable Integer requestMegabytes,
             @Nullable Integer signaturesPerSecond,
             @Nullable Integer operationsPerSecond,
-            @Nullable ClientProfile profile) {
+            @Nullable ClientProfile profile,
+            @Nullable Boolean selfRenewal) {
+
+        /** Only allows or forbids that the application renews its credentials. */
+        public static Settings ofSelfRenewal(boolean allowed) {
+            return new Settings(null, null, List.of(), List.of(), null, null, null, null, null, null, allowed);
+        }
+
+        /** Whether it only removes credentials, or forbids their renewal. */
+        public boolean onlyRestricts() {
+            return !Boolean.TRUE.equals(selfRenewal)
+                    && equals(new Settings(
+                            null,
+                            null,
+                            List.of(),
+                            removedCredentials,
+                            null,
+                            null,
+                            null,
+                            null,
+                            null,
+                            null,
+                            selfRenewal));
+        }
         /** Changes only credentials. */
         public static Settings of(List<Credential> added, List<Credential> removed) {
-            return new Settings(null, null, added, removed, null, null, null, null, null, null);
+            return new Settings(null, null, added, removed, null, null, null, null, null, null, null);
         }
 
         /** The least that a new application needs. */
         public static Settings of(Set<ApplicationInterface> interfaces, List<Credential> credentials) {
-            return new Settings(null, interfaces, credentials, List.of(), null, null, null, null, null, null);
+            return new Settings(null, interfaces, credentials, List.of(), null, null, null, null, null, null, null);
         }
     }
 
@@ -56,4 +80,16 @@ public sealed interface ApplicationCommand {
 
     /** Removes a slot from every grant that names it. Grants for all slots stay. */
     record WithdrawSlot(SlotId slot) implements ApplicationCommand {}
+
+    /**
+     * Gives an API token or access key a new secret under the same ID.
+     *
+     * @param proven the credential as it was when its holder showed the secret
+     */
+    record RenewSecret(String name, Credential.Generated proven, Octets verifier, Octets salt)
+            implements ApplicationCommand {}
+
+    /** Accepts a self-signed certificate that is in use for another {@code lifetimeMillis} from now. */
+    record RenewCertificate(String name, String fingerprint, long notAfterMillis, long lifetimeMillis)
+            implements ApplicationCommand {}
 }

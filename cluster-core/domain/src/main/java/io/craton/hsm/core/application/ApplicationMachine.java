@@ -37,6 +37,9 @@ public final class ApplicationMachine {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
+    private static final Decision NOT_RENEWED =
+            new Decision.Refused(Reason.CONFLICT, "The credential is not due for a renewal, or may not be renewed.");
+
     public sealed interface Decision {
         /** @param events empty if the registry is already as requested */
         record Accepted(List<ApplicationEvent> events) implements Decision {}
@@ -95,6 +98,8 @@ public final class ApplicationMachine {
             case ApplicationCommand.SetIssuer(JwtIssuer issuer) -> bounded(setIssuer(issuer));
             case ApplicationCommand.RemoveIssuer(String name) -> removeIssuer(name);
             case ApplicationCommand.WithdrawSlot(SlotId slot) -> withdraw(slot);
+            case ApplicationCommand.RenewSecret it -> bounded(active(it.name(), found -> renew(found, it)));
+            case ApplicationCommand.RenewCertificate it -> bounded(active(it.name(), found -> renew(found, it)));
         };
     }
 
@@ -128,7 +133,9 @@ public final class ApplicationMachine {
     }
 
     private Decision change(RegisteredApplication application, Settings settings) {
-        List<Credential> added = settings.addedCredentials();
+        List<Credential> added = settings.addedCredentials().stream()
+                .map(it -> it instanceof Credential.Generated secret ? secret.registeredAt(author.atMillis()) : it)
+                .toList();
         List<Credential> removed = settings.removedCredentials();
         Optional<Decision> refusal =
                 checkCredentials(application, added, removed).or(() -> checkBearers(added));
@@ -161,6 +168,29 @@ public final class ApplicationMachine {
         return storeAndUnblock(with(application.withCredentials(credentials, blocked), settings), added);
     }
 
+    /** A renewal changes one credential. It leaves the author alone, who may own the application. */
+    private Decision renew(RegisteredApplication application, ApplicationCommand.RenewSecret renewal) {
+        Credential.Generated proven = renewal.proven();
+        List<Credential> credentials = new ArrayList<>(application.credentials());
+        if (!application.renewals().allowed() || !credentials.contains(proven) || !proven.isDue(author.atMillis())) {
+            return NOT_RENEWED;
+        }
+        credentials.set(
+                credentials.indexOf(proven), proven.renewed(renewal.verifier(), renewal.salt(), author.atMillis()));
+        return new Decision.Accepted(
+                List.of(new ApplicationEvent.Stored(application.withCredentials(credentials, application.blocked()))));
+    }
+
+    private Decision renew(RegisteredApplication application, ApplicationCommand.RenewCertificate renewal) {
+        Renewals renewals = application.renewals();
+        if (!application.credentials().contains(new Credential.Enrolled(renewal.fingerprint()))
+                || !renewals.isDue(renewal, author.atMillis())) {
+            return NOT_RENEWED;
+        }
+        return new Decision.Accepted(List.of(new ApplicationEvent.Stored(application.withRenewals(
+                renewals.with(renewal.fingerprint(), author.atMillis() + renewal.lifetimeMillis())))));
+    }
+
     private Decision storeAndUnblock(RegisteredApplication application, List<Credential> added) {
         List<ApplicationEvent> events = new ArrayList<>();
         events.add(new ApplicationEvent.Stored(application));
@@ -185,7 +215,7 @@ public final class ApplicationMachine {
         return registry.applications().stream()
                 .filter(other -> !other.name().equals(application.name()))
                 .flatMap(other -> added.stream()
-                        .filter(other.credentials()::contains)
+                        .filter(it -> without(List.of(it), other.credentials()).isEmpty())
                         .<Decision>map(taken -> new Decision.Refused(
                                 Reason.CONFLICT,
                                 "The credential " + taken.text() + " belongs to the application " + other.name()
@@ -247,21 +277,27 @@ public final class ApplicationMachine {
         }
         ResourceLimits limits = application.limits();
         Rates rates = application.policy().rates();
-        return application.withSettings(
-                description,
-                interfaces,
-                new AccessPolicy(
-                        application.policy().grants(),
-                        new Rates(
-                                Objects.requireNonNullElse(settings.signaturesPerSecond(), rates.signaturesPerSecond()),
-                                Objects.requireNonNullElse(
-                                        settings.operationsPerSecond(), rates.operationsPerSecond()))),
-                new ResourceLimits(
-                        Objects.requireNonNullElse(settings.connections(), limits.connections()),
-                        Objects.requireNonNullElse(settings.sessions(), limits.sessions()),
-                        Objects.requireNonNullElse(settings.requestMegabytes(), limits.requestMegabytes())),
-                Objects.requireNonNullElse(settings.profile(), application.profile()),
-                author);
+        Renewals renewals = application.renewals();
+        return application
+                .withRenewals(new Renewals(
+                        Objects.requireNonNullElse(settings.selfRenewal(), renewals.allowed()),
+                        renewals.certificates()))
+                .withSettings(
+                        description,
+                        interfaces,
+                        new AccessPolicy(
+                                application.policy().grants(),
+                                new Rates(
+                                        Objects.requireNonNullElse(
+                                                settings.signaturesPerSecond(), rates.signaturesPerSecond()),
+                                        Objects.requireNonNullElse(
+                                                settings.operationsPerSecond(), rates.operationsPerSecond()))),
+                        new ResourceLimits(
+                                Objects.requireNonNullElse(settings.connections(), limits.connections()),
+                                Objects.requireNonNullElse(settings.sessions(), limits.sessions()),
+                                Objects.requireNonNullElse(settings.requestMegabytes(), limits.requestMegabytes())),
+                        Objects.requireNonNullElse(settings.profile(), application.profile()),
+                        author);
     }
 
     private Decision addGrant(RegisteredApplication application, Grant grant) {

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
+import org.jspecify.annotations.Nullable;
 
 /** How a process proves that it belongs to an application. Its {@linkplain #text text} is persisted. */
 public sealed interface Credential {
@@ -33,13 +35,79 @@ public sealed interface Credential {
      * A secret that the cluster has generated. Its {@linkplain #text text} has only the ID.
      *
      * @param verifier the stored form of the secret; empty in a mere reference, as {@link #parse} returns it
+     * @param lifetimeMillis for how long an operator has created it, and each renewal; 0 until it is registered
+     * @param replaced the secret before the latest renewal
      */
-    record Generated(SecretKind kind, String id, Octets verifier, long expiresMillis) implements Credential {
+    record Generated(
+            SecretKind kind,
+            String id,
+            Octets verifier,
+            long expiresMillis,
+            long lifetimeMillis,
+            @Nullable Replaced replaced)
+            implements Credential {
+
         /** For each application and kind: the one in use, and its successor. */
         public static final int MAX_VALID = 2;
 
-        /** How long before the expiry operators are told to create a successor. */
-        public static final Duration WARNING = Duration.ofDays(14);
+        private static final Duration SHORTEST_WARNING = Duration.ofDays(14);
+
+        private static final Duration LONGEST_WARNING = Duration.ofDays(90);
+
+        /**
+         * An earlier secret, which stays valid until its own expiry.
+         *
+         * @param salt derives the present secret from it, so that all its holders get the same one
+         */
+        public record Replaced(Octets verifier, long expiresMillis, Octets salt) {}
+
+        public Generated(SecretKind kind, String id, Octets verifier, long expiresMillis) {
+            this(kind, id, verifier, expiresMillis, 0, null);
+        }
+
+        /** The present secret, and then the replaced one as a credential of its own. */
+        public List<Generated> secrets() {
+            return replaced == null
+                    ? List.of(this)
+                    : List.of(this, new Generated(kind, id, replaced.verifier(), replaced.expiresMillis()));
+        }
+
+        public boolean isDue(long nowMillis) {
+            return !isExpired(nowMillis) && Renewals.isDue(expiresMillis, lifetimeMillis, nowMillis);
+        }
+
+        /** Whether operators should be told, because it has not been renewed. */
+        public boolean expiresSoon(long nowMillis) {
+            return isExpired(nowMillis
+                    + Math.clamp(lifetimeMillis / 3, SHORTEST_WARNING.toMillis(), LONGEST_WARNING.toMillis()));
+        }
+
+        Generated registeredAt(long nowMillis) {
+            return new Generated(kind, id, verifier, expiresMillis, Math.max(0, expiresMillis - nowMillis), null);
+        }
+
+        Generated renewed(Octets successor, Octets salt, long nowMillis) {
+            return new Generated(
+                    kind,
+                    id,
+                    successor,
+                    nowMillis + lifetimeMillis,
+                    lifetimeMillis,
+                    new Replaced(verifier, expiresMillis, salt));
+        }
+
+        Generated withVerifiers(Function<Generated, Octets> stored) {
+            return new Generated(
+                    kind,
+                    id,
+                    stored.apply(this),
+                    expiresMillis,
+                    lifetimeMillis,
+                    replaced == null
+                            ? null
+                            : new Replaced(
+                                    stored.apply(secrets().getLast()), replaced.expiresMillis(), replaced.salt()));
+        }
 
         public Generated {
             kind.requireId(id);

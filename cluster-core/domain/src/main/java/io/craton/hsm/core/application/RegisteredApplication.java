@@ -30,13 +30,15 @@ public record RegisteredApplication(
         boolean revoked,
         Author changed,
         int unblockings,
-        ClientProfile profile) {
+        ClientProfile profile,
+        Renewals renewals) {
     /** Who made a change, and when. */
     public record Author(String name, long atMillis) {}
 
     public RegisteredApplication {
         interfaces = Set.copyOf(interfaces);
         credentials = List.copyOf(credentials);
+        renewals = renewals.keptTo(credentials);
         // Nothing else matches a generated credential.
         blocked = blocked.stream()
                 .filter(it -> !(it instanceof Credential.Generated))
@@ -71,7 +73,8 @@ public record RegisteredApplication(
                 revoked,
                 changed,
                 0,
-                ClientProfile.NONE);
+                ClientProfile.NONE,
+                Renewals.ALLOWED);
     }
 
     /**
@@ -98,17 +101,15 @@ public record RegisteredApplication(
     /** Whether it has credentials of this kind, and even the last of them has expired or expires soon. */
     public boolean needsNew(SecretKind kind, long nowMillis) {
         List<Credential.Generated> all = generated(kind);
-        return !all.isEmpty()
-                && all.stream().allMatch(it -> it.isExpired(nowMillis + Credential.Generated.WARNING.toMillis()));
+        return !all.isEmpty() && all.stream().allMatch(it -> it.expiresSoon(nowMillis));
     }
 
     /** Replaces the stored forms of its generated credentials, and changes nothing else. */
     public RegisteredApplication withVerifiers(Function<Credential.Generated, Octets> verifier) {
         return withCredentials(
                 credentials.stream()
-                        .map(credential -> credential instanceof Credential.Generated it
-                                ? new Credential.Generated(it.kind(), it.id(), verifier.apply(it), it.expiresMillis())
-                                : credential)
+                        .map(credential ->
+                                credential instanceof Credential.Generated it ? it.withVerifiers(verifier) : credential)
                         .toList(),
                 blocked);
     }
@@ -127,7 +128,8 @@ public record RegisteredApplication(
                 revoked,
                 changed,
                 count,
-                profile);
+                profile,
+                renewals);
     }
 
     RegisteredApplication withSettings(
@@ -149,6 +151,24 @@ public record RegisteredApplication(
                 revoked,
                 author,
                 unblockings,
-                product);
+                product,
+                renewals);
+    }
+
+    RegisteredApplication withRenewals(Renewals next) {
+        return new RegisteredApplication(
+                name,
+                generation,
+                description,
+                interfaces,
+                credentials,
+                blocked,
+                policy,
+                limits,
+                revoked,
+                changed,
+                unblockings,
+                profile,
+                next);
     }
 }

@@ -82,6 +82,9 @@ public final class RenewableTls {
 
     private volatile Predicate<X509Certificate> enrolled = _ -> false;
     private volatile Consumer<X509Certificate> accepted = _ -> {};
+    /** Null unless certificates are {@linkplain #issueOwnCertificates issued}. Guarded by this. */
+    private @Nullable Consumer<X509Certificate> onIssue;
+
     private volatile MemberKeys memberKeys = MemberKeys.NONE;
 
     /** Guarded by this, like the fields below. */
@@ -115,6 +118,29 @@ public final class RenewableTls {
     /** @throws TlsFilesException if the files cannot be used; see {@link TlsMaterial} */
     public static RenewableTls open(TlsUse use, TlsFiles files, Listener listener) {
         return new RenewableTls(use, files, listener, TimeOfDay.CLOCK, System::nanoTime);
+    }
+
+    /**
+     * For a listener: from now on presents short-lived certificates with keys of their own, if the certificate in the
+     * files may issue them. Any other certificate is presented as it is.
+     *
+     * @param issued gets each of them before it is used; must not block
+     * @throws TlsFilesException if the key cannot sign them
+     */
+    public synchronized void issueOwnCertificates(Consumer<X509Certificate> issued) {
+        onIssue = issued;
+        material = fresh(material);
+    }
+
+    private TlsMaterial fresh(TlsMaterial present) {
+        if (onIssue == null) {
+            return present;
+        }
+        TlsMaterial next = present.withFreshCertificate(use, clock.instant());
+        if (next != present) {
+            onIssue.accept(next.certificate());
+        }
+        return next;
     }
 
     /** Except for {@link TlsUse#NODE}: also accepts these client certificates, which need not have a CA. */
@@ -154,6 +180,7 @@ public final class RenewableTls {
         if (now - checkedNanos >= CHECK_INTERVAL.toNanos()) {
             checkedNanos = now;
             check(now);
+            material = fresh(material);
         }
         return material;
     }
@@ -173,7 +200,7 @@ public final class RenewableTls {
     private void load() {
         Instant now = clock.instant();
         try {
-            material = TlsMaterial.read(use, files, clock, profile, this::withClients);
+            material = fresh(TlsMaterial.read(use, files, clock, profile, this::withClients));
             loaded = now;
             refusal = null;
             listener.renewed(use, material);

@@ -26,6 +26,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
 
 /** TLS material that was read completely and checked for consistency. Immutable. */
 public final class TlsMaterial {
@@ -37,6 +38,9 @@ public final class TlsMaterial {
     private final List<X509Certificate> chain;
     private final List<X509Certificate> authorities;
     private final PrivateKey key;
+    /** Null if the certificate of the files is presented as it is. */
+    private final @Nullable SelfIssued issued;
+
     private final NodeProfile profile;
     private final X509ExtendedTrustManager trust;
     private final SSLContext context;
@@ -53,14 +57,42 @@ public final class TlsMaterial {
         this.chain = chain;
         this.authorities = List.copyOf(authorities);
         this.key = key;
+        this.issued = null;
         this.profile = profile;
         try {
             this.trust = extend.apply(new DatedTrust(this.authorities, revocationLists(files), clock));
-            this.context = SSLContext.getInstance("TLSv1.3");
-            context.init(new KeyManager[] {new CurrentKeyManager(() -> this)}, new TrustManager[] {trust}, null);
+            this.context = newContext();
         } catch (GeneralSecurityException | IOException e) {
             throw new TlsFilesException(
                     "cannot use the certificates in " + files.authorities() + ", or their revocation lists", e);
+        }
+    }
+
+    private TlsMaterial(TlsMaterial files, SelfIssued issued) throws GeneralSecurityException {
+        this.chain = files.chain;
+        this.authorities = files.authorities;
+        this.key = files.key;
+        this.issued = issued;
+        this.profile = files.profile;
+        this.trust = files.trust;
+        this.context = newContext();
+    }
+
+    private SSLContext newContext() throws GeneralSecurityException {
+        SSLContext created = SSLContext.getInstance("TLSv1.3");
+        created.init(new KeyManager[] {new CurrentKeyManager(() -> this)}, new TrustManager[] {trust}, null);
+        return created;
+    }
+
+    /** This material with a new {@link SelfIssued} certificate if it needs one, and otherwise this instance. */
+    TlsMaterial withFreshCertificate(TlsUse use, Instant now) {
+        if (issued == null ? !SelfIssued.isIssuer(chain.getFirst()) : !issued.isDue(now)) {
+            return this;
+        }
+        try {
+            return new TlsMaterial(this, SelfIssued.by(chain, key, use, now));
+        } catch (GeneralSecurityException e) {
+            throw new TlsFilesException("cannot issue a certificate with the node's key: " + e.getMessage(), e);
         }
     }
 
@@ -92,7 +124,7 @@ public final class TlsMaterial {
                 authorities,
                 clock,
                 profile,
-                extend);
+                it -> extend.apply(SelfIssued.refusedBy(it, use)));
     }
 
     private static void checkTimes(Path file, List<X509Certificate> certificates, Instant now) {
@@ -157,15 +189,15 @@ public final class TlsMaterial {
 
     /** The certificate that is presented to peers. */
     public X509Certificate certificate() {
-        return chain.getFirst();
+        return (issued == null ? chain : issued.chain()).getFirst();
     }
 
     List<X509Certificate> chain() {
-        return profile.marked(chain);
+        return profile.marked(issued == null ? chain : issued.chain());
     }
 
     PrivateKey key() {
-        return key;
+        return issued == null ? key : issued.key();
     }
 
     X509ExtendedTrustManager trust() {

@@ -237,13 +237,17 @@ class ApplicationMachineTest {
         assertRefused(new Create("web", Settings.of(credentials("cn:web"), List.of())), Reason.INVALID);
         accept(create("web", "cn:web"));
         assertRefused(
-                new Change("web", new Settings("a\nb", null, List.of(), List.of(), null, null, null, null, null, null)),
+                new Change(
+                        "web",
+                        new Settings("a\nb", null, List.of(), List.of(), null, null, null, null, null, null, null)),
                 Reason.INVALID);
         assertRefused(
-                new Change("web", new Settings(null, null, List.of(), List.of(), null, null, 1, null, null, null)),
+                new Change(
+                        "web", new Settings(null, null, List.of(), List.of(), null, null, 1, null, null, null, null)),
                 Reason.INVALID);
         assertRefused(
-                new Change("web", new Settings(null, null, List.of(), List.of(), null, null, null, -1, null, null)),
+                new Change(
+                        "web", new Settings(null, null, List.of(), List.of(), null, null, null, -1, null, null, null)),
                 Reason.INVALID);
         for (String text : List.of(
                 "web",
@@ -339,14 +343,27 @@ class ApplicationMachineTest {
                         3,
                         4,
                         5,
-                        ClientProfile.MONGODB_DELEGATED)));
+                        ClientProfile.MONGODB_DELEGATED,
+                        null)));
         accept(grant("web", "slot=0,2 label=tls-* allow=use,create"));
 
         accept(create("old", "cn:old"));
         accept(setIssuer("ci", "craton"));
         ApplicationEvent issuers = history.getLast();
         accept(create("job", "jwt:ci,sub=repo:shop:*"));
-        accept(addApiToken(1, 1));
+        accept(addApiToken(1, 10));
+        accept(new Change("web", Settings.of(credentials("certificate:" + "ab".repeat(32)), List.of())));
+        var renewals = List.of(
+                new ApplicationCommand.RenewSecret(
+                        "web",
+                        web().generated(SecretKind.API_TOKEN).getFirst(),
+                        Octets.ofHex("cd"),
+                        Octets.ofHex("ef")),
+                new ApplicationCommand.RenewCertificate("web", "ab".repeat(32), ANNE.atMillis() + 10, 10));
+        for (ApplicationCommand renewal : renewals) {
+            Decision decision = ApplicationMachine.decide(registry, renewal, new Author("", ANNE.atMillis() + 6));
+            registry = registry.afterAll(((Decision.Accepted) decision).events());
+        }
         accept(new Revoke("old"));
         List<ApplicationEvent> events = List.of(
                 new ApplicationEvent.Stored(web()),

@@ -2,7 +2,9 @@ package io.craton.hsm.ops.admin;
 
 import io.craton.hsm.actors.admin.NodeDescription.Certificate;
 import io.craton.hsm.actors.admin.NodeDescription.RefusedFiles;
+import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.core.tls.TlsMaterial;
@@ -73,6 +75,18 @@ public record NodeCertificates(RenewableTls node, Optional<RenewableTls> admin, 
                 TlsUse.ADMIN,
                 new TlsFiles(admin.operators().authorities(), admin.certificate(), admin.privateKey()),
                 REPORT);
+    }
+
+    /** Lets the listeners for operators and applications renew their certificates, and records each one. */
+    public void renewAndRecordIn(OperatorTrail trail) {
+        Stream.concat(admin.stream(), gateway.stream()).forEach(tls -> {
+            String use = tls.status().use().word();
+            tls.issueOwnCertificates(it -> trail.byItself(AuditAction.of(
+                    "IssueNodeCertificate",
+                    AuditAction.detail("use", use),
+                    AuditAction.detail("serial", it.getSerialNumber().toString(16)),
+                    AuditAction.detail("expires", it.getNotAfter().toInstant().toString()))));
+        });
     }
 
     List<Certificate> describe() {

@@ -71,7 +71,7 @@ public enum AlertKind {
             CERTIFICATE,
             NONE,
             "A certificate or revocation list has expired",
-            "Replace the file now, for example with 'craton-hsm certificate renew --all'."),
+            "Replace it now. The runbook has the command for each kind."),
     DEVICE_UNAVAILABLE(
             "device-unavailable",
             CRITICAL,
@@ -197,7 +197,7 @@ public enum AlertKind {
             CERTIFICATE,
             NONE,
             "A certificate or revocation list expires soon",
-            "Renew it, for example with 'craton-hsm certificate renew --all'."),
+            "It does not renew itself. The runbook has the command for each kind."),
     CREDENTIAL_EXPIRING(
             "credential-expiring",
             WARNING,

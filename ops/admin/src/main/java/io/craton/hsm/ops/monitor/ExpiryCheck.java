@@ -20,6 +20,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,6 +43,9 @@ final class ExpiryCheck {
     /** More alerts about clients would hide the others. The rest follow when these are renewed. */
     static final int MAX_CLIENTS = 16;
 
+    /** Replacing a CA concerns every client, so it takes months. */
+    private static final Duration LEAST_NOTICE = Duration.ofDays(180);
+
     private record Validity(String what, Instant begin, Instant end) {}
 
     private record Parsed(String version, List<Validity> validities) {}
@@ -55,7 +59,7 @@ final class ExpiryCheck {
 
     ExpiryCheck(NodeConfiguration configuration) {
         this.node = configuration.node().name();
-        this.notice = configuration.alerts().expiryNotice();
+        this.notice = Collections.max(List.of(configuration.alerts().expiryNotice(), LEAST_NOTICE));
         NodeConfiguration.Tls tls = configuration.tls();
         files.addAll(List.of(tls.certificate(), tls.ca()));
         lists.addAll(tls.revocationLists());
@@ -109,7 +113,7 @@ final class ExpiryCheck {
     private Optional<Finding> check(Used client, Instant now) {
         String holder = (client.ofApplication() ? "application " : "operator ") + client.name();
         String remedy = client.ofApplication()
-                ? " Renew it with 'craton-admin application certificate'."
+                ? " It was not renewed by its use; replace it with 'craton-admin application certificate'."
                 : " While it is valid, its holder can run 'craton-admin operator certificate renew'.";
         return check(
                 new Validity(

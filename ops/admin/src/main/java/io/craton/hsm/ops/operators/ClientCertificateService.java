@@ -25,12 +25,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -116,10 +119,11 @@ public final class ClientCertificateService {
         }
         List<Used> noted =
                 pending.stream().limit(UsedCertificates.MAX_CERTIFICATES).toList();
-        UsedCertificates added = new UsedCertificates(noted, TimeOfDay.CLOCK.millis());
         try {
             UsedCertificates latest = state.get().follow(TIMEOUT);
-            known = noted.isEmpty() || !isChangedBy(latest, added)
+            List<Used> news = withRenewals(noted, latest);
+            UsedCertificates added = new UsedCertificates(news, TimeOfDay.CLOCK.millis());
+            known = news.isEmpty() || !isChangedBy(latest, added)
                     ? latest
                     : state.get()
                             .change(
@@ -129,6 +133,21 @@ public final class ClientCertificateService {
         } catch (UnavailableException e) {
             LOG.debug("cannot exchange the certificates in use: {}", e.getMessage());
         }
+    }
+
+    /** The noted certificates, and the known ones that were renewed since, with the ends that the registry has. */
+    private List<Used> withRenewals(List<Used> noted, UsedCertificates latest) {
+        Map<String, Long> ends = new HashMap<>();
+        applications
+                .get()
+                .ifPresent(all -> all.applications()
+                        .forEach(it -> ends.putAll(it.renewals().certificates())));
+        return Stream.concat(
+                        noted.stream(),
+                        latest.certificates().stream()
+                                .filter(it -> ends.getOrDefault(it.fingerprint(), 0L) > it.notAfterMillis()))
+                .map(it -> it.renewedUntil(ends.getOrDefault(it.fingerprint(), it.notAfterMillis())))
+                .toList();
     }
 
     private static boolean isChangedBy(UsedCertificates state, UsedCertificates added) {

@@ -206,6 +206,13 @@ public final class ApplicationService implements AutoCloseable {
         admission().recordRejectionsWith(trail::refusedApplication);
     }
 
+    /** Lets applications renew their credentials, until the result is closed. */
+    public AutoCloseable startRenewals(OperatorTrail trail) {
+        RegistryRenewals renewals = new RegistryRenewals(this, trail);
+        admission().renewIn(renewals);
+        return renewals;
+    }
+
     /** The registry that is in effect on this node. Does not block. */
     public ApplicationRegistry current() {
         return follower.current();
@@ -243,12 +250,18 @@ public final class ApplicationService implements AutoCloseable {
     /** @param isAllowed checks the very registry that is changed */
     public Result change(ApplicationCommand command, String operator, Predicate<ApplicationRegistry> isAllowed)
             throws UnavailableException {
-        Author author = new Author(operator, clock.millis());
-        Result result = state.change(
-                TIMEOUT, registry -> isAllowed.test(registry) ? decided(registry, command, author) : OVERTAKEN);
+        Result result = commit(command, operator, isAllowed);
         return result instanceof Result.Changed(ApplicationRegistry registry, List<String> _)
                 ? new Result.Changed(registry, revisions.unconfirmed(registry.revision(), CONFIRMATION_TIMEOUT))
                 : result;
+    }
+
+    /** Does not wait for the other nodes. */
+    Result commit(ApplicationCommand command, String operator, Predicate<ApplicationRegistry> isAllowed)
+            throws UnavailableException {
+        Author author = new Author(operator, clock.millis());
+        return state.change(
+                TIMEOUT, registry -> isAllowed.test(registry) ? decided(registry, command, author) : OVERTAKEN);
     }
 
     private static Change<ApplicationEvent, Result> decided(

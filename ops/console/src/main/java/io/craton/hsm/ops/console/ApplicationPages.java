@@ -231,7 +231,10 @@ record ApplicationPages(RouteCaller api, PageWriter writer) implements Area {
                 null,
                 null,
                 limits,
-                form.has("profile") ? form.text("profile") : null);
+                form.has("profile") ? form.text("profile") : null,
+                form.has("selfRenewal") && !form.text("selfRenewal").equals(form.text("shownSelfRenewal"))
+                        ? Boolean.valueOf(form.text("selfRenewal"))
+                        : null);
     }
 
     /** An empty field removes the limit. */

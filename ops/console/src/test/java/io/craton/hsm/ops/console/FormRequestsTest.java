@@ -44,7 +44,13 @@ class FormRequestsTest {
 
         assertThat(received(ApplicationApi.SET, "/applications/{name}/settings", fields))
                 .containsExactly(new ApplicationApi.ApplicationChange(
-                        "Shop", null, null, null, new LimitSettings(50, 0, 0, -1, 0), null));
+                        "Shop", null, null, null, new LimitSettings(50, 0, 0, -1, 0), null, null));
+        assertThat(received(
+                        ApplicationApi.SET,
+                        "/applications/{name}/settings",
+                        fields + "&shownSelfRenewal=true&selfRenewal=false"))
+                .extracting(ApplicationApi.ApplicationChange::selfRenewal)
+                .containsExactly(false);
     }
 
     @Test

@@ -79,6 +79,7 @@ public record NodeFoundation(
         RaftNode raft = started.add(startRaft(settings(configuration, certificates.node()), opening));
         CryptoModule crypto = started.add(opened(opening));
         audit.tested(crypto);
+        certificates.renewAndRecordIn(audit.operators());
         DeviceService devices = started.add(new DeviceService(configuration, crypto, clusterKey));
         return new NodeFoundation(level, certificates, clusterKey, audit, operatorSettings, crypto, devices, raft);
     }

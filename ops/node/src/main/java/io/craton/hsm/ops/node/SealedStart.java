@@ -90,6 +90,7 @@ public final class SealedStart implements NodeAssembly {
                 trail.byItself(AuditAction.of(
                         "StartSealed",
                         AuditAction.detail("method", file.protection().method().word())));
+                certificates.renewAndRecordIn(trail);
                 SealedListeners.start(configuration, certificates, node, peers, trail, started);
                 waiting = node;
                 LOG.warn("node {} is sealed: {}", name, sealed().orElse(""));

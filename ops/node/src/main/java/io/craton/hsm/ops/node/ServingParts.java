@@ -215,6 +215,7 @@ final class ServingParts implements AutoCloseable {
                     TimeOfDay.CLOCK));
             node.reserveNamesOf(applications::policies);
             applications.recordRejectionsIn(audit.operators());
+            started.add(applications.startRenewals(audit.operators()));
             HsmService audited = audit.of(node.service());
             new PendingRevocations(
                             admin,

@@ -15,33 +15,33 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ExpiryCheckTest {
-    /** The certificates of a demo cluster last 3650 days, and its revocation lists 30 days longer. */
+    /** The CAs last 3650 days, like the certificates of the nodes and the revocation lists. */
     @Test
-    void warnsThirtyDaysBeforeACertificateOrRevocationListExpires(@TempDir Path home) throws Exception {
+    void warnsHalfAYearBeforeACertificateOrRevocationListExpires(@TempDir Path home) throws Exception {
         String craton = Repository.resolve("bin/craton").toString();
         Map<String, String> environment = Map.of("CRATON_HOME", home.toString());
         Shell.run(environment, craton, "home", "--module", "unused", "prepare", "1");
         ExpiryCheck check = new ExpiryCheck(NodeConfiguration.load(home.resolve("n1/node.conf")));
 
-        assertThat(check.check(inDays(3619))).isEmpty();
-        assertThat(check.check(inDays(3621)))
-                .hasSize(3)
+        assertThat(check.check(inDays(3469))).isEmpty();
+        assertThat(check.check(inDays(3471)))
+                .hasSize(5)
                 .allMatch(it -> it.kind() == AlertKind.CERTIFICATE_EXPIRING)
                 .anyMatch(it -> it.subject().equals("node.pem on n1"));
         assertThat(check.check(inDays(3651)))
                 .hasSize(5)
                 .anyMatch(it -> it.kind() == AlertKind.CERTIFICATE_EXPIRED
                         && it.detail().contains("n1/node.pem expired at "))
-                .anyMatch(it -> it.detail().contains("operators.crl expires at "));
+                .anyMatch(it -> it.detail().contains("operators.crl expired at "));
 
         check.attestationChain(Files.readString(home.resolve("ca/ca.pem")));
-        assertThat(check.check(inDays(3619))).isEmpty();
-        assertThat(check.check(inDays(3621)))
+        assertThat(check.check(inDays(3469))).isEmpty();
+        assertThat(check.check(inDays(3471)))
                 .filteredOn(it -> it.subject().equals("attestation key"))
                 .singleElement()
                 .matches(it -> it.kind() == AlertKind.CERTIFICATE_EXPIRING && !it.isLocal());
         check.attestationChain("");
-        assertThat(check.check(inDays(3621))).hasSize(3);
+        assertThat(check.check(inDays(3471))).hasSize(5);
     }
 
     private static Instant inDays(int days) {

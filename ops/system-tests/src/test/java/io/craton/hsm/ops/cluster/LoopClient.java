@@ -82,6 +82,10 @@ public final class LoopClient {
         }
     }
 
+    public long pid() {
+        return process.pid();
+    }
+
     /** Stops the client early and gracefully. */
     public void stop() {
         process.destroy();

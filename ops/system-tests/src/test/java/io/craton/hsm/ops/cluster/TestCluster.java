@@ -333,7 +333,7 @@ public final class TestCluster implements AutoCloseable {
         return up(nodes, preparation, Map.of());
     }
 
-    private static TestCluster up(int nodes, @Nullable Preparation preparation, Map<String, String> environment) {
+    public static TestCluster up(int nodes, @Nullable Preparation preparation, Map<String, String> environment) {
         try {
             TestCluster cluster = in(Files.createTempDirectory(Path.of("/tmp"), "craton-it"));
             try {
@@ -681,6 +681,10 @@ public final class TestCluster implements AutoCloseable {
 
     /** Starts the loop program; see p11_loop.c for what it does and prints. */
     public LoopClient loop(Path configuration, String mode, String name, int seconds) {
+        return loop(configuration, mode, name, seconds, Map.of());
+    }
+
+    public LoopClient loop(Path configuration, String mode, String name, int seconds, Map<String, String> environment) {
         try {
             ProcessBuilder builder = new ProcessBuilder(
                     compile("p11_loop").toString(),
@@ -690,6 +694,7 @@ public final class TestCluster implements AutoCloseable {
                     mode,
                     name,
                     String.valueOf(seconds));
+            builder.environment().putAll(environment);
             builder.environment().put("CRATON_HSM_CONFIG", configuration.toString());
             return LoopClient.start(builder, directory);
         } catch (IOException e) {

@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.Message;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.kms.rpc.v1.KmsProto;
+import io.craton.hsm.kms.rpc.v1.RenewCredentialRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,9 @@ record RpcMethod(MethodDescriptor descriptor, Message prototype, BiFunction<RpcC
         table.put("Key establishment", EstablishmentMethods.all());
         table.put("Secrets", SecretMethods.all());
         table.put("Batches", List.of(new Batches(OperationMethods.all()).method()));
+        table.put("Credentials", List.of(of(RenewCredentialRequest.getDefaultInstance(), (_, _) -> {
+            throw new IllegalStateException("RpcService renews credentials, because that needs no token");
+        })));
         return table;
     }
 

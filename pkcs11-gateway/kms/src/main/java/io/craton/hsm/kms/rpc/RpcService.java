@@ -1,6 +1,8 @@
 package io.craton.hsm.kms.rpc;
 
 import com.google.protobuf.Message;
+import com.google.protobuf.Timestamp;
+import io.craton.hsm.auth.application.ApplicationAuthenticator;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.audit.RequestTrace;
@@ -8,6 +10,9 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.KmsRequest;
+import io.craton.hsm.kms.rpc.v1.RenewCredentialRequest;
+import io.craton.hsm.kms.rpc.v1.RenewCredentialResponse;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -30,6 +35,9 @@ final class RpcService {
             Function<SecretArrays, Message> decoder,
             BiFunction<Message, SecretArrays, byte[]> encoder) {
         RequestTrace.noteCall(method.descriptor().getName());
+        if (method.prototype() instanceof RenewCredentialRequest) {
+            return renew(http, encoder);
+        }
         Authenticated application = access.authenticate(ApplicationInterface.NATIVE, http, http.bearerToken());
         try (SecretArrays arrays = new SecretArrays()) {
             Message request = decoder.apply(arrays);
@@ -42,6 +50,20 @@ final class RpcService {
             }
             RpcCall call = new RpcCall(access.keys(http, application, token), arrays, http.deadlineNanos());
             return encoder.apply(method.call(call, request), arrays);
+        }
+    }
+
+    /** The only method without a token. Its request has no fields, so the body is not read. */
+    private byte[] renew(KmsRequest http, BiFunction<Message, SecretArrays, byte[]> encoder) {
+        ApplicationAuthenticator.Renewed renewed = access.renew(http);
+        long expires = Objects.requireNonNull(renewed.application().expires()).getEpochSecond();
+        try (SecretArrays arrays = new SecretArrays()) {
+            return encoder.apply(
+                    RenewCredentialResponse.newBuilder()
+                            .setSecret(renewed.secret())
+                            .setExpireTime(Timestamp.newBuilder().setSeconds(expires))
+                            .build(),
+                    arrays);
         }
     }
 }

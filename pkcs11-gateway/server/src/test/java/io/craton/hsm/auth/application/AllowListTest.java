@@ -25,7 +25,7 @@ class AllowListTest {
                 ALICE,
                 WEB,
                 new ClientIdentity.Local(new LocalUser(0, "root", "root")),
-                new ClientIdentity.Enrolled("ab".repeat(32), "192.0.2.1"))) {
+                new ClientIdentity.Enrolled("ab".repeat(32), "192.0.2.1", 0, 0))) {
             assertThat(name(Registered.NOBODY, client)).isEqualTo(REFUSED);
         }
     }

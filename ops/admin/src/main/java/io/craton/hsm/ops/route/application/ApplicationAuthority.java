@@ -47,17 +47,18 @@ record ApplicationAuthority(Operator operator, AdminOperation operation) {
             case ApplicationCommand.Change(String name, Settings settings) -> {
                 requireOwnClients(registry, settings);
                 Impact impact = in(registry, name, Optional.empty());
-                yield settings.equals(Settings.of(List.of(), settings.removedCredentials()))
-                        ? impact.only(Effect.STOP)
-                        : impact;
+                yield settings.onlyRestricts() ? impact.only(Effect.STOP) : impact;
             }
             case ApplicationCommand.AddGrant(String name, var grant) -> in(registry, name, Optional.of(grant.slots()));
             case ApplicationCommand.RemoveGrant(String name, var grant) ->
                 in(registry, name, Optional.of(grant.slots()));
             case ApplicationCommand.Revoke(String name) -> in(registry, name, Optional.empty());
             case ApplicationCommand.Delete(String name) -> in(registry, name, Optional.empty());
-            case ApplicationCommand.SetIssuer _, ApplicationCommand.RemoveIssuer _, ApplicationCommand.WithdrawSlot _ ->
-                Impact.of(operation);
+            case ApplicationCommand.SetIssuer _,
+                    ApplicationCommand.RemoveIssuer _,
+                    ApplicationCommand.WithdrawSlot _,
+                    ApplicationCommand.RenewSecret _,
+                    ApplicationCommand.RenewCertificate _ -> Impact.of(operation);
         };
     }
 

@@ -61,6 +61,7 @@ final class ApplicationEntries {
                         limits.connections(),
                         limits.sessions(),
                         limits.requestMegabytes()),
+                application.renewals().allowed(),
                 application.changed().name(),
                 Instant.ofEpochMilli(application.changed().atMillis()),
                 settings,

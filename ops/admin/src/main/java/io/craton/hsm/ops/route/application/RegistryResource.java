@@ -161,7 +161,8 @@ public final class RegistryResource {
                         request.credentials(),
                         null,
                         request.limits(),
-                        request.profile())));
+                        request.profile(),
+                        request.selfRenewal())));
     }
 
     private static Settings settings(ApplicationChange request) {
@@ -176,7 +177,8 @@ public final class RegistryResource {
                 limits.requestMegabytes(),
                 limits.signaturesPerSecond(),
                 limits.operationsPerSecond(),
-                profile(request.profile()));
+                profile(request.profile()),
+                request.selfRenewal());
     }
 
     private static @Nullable Set<ApplicationInterface> interfaces(@Nullable List<String> texts) {

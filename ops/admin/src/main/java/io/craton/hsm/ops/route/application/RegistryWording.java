@@ -76,6 +76,8 @@ final class RegistryWording {
             case ApplicationCommand.RemoveIssuer(String name) -> aboutIssuer(registry, name, "Remove JWT issuer ");
             case ApplicationCommand.WithdrawSlot(SlotId slot) ->
                 ChangeSummary.of("Remove slot " + slot.value() + " from all grants");
+            case ApplicationCommand.RenewSecret _, ApplicationCommand.RenewCertificate _ ->
+                throw new IllegalArgumentException("operators make no renewals");
         };
     }
 
@@ -150,6 +152,8 @@ final class RegistryWording {
         limit("sessions", settings.sessions()).ifPresent(parts::add);
         limit("MiB of requests", settings.requestMegabytes()).ifPresent(parts::add);
         Optional.ofNullable(settings.profile()).ifPresent(it -> parts.add("profile " + it.text()));
+        Optional.ofNullable(settings.selfRenewal())
+                .ifPresent(it -> parts.add((it ? "allow" : "forbid") + " renewing its credentials"));
         String description = settings.description();
         if (description != null) {
             parts.add("description " + quote(description));

@@ -8,6 +8,7 @@ import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.application.Renewals;
 import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.ops.api.application.ClientInterface;
@@ -49,7 +50,8 @@ class ClientSettingsTest {
                 false,
                 new RegisteredApplication.Author("anne", 0),
                 0,
-                profile);
+                profile,
+                Renewals.ALLOWED);
     }
 
     private static String text(ClientSettings settings, ClientInterface wanted) {

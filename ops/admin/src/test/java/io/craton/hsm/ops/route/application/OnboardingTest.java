@@ -59,6 +59,7 @@ class OnboardingTest {
                 List.of(),
                 List.of(new ApplicationEntry.Rule(GRANT, "")),
                 new ApplicationEntry.Limits(0, 0, 0, 0, 0),
+                true,
                 "",
                 Instant.EPOCH,
                 settings,

@@ -345,7 +345,7 @@ class RegistryResourceTest {
     }
 
     private static ApplicationChange withInterfaces(String... interfaces) {
-        return new ApplicationChange(null, List.of(interfaces), null, null, null, null);
+        return new ApplicationChange(null, List.of(interfaces), null, null, null, null, null);
     }
 
     @Test

@@ -38,6 +38,7 @@ public final class ApplicationApi {
     /**
      * @param interfaces on which its credentials work, such as {@code pkcs11} or {@code vault}; at least one
      * @param credentials none by default
+     * @param selfRenewal whether it may renew its own credentials; true by default
      */
     public record NewApplication(
             String name,
@@ -45,8 +46,19 @@ public final class ApplicationApi {
             List<String> interfaces,
             @Nullable List<String> credentials,
             @Nullable LimitSettings limits,
-            @Nullable String profile)
-            implements AuditedRequest {}
+            @Nullable String profile,
+            @Nullable Boolean selfRenewal)
+            implements AuditedRequest {
+        public NewApplication(
+                String name,
+                @Nullable String description,
+                List<String> interfaces,
+                @Nullable List<String> credentials,
+                @Nullable LimitSettings limits,
+                @Nullable String profile) {
+            this(name, description, interfaces, credentials, limits, profile, null);
+        }
+    }
 
     /** An absent field stays as it is. {@code interfaces} replaces all of them. */
     public record ApplicationChange(
@@ -55,10 +67,11 @@ public final class ApplicationApi {
             @Nullable List<String> addCredentials,
             @Nullable List<String> removeCredentials,
             @Nullable LimitSettings limits,
-            @Nullable String profile)
+            @Nullable String profile,
+            @Nullable Boolean selfRenewal)
             implements AuditedRequest {
         public static ApplicationChange ofCredentials(@Nullable List<String> added, @Nullable List<String> removed) {
-            return new ApplicationChange(null, null, added, removed, null, null);
+            return new ApplicationChange(null, null, added, removed, null, null, null);
         }
     }
 

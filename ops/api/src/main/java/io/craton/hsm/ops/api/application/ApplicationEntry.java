@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param profile the KMIP product, or {@code none}
  * @param interfaces on which its credentials work
  * @param blockedCredentials former credentials
+ * @param selfRenewal whether it may renew its own credentials
  * @param settings only if a single, active application is shown
  * @param keys those that the grants select; only on request
  */
@@ -27,6 +28,7 @@ public record ApplicationEntry(
         List<Rule> blockedCredentials,
         List<Rule> grants,
         Limits limits,
+        boolean selfRenewal,
         String changedBy,
         Instant changedAt,
         @Nullable ClientSettings settings,
@@ -48,7 +50,7 @@ public record ApplicationEntry(
 
     public enum Validity implements ApiEnum {
         VALID,
-        /** It expires within two weeks, and has no successor. */
+        /** It expires soon, and has no successor. */
         EXPIRING,
         EXPIRED
     }

@@ -125,6 +125,13 @@ public final class ApplicationCommands {
                 description = "Memory for long requests on each node; 0 for the node's default.")
         private @Nullable Integer requestMegabytes;
 
+        @Option(
+                names = "--self-renewal",
+                arity = "1",
+                paramLabel = "true|false",
+                description = "Whether it may renew its own credentials.")
+        private @Nullable Boolean selfRenewal;
+
         ApplicationChange change(List<String> added, List<String> removed) throws CliException {
             LimitSettings limits = new LimitSettings(signatures, operations, connections, sessions, requestMegabytes);
             return new ApplicationChange(
@@ -133,7 +140,8 @@ public final class ApplicationCommands {
                     added.isEmpty() ? null : added,
                     removed.isEmpty() ? null : removed,
                     limits.equals(LimitSettings.NONE) ? null : limits,
-                    clients.isEmpty() ? null : ClientKind.profileOf(kinds()).text());
+                    clients.isEmpty() ? null : ClientKind.profileOf(kinds()).text(),
+                    selfRenewal);
         }
 
         private List<ClientKind> kinds() throws CliException {

@@ -53,6 +53,7 @@ final class ApplicationText {
         if (!application.blockedCredentials().isEmpty()) {
             rows(table, "Blocked:", rules(application.blockedCredentials()), "");
         }
+        table.row("Self-renewal:", application.selfRenewal() ? "allowed" : "forbidden");
         rows(table, "Grants:", rules(application.grants()), "none");
         rows(table, "Keys:", application.keys() == null ? List.of() : keys(application.keys()), "none");
         ApplicationEntry.Limits limits = application.limits();

@@ -119,7 +119,8 @@ final class ApplicationPlanner {
         List<String> credentials = settings.of("credentials", null, wanted.credentials());
         refuseTaken(Objects.requireNonNullElse(credentials, List.of()));
         ApplicationChange values = settings(settings, null, wanted);
-        var request = new NewApplication(name, values.description(), interfaces, credentials, values.limits(), null);
+        var request = new NewApplication(
+                name, values.description(), interfaces, credentials, values.limits(), null, values.selfRenewal());
         subject.add(Plan.Action.add, settings.after("register"), () -> client.call(ApplicationApi.CREATE, request));
         subject.barrier();
         missing(List.of(), wanted).forEach(this::grant);
@@ -202,7 +203,8 @@ final class ApplicationPlanner {
                                 "request-megabytes",
                                 limits == null ? null : limits.requestMegabytes(),
                                 wanted.requestMegabytes())),
-                null);
+                null,
+                settings.of("self-renewal", present == null ? null : present.selfRenewal(), wanted.selfRenewal()));
     }
 
     private void credentials(List<String> added, List<String> removed) {

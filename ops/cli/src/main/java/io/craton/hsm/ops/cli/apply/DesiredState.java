@@ -139,7 +139,8 @@ record DesiredState(
             @Nullable Integer operationsPerSecond,
             @Nullable Integer connections,
             @Nullable Integer sessions,
-            @Nullable Integer requestMegabytes) {
+            @Nullable Integer requestMegabytes,
+            @Nullable Boolean selfRenewal) {
         Application {
             if (interfaces != null) {
                 require(!interfaces.isEmpty(), "interfaces must not be empty");

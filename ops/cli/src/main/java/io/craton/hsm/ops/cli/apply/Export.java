@@ -150,7 +150,8 @@ final class Export {
                 .put("operations-per-second", limits.operationsPerSecond())
                 .put("connections", limits.connections())
                 .put("sessions", limits.sessions())
-                .put("request-megabytes", limits.requestMegabytes());
+                .put("request-megabytes", limits.requestMegabytes())
+                .put("self-renewal", application.selfRenewal());
     }
 
     private Optional<ObjectNode> grant(Grant grant) {

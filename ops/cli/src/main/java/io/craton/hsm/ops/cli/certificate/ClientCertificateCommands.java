@@ -45,7 +45,7 @@ public final class ClientCertificateCommands {
                 "Example: craton-admin operator certificate renew --days 180"
             })
     public static final class RenewOwn extends AdminCommand {
-        @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 90).")
+        @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 365).")
         private @Nullable Integer days;
 
         @Option(names = "--pkcs12-file", paramLabel = "FILE", description = "Also write this file for a browser.")

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 
 /** The options for a new key and its self-signed certificate, which are generated on this machine. */
 public final class NewCertificate {
-    static final int DEFAULT_DAYS = 90;
+    static final int DEFAULT_DAYS = 365;
 
     @Option(
             names = "--group",
@@ -34,7 +34,7 @@ public final class NewCertificate {
             description = "A group that has roles as ou=NAME, such as auditors. Can be repeated.")
     private List<String> groups = new ArrayList<>();
 
-    @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 90).")
+    @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 365).")
     private @Nullable Integer days;
 
     @Option(

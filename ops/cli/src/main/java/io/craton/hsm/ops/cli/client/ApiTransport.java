@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -145,8 +146,10 @@ final class ApiTransport {
 
     private void requireUnrevoked(HttpsURLConnection connection, String endpoint) throws IOException, CliException {
         if (!revokedKeys.isEmpty()
-                && connection.getServerCertificates()[0] instanceof X509Certificate shown
-                && revokedKeys.contains(NodeCredential.of(shown).key())) {
+                // The node's key is not the first one if it has issued the certificate of its listener.
+                && Stream.of(connection.getServerCertificates())
+                        .anyMatch(it -> revokedKeys.contains(
+                                NodeCredential.of((X509Certificate) it).key()))) {
             connection.disconnect();
             throw new CliException(
                     ExitCode.DENIED,

@@ -13,6 +13,7 @@ import io.craton.hsm.ops.cli.TrainingCertificates;
 import io.craton.hsm.ops.cli.TrainingServer;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
 import io.craton.hsm.ops.program.CliException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +111,18 @@ class AdminClientTest {
             assertThatThrownBy(() -> change(client(node.endpoint()).distrusting(Set.of(shown))))
                     .hasMessageContaining("a key that the cluster has revoked");
             assertThat(sent("Idempotency-Key")).isEmpty();
+        }
+    }
+
+    @Test
+    void sendsNothingToACertificateThatARevokedKeyHasIssued(@TempDir Path directory) throws Exception {
+        String issuer =
+                NodeCredential.of(PemFiles.certificates(authority).getFirst()).key();
+        Path chain = Files.writeString(
+                directory.resolve("chain.pem"), Files.readString(key.certificate()) + Files.readString(authority));
+        try (TrainingServer node = new TrainingServer(new ClientKey(chain, key.privateKey()), authority, _ -> ANSWER)) {
+            assertThatThrownBy(() -> change(client(node.endpoint()).distrusting(Set.of(issuer))))
+                    .hasMessageContaining("a key that the cluster has revoked");
         }
     }
 

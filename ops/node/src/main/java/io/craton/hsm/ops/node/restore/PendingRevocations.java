@@ -195,6 +195,8 @@ public record PendingRevocations(
                 change(new ApplicationCommand.Change(
                         name, ApplicationCommand.Settings.of(List.of(), List.of(credential))));
             case Revocation.OfInterface it -> remove(it);
+            case Revocation.OfSelfRenewal(String name) ->
+                change(new ApplicationCommand.Change(name, ApplicationCommand.Settings.ofSelfRenewal(false)));
             case Revocation.OfJwtIssuer(String name) -> change(new ApplicationCommand.RemoveIssuer(name));
             case Revocation.OfApplicationPin it -> revoke(it, deadlineNanos);
             case Revocation.OfUnattended(int slot) -> restrict(slot, new UnattendedChange.Disabled(), deadlineNanos);

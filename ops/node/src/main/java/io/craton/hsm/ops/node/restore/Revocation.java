@@ -46,6 +46,9 @@ sealed interface Revocation {
 
     record OfCredential(String application, Credential credential) implements Revocation {}
 
+    /** The application was forbidden to renew its credentials. */
+    record OfSelfRenewal(String application) implements Revocation {}
+
     record OfInterface(String application, ApplicationInterface removed) implements Revocation {}
 
     /** The definition that the backup has was removed or replaced. The log has only a digest of the new keys. */
@@ -119,7 +122,11 @@ sealed interface Revocation {
                         name,
                         CertificateRevocation.serialOf(details.path("serial").asText())));
             case APPLICATION_SET ->
-                Stream.concat(credentials(details, "removeCredentials").stream(), interfaces(details, false))
+                Stream.of(
+                                credentials(details, "removeCredentials").stream(),
+                                interfaces(details, false),
+                                selfRenewal(details, false))
+                        .flatMap(it -> it)
                         .toList();
             case JWT_ISSUER_SET, JWT_ISSUER_REMOVE -> List.of(new OfJwtIssuer(name));
             case PIN_SET, PIN_REVOKE, PIN_REMOVE -> pin(record);
@@ -161,7 +168,11 @@ sealed interface Revocation {
             case APPLICATION_GRANT ->
                 List.of(new OfGrant(name, details.path("grant").asText()));
             case APPLICATION_SET ->
-                Stream.concat(credentials(details, "addCredentials").stream(), interfaces(details, true))
+                Stream.of(
+                                credentials(details, "addCredentials").stream(),
+                                interfaces(details, true),
+                                selfRenewal(details, true))
+                        .flatMap(it -> it)
                         .toList();
             case BREAK_GLASS_ROTATE -> isInBackup ? List.of(new OfBreakGlass()) : List.of();
             case OPERATOR_RESET_SECOND_FACTOR -> isInBackup ? signIns(details, true) : List.of();
@@ -269,6 +280,12 @@ sealed interface Revocation {
                 .<Revocation>map(
                         credential -> new OfCredential(details.path("name").asText(), credential))
                 .toList();
+    }
+
+    private static Stream<Revocation> selfRenewal(JsonNode details, boolean allowed) {
+        return details.path("selfRenewal").asText().equals(String.valueOf(allowed))
+                ? Stream.of(new OfSelfRenewal(details.path("name").asText()))
+                : Stream.empty();
     }
 
     /** Those that a change of the interfaces names, or those that it leaves out. */

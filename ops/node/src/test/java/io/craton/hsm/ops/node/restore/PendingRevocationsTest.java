@@ -47,6 +47,7 @@ import io.craton.hsm.ops.http.JsonCaller;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.KeyFixture;
+import io.craton.hsm.ops.route.application.RegistryResource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -183,7 +184,8 @@ class PendingRevocationsTest {
 
     @Test
     @Tag("full")
-    void revokesThePinOfAnApplicationAndMakesTheTokenAttendedAgain() throws IOException, UnavailableException {
+    void revokesThePinAndTheSelfRenewalOfAnApplicationAndMakesTheTokenAttendedAgain()
+            throws IOException, UnavailableException {
         try (AgreedCluster cluster = new AgreedCluster(directory, List.of(ApplicationService.KIND));
                 ApplicationService applications = applicationsOf(cluster.node("n1"))) {
             await().atMost(Duration.ofMinutes(1))
@@ -200,8 +202,12 @@ class PendingRevocationsTest {
             change(undo, AdminOperation.TOKEN_SET_UNATTENDED, on);
             change(oldLog, AdminOperation.PIN_REVOKE, "{\"application\":\"web\"}");
             change(undo, AdminOperation.PIN_SET, pin);
+            change(oldLog, AdminOperation.APPLICATION_SET, "{\"selfRenewal\":false}");
+            change(undo, AdminOperation.APPLICATION_SET, "{\"selfRenewal\":true}");
 
             restore();
+            assertThat(applications.read().find("web").orElseThrow().renewals().allowed())
+                    .isFalse();
             assertThat(unattended().orElseThrow().pins().values())
                     .containsExactly(new UnattendedState.ApplicationPin("web", Optional.empty()));
 
@@ -227,11 +233,15 @@ class PendingRevocationsTest {
     private void change(MemoryTrail log, AdminOperation operation, String body) {
         Operator sam = new Operator(
                 new OperatorId("certificate", "sam"), Set.of(Role.SECURITY_OFFICER), SecondFactorUse.NOT_REQUIRED);
-        done(new JsonCaller(keys.routes(), log.operators())
+        done(new JsonCaller(
+                        operation == AdminOperation.APPLICATION_SET
+                                ? new RegistryResource(node).routes()
+                                : keys.routes(),
+                        log.operators())
                 .ask(
                         new RouteCaller.Caller(sam, "192.0.2.1"),
                         operation,
-                        Map.of("slot", "0"),
+                        operation == AdminOperation.APPLICATION_SET ? Map.of("name", "web") : Map.of("slot", "0"),
                         Map.of(),
                         body.getBytes(StandardCharsets.UTF_8)));
     }

@@ -10,7 +10,6 @@ import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.pki.Authority;
 import io.craton.hsm.ops.setup.pki.Pem;
 import io.craton.hsm.ops.setup.pki.Purpose;
-import io.craton.hsm.ops.setup.pki.Subject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
@@ -22,7 +21,6 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The files of a cluster on the machine that has its CAs. They are locked until this is closed. For one thread. */
 public final class Cluster implements AutoCloseable {
@@ -99,11 +97,6 @@ public final class Cluster implements AutoCloseable {
         return layout instanceof Home && model().self().host().equals(Node.LOOPBACK);
     }
 
-    /** The default lifetime of a node's certificate. */
-    public Duration nodeLifetime() {
-        return isDemo() ? Lifetimes.DEMO : Lifetimes.NODE;
-    }
-
     /** The certificate that a known node was given last. */
     public X509Certificate certificateOf(String node) {
         return PemFiles.certificates(NodeFile.CERTIFICATE.in(layout.nodeDirectory(node)))
@@ -129,17 +122,17 @@ public final class Cluster implements AutoCloseable {
         return files;
     }
 
-    /** Issues a certificate for the node's name and host. Returns it with the CAs' files and fresh revocation lists. */
+    /** Issues a certificate for the node's name and host. Returns it with the CAs' files. */
     Map<NodeFile, byte[]> certify(Node node, PublicKey key) {
         X509Certificate certificate = issueNode(node.name(), node.certified(), key, Lifetimes.NODE);
-        renewLists();
+
         Map<NodeFile, byte[]> files = published();
         files.put(NodeFile.CERTIFICATE, Pem.of(certificate));
         return files;
     }
 
     X509Certificate issueNode(String name, List<String> hosts, PublicKey key, Duration lifetime) {
-        return authority(Purpose.NODES).issue(new Subject(name, List.of()), hosts, key, lifetime);
+        return authority(Purpose.NODES).issueNode(name, hosts, key, lifetime);
     }
 
     /** Writes files into a node's directory. */
@@ -169,32 +162,9 @@ public final class Cluster implements AutoCloseable {
         return files;
     }
 
-    /** Renews the revocation list of each CA whose key is here. Returns these CAs. */
-    public List<Purpose> renewLists() {
-        Instant end = listEnd();
-        List<Purpose> renewed = Stream.of(Purpose.values())
-                .filter(purpose -> Files.exists(authority(purpose).keyFile()))
-                .toList();
-        renewed.forEach(purpose -> authority(purpose).writeRevocationList(end));
-        distribute();
-        return renewed;
-    }
-
     void renewList(Purpose purpose) {
-        authority(purpose).writeRevocationList(listEnd());
+        authority(purpose).writeRevocationList();
         distribute();
-    }
-
-    /** When a revocation list that is issued now expires: see {@link Lifetimes#LIST_MARGIN}. */
-    Instant listEnd() {
-        Instant end = now().plus(Lifetimes.NODE);
-        for (String node : layout.nodes()) {
-            if (Files.exists(NodeFile.CERTIFICATE.in(layout.nodeDirectory(node)))) {
-                Instant expires = certificateOf(node).getNotAfter().toInstant();
-                end = expires.isAfter(end) ? expires : end;
-            }
-        }
-        return end.plus(Lifetimes.LIST_MARGIN);
     }
 
     /** Updates the copies of the CAs' files in the nodes' directories. */

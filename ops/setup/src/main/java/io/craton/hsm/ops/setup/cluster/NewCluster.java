@@ -12,7 +12,6 @@ import io.craton.hsm.ops.setup.pki.Subject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
@@ -50,7 +49,7 @@ public final class NewCluster {
         SafeFiles.directory(installation.secrets(), FileAccess.PRIVATE);
         try (Cluster cluster = new Cluster(installation, InstantSource.system())) {
             installation.requireUnused();
-            createAuthorities(cluster, cluster.listEnd());
+            createAuthorities(cluster);
             createFirstOperators(cluster);
             Path key = NodeFile.CLUSTER_KEY.in(installation.configuration());
             byte[] clusterKey = Files.exists(key) ? SafeFiles.readUntrusted(key) : random(KEY_BYTES);
@@ -67,7 +66,7 @@ public final class NewCluster {
      */
     public static void onSeveralMachines(Home home, String name, List<Node> nodes) {
         boolean created = create(home, name, cluster -> {
-            createAuthorities(cluster, cluster.listEnd());
+            createAuthorities(cluster);
             createFirstOperators(cluster);
             byte[] key = random(KEY_BYTES);
             String breakGlass = new Operators(cluster).createBreakGlassPassword();
@@ -88,7 +87,7 @@ public final class NewCluster {
     static void demo(Home home, int size) {
         String name = randomName();
         create(home, name, cluster -> {
-            createAuthorities(cluster, cluster.now().plus(Lifetimes.DEMO).plus(Lifetimes.LIST_MARGIN));
+            createAuthorities(cluster);
             Operators operators = new Operators(cluster);
             operators.issue(new Subject("demo", List.of("administrators")), Lifetimes.DEMO);
             operators.issue(new Subject("auditor", List.of("auditors")), Lifetimes.DEMO);
@@ -107,7 +106,7 @@ public final class NewCluster {
                 SafeFiles.directory(data, FileAccess.PRIVATE);
                 BootstrapFile.write(data, FileAccess.PRIVATE);
                 NewNodes.inPlace(
-                        cluster, node, NodeConf.demo(name, members, node).withBreakGlass(breakGlass), Lifetimes.DEMO);
+                        cluster, node, NodeConf.demo(name, members, node).withBreakGlass(breakGlass));
             }
         });
     }
@@ -152,9 +151,9 @@ public final class NewCluster {
                 .toList();
     }
 
-    private static void createAuthorities(Cluster cluster, Instant listEnd) {
+    private static void createAuthorities(Cluster cluster) {
         for (Purpose purpose : Purpose.values()) {
-            cluster.authority(purpose).create(listEnd);
+            cluster.authority(purpose).create();
         }
     }
 

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -29,8 +28,7 @@ public final class NewNodes {
             byte[] clusterKey = SafeFiles.read(NodeFile.CLUSTER_KEY.in(modelDirectory));
             cluster.store(node.name(), NewCluster.files(cluster, node, conf, clusterKey));
         } else {
-            inPlace(cluster, node, conf, cluster.nodeLifetime());
-            cluster.renewLists();
+            inPlace(cluster, node, conf);
         }
     }
 
@@ -43,9 +41,10 @@ public final class NewNodes {
     }
 
     /** Creates the files of a node that is not {@linkplain #isPortable portable}. */
-    static void inPlace(Cluster cluster, Node node, NodeConf conf, Duration lifetime) {
+    static void inPlace(Cluster cluster, Node node, NodeConf conf) {
         KeyPair keys = Pem.newKeyPair();
-        X509Certificate certificate = cluster.issueNode(node.name(), node.certified(), keys.getPublic(), lifetime);
+        X509Certificate certificate =
+                cluster.issueNode(node.name(), node.certified(), keys.getPublic(), Lifetimes.NODE);
         Path directory = cluster.layout().nodeDirectory(node.name());
         SafeFiles.directory(directory, FileAccess.PRIVATE);
         SafeFiles.directory(directory.resolve("log"), FileAccess.PRIVATE);

@@ -30,7 +30,7 @@ public final class NodeCertificateRenewal {
         this.authority = cluster.authority(Purpose.NODES);
     }
 
-    /** Issues a new key and certificate to each node, and renews the revocation lists so that they outlive them. */
+    /** Issues a new key and certificate to each node. */
     public void renew(List<String> nodes, Duration lifetime) {
         renew(nodes, lifetime, List.of());
     }
@@ -50,7 +50,6 @@ public final class NodeCertificateRenewal {
                     node.name(),
                     Map.of(NodeFile.PRIVATE_KEY, Pem.of(keys.getPrivate()), NodeFile.CERTIFICATE, Pem.of(renewed)));
         }
-        cluster.renewLists();
     }
 
     private List<String> alternativeNames(X509Certificate certificate, String node) {
@@ -105,7 +104,7 @@ public final class NodeCertificateRenewal {
 
     /** Creates the CA that is going to replace the present one, unless it exists. */
     public X509Certificate addAuthority() {
-        X509Certificate added = authority.addSuccessor(cluster.listEnd());
+        X509Certificate added = authority.addSuccessor();
         cluster.distribute();
         return added;
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 public record OperatorAuthority(Cluster cluster) {
     /** Creates the CA that is going to replace the present one, unless it exists. */
     public X509Certificate add() {
-        X509Certificate added = cluster.authority(Purpose.OPERATORS).addSuccessor(cluster.listEnd());
+        X509Certificate added = cluster.authority(Purpose.OPERATORS).addSuccessor();
         cluster.distribute();
         return added;
     }

@@ -2,13 +2,11 @@ package io.craton.hsm.ops.setup.commands;
 
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.cluster.Home;
+import io.craton.hsm.ops.setup.cluster.Lifetimes;
 import io.craton.hsm.ops.setup.cluster.Node;
 import io.craton.hsm.ops.setup.cluster.NodeCertificateRenewal;
 import io.craton.hsm.ops.setup.cluster.NodeFile;
 import io.craton.hsm.ops.setup.files.SetupException;
-import io.craton.hsm.ops.setup.pki.Purpose;
-import io.craton.hsm.ops.setup.pki.RevocationListFile;
-import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** {@code certificate}: the certificates of nodes, and the revocation lists. */
 @Command(
         name = "certificate",
-        description = "List certificates, renew or revoke those of nodes, and renew the revocation lists.",
+        description = "List certificates, and replace or revoke those of nodes.",
         footer = {
             "%nExamples:",
             "  ${ROOT-COMMAND-NAME} certificate list",
@@ -36,7 +34,7 @@ public final class CertificateCommands {
     @Command(
             name = "renew",
             description = {
-                "Create new keys and certificates for nodes, and renew the revocation lists.",
+                "Create new keys and certificates for nodes, after a theft or to add a name.",
                 "After \"ca add\", the new CA issues them. No restart is needed."
             })
     static final class Renew extends FilesCommand {
@@ -49,16 +47,13 @@ public final class CertificateCommands {
         @Option(names = "--all", description = "Renew all nodes.")
         private boolean all;
 
-        @Option(names = "--lists", description = "Renew only the revocation lists.")
-        private boolean lists;
-
         @Option(
                 names = "--new-ca",
                 description = "Also replace the CA: run \"ca add\", renew all nodes and run \"ca drop\". All nodes must"
                         + " be on this machine.")
         private boolean newCa;
 
-        @Option(names = "--days", paramLabel = "N", description = "Lifetime (default: 365; 3650 in a demo cluster).")
+        @Option(names = "--days", paramLabel = "N", description = "Lifetime (default: that of the CA).")
         private @Nullable Integer days;
 
         @Option(
@@ -71,39 +66,21 @@ public final class CertificateCommands {
 
         @Override
         void run() throws InterruptedException {
-            if (Stream.of(!nodes.isEmpty(), all, lists, newCa).filter(on -> on).count() != 1) {
-                throw usage("specify either the nodes to renew, --all, --lists or --new-ca");
-            }
-            if (lists && !addedHosts.isEmpty()) {
-                throw usage("--add-host needs new certificates; specify nodes or --all instead of --lists");
+            if (Stream.of(!nodes.isEmpty(), all, newCa).filter(on -> on).count() != 1) {
+                throw usage("specify either the nodes to renew, --all or --new-ca");
             }
             if (!addedHosts.stream().allMatch(Node::isHost)) {
                 throw usage("--add-host needs a DNS name or an IPv4 address");
             }
             try (Cluster cluster = open()) {
-                Duration lifetime = lifetime(days, cluster.nodeLifetime());
+                Duration lifetime = lifetime(days, Lifetimes.NODE);
                 List<String> names = nodes.isEmpty() ? cluster.layout().nodes() : nodes;
-                if (lists) {
-                    renewLists(cluster);
-                } else if (newCa) {
+                if (newCa) {
                     replaceAuthority(cluster, lifetime);
                 } else {
                     renew(cluster, names, lifetime);
                 }
                 printDelivery(cluster, names);
-            }
-        }
-
-        private void renewLists(Cluster cluster) {
-            List<Purpose> renewed = cluster.renewLists();
-            if (renewed.isEmpty()) {
-                throw new SetupException("no CA has a key and a revocation list in "
-                        + cluster.layout().secrets());
-            }
-            for (Purpose purpose : renewed) {
-                Path file = cluster.authority(purpose).revocationListFile();
-                print("Renewed " + file + ", valid until "
-                        + date(RevocationListFile.read(file).expires()) + ".");
             }
         }
 

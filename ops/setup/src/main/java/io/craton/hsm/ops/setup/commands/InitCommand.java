@@ -55,9 +55,8 @@ public final class InitCommand extends FilesCommand {
              craton-admin application onboard NAME --for pkcs11 --token first --key LABEL --out NAME
         6. Keep %2$s on an encrypted disk, away from the nodes and their backups.
            It has the cluster key, without which no backup can be restored, and the keys of the CAs.
-        7. Plan the renewals. Operators' certificates expire in %s days
-           ("craton-admin operator certificate renew").
-           The nodes' certificates expire in %s days, and the cluster then stops ("certificate renew --all").
+        7. Watch the alerts. Operators' certificates expire in %s days
+           ("craton-admin operator certificate renew"), and the CAs in %s days.
         """;
 
     @Parameters(

@@ -44,9 +44,8 @@ public final class KubernetesSecretsCommand extends FilesCommand {
              kubectl apply --server-side -f %s
         2. Keep %s on an encrypted disk, away from the backups.
            It has the cluster key, without which no backup can be restored, and the keys of the CAs.
-        3. Plan the renewals. Operators' certificates expire in %s days
-           ("craton-admin operator certificate renew").
-           The nodes' certificates expire in %s days, and the cluster then stops ("certificate renew --all").
+        3. Watch the alerts. Operators' certificates expire in %s days ("craton-admin operator certificate renew"),
+           and the CAs in %s days.
         """;
 
     private static final String UPDATED = """

@@ -57,7 +57,7 @@ public final class OperatorCertificateCommand extends FilesCommand {
                     + " repeated.")
     private List<String> groups = new ArrayList<>();
 
-    @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 90).")
+    @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 365).")
     private @Nullable Integer days;
 
     @Option(names = "--pkcs12", description = "Also write a PKCS#12 file for a browser. It needs a password.")

@@ -60,7 +60,7 @@ final class Summary {
           4. Give the operators their certificates and keys from %s.
           5. When all nodes have joined, move the keys of the CAs offline:
              %s
-          6. Plan the renewals: operators' certificates expire in %s days, and nodes' certificates in %s days.
+          6. Watch the alerts. Operators' certificates expire in %s days, and the CAs in %s days.
         """;
 
     private Summary() {}

@@ -64,8 +64,8 @@ public final class Authority {
         return directory.resolve(purpose.stem() + ".key");
     }
 
-    /** Creates the CA with an empty revocation list that is valid until {@code listEnd}, unless it exists. */
-    public void create(Instant listEnd) {
+    /** Creates the CA with an empty revocation list, unless it exists. */
+    public void create() {
         if (!Files.exists(certificateFile())) {
             SafeFiles.directory(directory, FileAccess.PRIVATE);
             if (!records().isEmpty()) {
@@ -74,13 +74,14 @@ public final class Authority {
             }
             generate("", keyFile(), certificateFile(), publishedAccess);
         }
-        writeRevocationList(listEnd);
+        writeRevocationList();
     }
 
     private void generate(String suffix, Path keyFile, Path certificateFile, FileAccess access) {
         KeyPair keys = Pem.newKeyPair();
         String name = "Craton HSM " + purpose.title() + " CA" + suffix;
-        X509Certificate certificate = Signer.selfSigned(name, keys, now(), now().plus(LIFETIME));
+        X509Certificate certificate =
+                Signer.selfSigned(name, purpose == Purpose.NODES ? 1 : 0, keys, now(), now().plus(LIFETIME));
         SafeFiles.write(keyFile, Pem.of(keys.getPrivate()), FileAccess.PRIVATE);
         SafeFiles.write(certificateFile, Pem.of(certificate), access);
     }
@@ -94,16 +95,26 @@ public final class Authority {
      * Issues a certificate, which expires no later than the CA. It is recorded before it is returned, because its file
      * may be gone when it has to be revoked.
      *
-     * @param hosts the subject alternative names of a node; empty for a client
+     * @param hosts the subject alternative names of a server; empty for a client
      */
     public X509Certificate issue(Subject subject, List<String> hosts, PublicKey key, Duration lifetime) {
+        return issue(subject, hosts, false, key, lifetime);
+    }
+
+    /** The same for a node, which can then issue the certificates of its listeners itself (ADR 66). */
+    public X509Certificate issueNode(String name, List<String> hosts, PublicKey key, Duration lifetime) {
+        return issue(new Subject(name, List.of()), hosts, true, key, lifetime);
+    }
+
+    private X509Certificate issue(
+            Subject subject, List<String> hosts, boolean renewsItself, PublicKey key, Duration lifetime) {
         Signer signer = signers().getLast();
         Instant end = now().plus(lifetime);
         if (!signer.expires().isAfter(now())) {
             throw new SetupException("the CA in " + certificateFile() + " expired at " + signer.expires());
         }
-        X509Certificate certificate =
-                signer.issue(subject, hosts, key, now(), end.isAfter(signer.expires()) ? signer.expires() : end);
+        X509Certificate certificate = signer.issue(
+                subject, hosts, renewsItself, key, now(), end.isAfter(signer.expires()) ? signer.expires() : end);
         record(certificate);
         return certificate;
     }
@@ -156,12 +167,12 @@ public final class Authority {
                 .toList());
     }
 
-    /** Replaces the revocation list with one that is valid until {@code end}. */
-    public void writeRevocationList(Instant end) {
-        writeRevocationList(signers(), end);
+    /** Replaces the revocation list. It is valid as long as the CA. */
+    public void writeRevocationList() {
+        writeRevocationList(signers());
     }
 
-    private void writeRevocationList(List<Signer> signers, Instant end) {
+    private void writeRevocationList(List<Signer> signers) {
         Path counter = directory.resolve("crlnumber");
         String text = Files.exists(counter) ? SafeFiles.readText(counter).strip() : "01";
         if (!text.matches("\\p{XDigit}{1,38}")) {
@@ -171,7 +182,7 @@ public final class Authority {
         SafeFiles.write(counter, Issued.hex(number.add(BigInteger.ONE)) + "\n", FileAccess.PRIVATE);
         List<Issued> records = records();
         ByteArrayOutputStream lists = new ByteArrayOutputStream();
-        signers.forEach(signer -> lists.writeBytes(signer.revocationList(records, number, now(), end)));
+        signers.forEach(signer -> lists.writeBytes(signer.revocationList(records, number, now())));
         SafeFiles.write(revocationListFile(), lists.toByteArray(), publishedAccess);
     }
 
@@ -183,14 +194,14 @@ public final class Authority {
     }
 
     /** Creates a second CA, which nodes trust in addition. It issues all certificates from now on. */
-    public X509Certificate addSuccessor(Instant listEnd) {
+    public X509Certificate addSuccessor() {
         Signer current = signers().getFirst();
         if (successor().isEmpty()) {
             SafeFiles.write(nextStart(), records().size() + "\n", FileAccess.PRIVATE);
             generate(" " + now(), nextKey(), nextCertificate(), FileAccess.PRIVATE);
         }
         X509Certificate next = successor().orElseThrow();
-        writeRevocationList(List.of(current, signer(next, nextKey())), listEnd);
+        writeRevocationList(List.of(current, signer(next, nextKey())));
         List<X509Certificate> trusted = new ArrayList<>(trusted());
         if (!trusted.contains(next)) {
             trusted.add(next);

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.setup.pki;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.InetAddress;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
@@ -11,9 +12,11 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.DEROctetString;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
@@ -23,8 +26,10 @@ import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.NameConstraints;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509v2CRLBuilder;
@@ -51,12 +56,12 @@ final class Signer {
         this.key = key;
     }
 
-    /** The certificate of a new CA that cannot have subordinate CAs. */
-    static X509Certificate selfSigned(String name, KeyPair keys, Instant now, Instant end) {
+    /** @param levels how many issuers there may be below the new CA */
+    static X509Certificate selfSigned(String name, int levels, KeyPair keys, Instant now, Instant end) {
         X500Name subject = new Subject(name, List.of()).encoded();
         try {
             X509v3CertificateBuilder builder = builder(subject, subject, keys.getPublic(), now, end)
-                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(levels))
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
             return Pem.certificate(builder.build(signer(keys.getPrivate())).getEncoded());
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
@@ -64,21 +69,37 @@ final class Signer {
         }
     }
 
-    /** A certificate for a TLS client. If it has {@code hosts}, it is also valid for a TLS server. */
-    X509Certificate issue(Subject subject, List<String> hosts, PublicKey publicKey, Instant now, Instant end) {
+    /**
+     * A certificate for a TLS client. If it has {@code hosts}, it is also valid for a TLS server.
+     *
+     * @param renewsItself whether its holder may issue certificates for these hosts, if this CA allows subordinates
+     */
+    X509Certificate issue(
+            Subject subject, List<String> hosts, boolean renewsItself, PublicKey publicKey, Instant now, Instant end) {
+        boolean isIssuer = renewsItself && certificate.getBasicConstraints() > 0;
         KeyPurposeId[] purposes = hosts.isEmpty()
                 ? new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth}
                 : new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
         try {
             X509v3CertificateBuilder builder = builder(name(), subject.encoded(), publicKey, now, end)
                     .addExtension(Extension.authorityKeyIdentifier, false, keyIdentifier())
-                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
-                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
+                    .addExtension(
+                            Extension.basicConstraints,
+                            true,
+                            isIssuer ? new BasicConstraints(0) : new BasicConstraints(false))
+                    .addExtension(
+                            Extension.keyUsage,
+                            true,
+                            new KeyUsage(KeyUsage.digitalSignature | (isIssuer ? KeyUsage.keyCertSign : 0)))
                     .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
             if (!hosts.isEmpty()) {
                 GeneralName[] names =
                         hosts.stream().map(Signer::alternativeName).toArray(GeneralName[]::new);
                 builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
+            }
+            if (isIssuer) {
+                // Not critical, because small TLS libraries would refuse the chain. The others enforce it anyway.
+                builder.addExtension(Extension.nameConstraints, false, onlyFor(hosts));
             }
             return Pem.certificate(builder.build(signer(key)).getEncoded());
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
@@ -86,10 +107,34 @@ final class Signer {
         }
     }
 
-    /** A list, in DER, of those of the {@code records} that are revoked. */
-    byte[] revocationList(List<Issued> records, BigInteger number, Instant now, Instant end) {
+    /** A kind of name that is not listed would be unrestricted (RFC 5280, section 4.2.1.10). */
+    private static NameConstraints onlyFor(List<String> hosts) {
+        boolean hasAddress = hosts.stream().anyMatch(IPAddress::isValid);
+        return new NameConstraints(
+                hosts.stream()
+                        .map(host -> IPAddress.isValid(host)
+                                ? only(InetAddress.ofLiteral(host))
+                                : new GeneralSubtree(alternativeName(host)))
+                        .toArray(GeneralSubtree[]::new),
+                hasAddress ? null : new GeneralSubtree[] {addresses(new byte[2 * 4]), addresses(new byte[2 * 16])});
+    }
+
+    private static GeneralSubtree only(InetAddress host) {
+        byte[] address = host.getAddress();
+        byte[] range = Arrays.copyOf(address, 2 * address.length);
+        Arrays.fill(range, address.length, range.length, (byte) 0xff);
+        return addresses(range);
+    }
+
+    /** @param range an address and its mask */
+    private static GeneralSubtree addresses(byte[] range) {
+        return new GeneralSubtree(new GeneralName(GeneralName.iPAddress, new DEROctetString(range)));
+    }
+
+    /** A list, in DER, of those of the {@code records} that are revoked. It is valid as long as the CA. */
+    byte[] revocationList(List<Issued> records, BigInteger number, Instant now) {
         X509v2CRLBuilder builder = new X509v2CRLBuilder(name(), Date.from(now.minus(CLOCK_SKEW)));
-        builder.setNextUpdate(Date.from(end));
+        builder.setNextUpdate(certificate.getNotAfter());
         for (Issued each : records) {
             Instant revoked = each.revoked();
             if (revoked != null) {

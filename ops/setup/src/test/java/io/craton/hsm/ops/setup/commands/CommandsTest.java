@@ -95,7 +95,7 @@ class CommandsTest {
         for (String name : List.of("cluster-admin", "security-officer", "crypto-officer", "auditor")) {
             X509Certificate operator = certificate("operators/" + name + ".pem");
             assertThat(Subject.of(operator).units()).containsExactly(name + "s");
-            assertThat(operator.getNotAfter()).isBefore(Instant.now().plus(Duration.ofDays(91)));
+            assertThat(operator.getNotAfter()).isBefore(Instant.now().plus(Duration.ofDays(366)));
         }
         assertThat(program.file("operators")).isDirectoryNotContaining("glob:**.p12");
         assertThat(program.file("n2")).isDirectoryNotContaining("glob:**/{ca,operators}.key");
@@ -104,22 +104,15 @@ class CommandsTest {
     }
 
     @Test
-    void revocationListsOutliveEveryNodeCertificate() {
+    void nodeCertificatesAndRevocationListsLastAsLongAsTheirCa() {
         program.init();
-        assertListsOutlive("n1", Duration.ofDays(400));
-
-        program.run("certificate", "renew", "--days", "1000", "n2");
         program.run("operator-certificate", "--revoke", "auditor");
-        program.run("certificate", "renew", "--lists");
 
-        assertListsOutlive("n2", Duration.ofDays(1040));
-    }
-
-    private void assertListsOutlive(String node, Duration longest) {
-        Instant end = certificate(node + "/node.pem").getNotAfter().toInstant();
-        for (String list : List.of("n3/ca.crl", "n3/operators.crl")) {
-            assertThat(RevocationListFile.read(program.file(list)).expires())
-                    .isBetween(end.plus(Duration.ofDays(29)), Instant.now().plus(longest));
+        assertThat(certificate("n1/node.pem").getNotAfter())
+                .isEqualTo(certificate("n1/ca.pem").getNotAfter());
+        for (String stem : List.of("n3/ca", "n3/operators")) {
+            assertThat(RevocationListFile.read(program.file(stem + ".crl")).expires())
+                    .isEqualTo(certificate(stem + ".pem").getNotAfter().toInstant());
         }
     }
 
@@ -202,7 +195,6 @@ class CommandsTest {
     void addsTheNameOfALoadBalancerToTheNodesCertificatesAndKeepsIt() throws CertificateParsingException {
         program.init();
         program.expect(2, "certificate", "renew", "--all", "--add-host", "*.example.org");
-        program.expect(2, "certificate", "renew", "--lists", "--add-host", "kms.example.org");
 
         program.run("certificate", "renew", "--all", "--add-host", "kms.example.org");
         program.run("certificate", "renew", "n1");

@@ -14,16 +14,23 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A running KMS plugin, called as the API server would. It knows one node, so it never sends a request twice. */
 record KubernetesPlugin(Process process, ManagedChannel channel) implements AutoCloseable {
     static KubernetesPlugin start(KmsApplication application, String node, String key, Path directory)
             throws IOException {
-        TestCluster cluster = application.cluster();
-        Path socket = directory.resolve(key + ".sock");
+
         Path apiToken = Files.writeString(Files.createTempFile(directory, "api", ".token"), application.apiToken());
-        Process process = new ProcessBuilder(
+        return start(application.cluster(), node, key, apiToken, Map.of());
+    }
+
+    static KubernetesPlugin start(
+            TestCluster cluster, String node, String key, Path apiToken, Map<String, String> environment)
+            throws IOException {
+        Path socket = apiToken.resolveSibling(key + ".sock");
+        ProcessBuilder builder = new ProcessBuilder(
                         Repository.resolve("bin/craton-kubernetes").toString(),
                         "kms-plugin",
                         "--endpoint=" + cluster.kmsUrl(node),
@@ -33,10 +40,10 @@ record KubernetesPlugin(Process process, ManagedChannel channel) implements Auto
                         "--key=" + key,
                         "--socket=" + socket)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().putAll(environment);
         return new KubernetesPlugin(
-                process,
+                builder.start(),
                 Grpc.newChannelBuilder("unix://" + socket, InsecureChannelCredentials.create())
                         .overrideAuthority("localhost")
                         .build());

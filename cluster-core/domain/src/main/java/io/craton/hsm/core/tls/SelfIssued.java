@@ -1,0 +1,142 @@
+package io.craton.hsm.core.tls;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.x509.CertificateWriter;
+import io.craton.hsm.core.x509.Der;
+import io.craton.hsm.core.x509.Extensions;
+import java.io.ByteArrayInputStream;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.SecureRandom;
+import java.security.Signature;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javax.net.ssl.X509ExtendedTrustManager;
+import javax.security.auth.x500.X500Principal;
+
+/**
+ * A short-lived server certificate that a node has issued to itself, with a key that exists only in memory ({@code
+ * docs/adr/0066}). The cluster's CA allows this by making the node's own certificate an issuer for the node's names.
+ *
+ * @param chain the new certificate, followed by the node's own chain
+ */
+record SelfIssued(List<X509Certificate> chain, PrivateKey key, Instant issued) {
+
+    /** It is replaced after half of this time. */
+    static final Duration LIFETIME = Duration.ofDays(90);
+
+    /** A node issues its first certificate before the others have confirmed its clock, which may be ahead. */
+    private static final Duration BACKDATING = Duration.ofDays(30);
+
+    private static final String NAME_CONSTRAINTS = "2.5.29.30";
+
+    private static final int DIGITAL_SIGNATURE = 0;
+
+    private static final int CRL_SIGN = 6;
+
+    /** Whether this is the certificate of a node that may issue its own, as opposed to that of an ordinary CA. */
+    static boolean isIssuer(X509Certificate certificate) {
+        boolean[] usage = certificate.getKeyUsage();
+        return certificate.getBasicConstraints() == 0
+                && certificate.getExtensionValue(NAME_CONSTRAINTS) != null
+                && certificate.getExtensionValue(Extensions.SUBJECT_ALT_NAME) != null
+                && usage != null
+                && usage[DIGITAL_SIGNATURE]
+                && !usage[CRL_SIGN];
+    }
+
+    /** It has the names of {@code own}, and ends no later. */
+    static SelfIssued by(List<X509Certificate> own, PrivateKey signer, TlsUse use, Instant now)
+            throws GeneralSecurityException {
+        X509Certificate issuer = own.getFirst();
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(new ECGenParameterSpec("secp256r1"));
+        KeyPair keys = generator.generateKeyPair();
+        byte[] publicKey = keys.getPublic().getEncoded();
+        byte[] toBeSigned = new CertificateWriter(
+                        CertificateWriter.serial(new SecureRandom()::nextBytes),
+                        CertificateWriter.ECDSA_WITH_SHA256,
+                        issuer.getSubjectX500Principal(),
+                        Collections.max(List.of(
+                                now.minus(BACKDATING), issuer.getNotBefore().toInstant())),
+                        Collections.min(
+                                List.of(now.plus(LIFETIME), issuer.getNotAfter().toInstant())))
+                .toBeSigned(
+                        // A subject that equals the issuer would make some clients take it for a root.
+                        new X500Principal(issuer.getSubjectX500Principal().getName() + ",OU=" + use.word()),
+                        publicKey,
+                        extensions(issuer, publicKey));
+        Signature signature = Signature.getInstance("SHA256withECDSA");
+        signature.initSign(signer);
+        signature.update(toBeSigned);
+        byte[] encoded = CertificateWriter.signed(toBeSigned, CertificateWriter.ECDSA_WITH_SHA256, signature.sign());
+        var certificate = (X509Certificate)
+                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
+        return new SelfIssued(
+                Stream.concat(Stream.of(certificate), own.stream()).toList(), keys.getPrivate(), now);
+    }
+
+    private static List<Octets> extensions(X509Certificate issuer, byte[] publicKey) throws CertificateException {
+        try {
+            return List.of(
+                    Extensions.END_ENTITY,
+                    Extensions.SIGNS_DATA,
+                    Extensions.purposes(false, Extensions.SERVER_AUTH),
+                    Extensions.subjectKey(publicKey),
+                    Extensions.authorityKey(value(issuer, Extensions.SUBJECT_KEY_ID)
+                            .enter(Der.OCTET_STRING)
+                            .rest()),
+                    Extensions.of(
+                            Extensions.SUBJECT_ALT_NAME,
+                            false,
+                            value(issuer, Extensions.SUBJECT_ALT_NAME).rest()));
+        } catch (Der.MalformedException e) {
+            throw new CertificateException("the certificate has no key identifier", e);
+        }
+    }
+
+    private static Der.Reader value(X509Certificate certificate, String extension) throws Der.MalformedException {
+        return new Der.Reader(Objects.requireNonNullElse(certificate.getExtensionValue(extension), new byte[0]))
+                .enter(Der.OCTET_STRING);
+    }
+
+    /** Also after the clock was set back, but never while the node's own certificate is invalid. */
+    boolean isDue(Instant now) {
+        X509Certificate issuer = chain.get(1);
+        return (now.isBefore(issued.minus(BACKDATING)) || now.isAfter(issued.plus(LIFETIME.dividedBy(2))))
+                && now.isAfter(issuer.getNotBefore().toInstant())
+                && now.isBefore(issuer.getNotAfter().toInstant());
+    }
+
+    /**
+     * Refuses such certificates from clients and from other nodes. Their issuer chooses their subject, key and dates,
+     * so it could otherwise escape the revocation of its key, or pass as somebody else.
+     */
+    static X509ExtendedTrustManager refusedBy(X509ExtendedTrustManager authorities, TlsUse use) {
+        return new ExtendedTrust(authorities) {
+            @Override
+            void check(X509Certificate[] chain, boolean isClient, ChainCheck byAuthorities)
+                    throws CertificateException {
+                if ((isClient || use == TlsUse.NODE) && Stream.of(chain).skip(1).anyMatch(SelfIssued::isIssuer)) {
+                    throw new CertificateException("the certificate was issued by a node, and not by a CA");
+                }
+                byAuthorities.run(chain);
+            }
+        };
+    }
+
+    @Override
+    public String toString() {
+        return "a certificate issued at " + issued;
+    }
+}
