@@ -39,19 +39,19 @@ class HelmChartTest {
         cluster: {name: recovered, tokenGroups: 5, slots: 8}
         tls:
           revocationLists: {nodes: false, operators: false}
-              certManager: {enabled: true, issuerRef: {name: hsm}}
-              trustSecret: own
-              operatorSecret: own
-              extraHosts: [hsm.example.org]
-            clusterKey: {secret: own}
+          certManager: {enabled: true, issuerRef: {name: hsm}}
+          trustSecret: own
+          operatorSecret: own
+          extraHosts: [hsm.example.org]
+        clusterKey: {secret: own}
         applications: {web: {interfaces: [vault], grants: [{token: first, key: tls}]}}
         applyJob: {secret: officer}
         console: {enabled: false}
         config:
-              pkcs11: {min-pin-length: 12}
-              audit: {keep-megabytes: 1024, syslog: {host: log.example.org, authorities: /etc/craton-hsm/trust/ca.pem}}
-              admin: {metrics: loopback}
-            extraVolumes: [{name: extra, emptyDir: {}}]
+          pkcs11: {min-pin-length: 12}
+          audit: {keep-megabytes: 1024, syslog: {host: log.example.org, authorities: /etc/craton-hsm/trust/ca.pem}}
+          admin: {metrics: loopback}
+        extraVolumes: [{name: extra, emptyDir: {}}]
         extraVolumeMounts: [{name: extra, mountPath: /extra}]
         javaOptions: [-Xmx1g, -Xms1g]
         persistence: {storageClass: fast}

@@ -163,7 +163,7 @@ record ClusterSecrets(SecretStore store, String release, List<Node> nodes, Set<G
             for (Node node : lacking) {
                 KeyPair keys = Pem.newKeyPair();
                 X509Certificate issued =
-                        cluster.issueNode(node.name(), node.certified(), keys.getPublic(), Lifetimes.NODE);
+                        cluster.authority(Purpose.NODES).issueNode(node.name(), node.certified(), keys.getPublic(), Lifetimes.NODE);
                 secret.entries().put(node.name() + ".pem", Pem.of(issued));
                 secret.entries().put(node.name() + ".key", Pem.of(keys.getPrivate()));
             }
