@@ -102,7 +102,8 @@ class ChartIT {
                         "cluster.key", "ca.pem", "ca.crl", "operators.pem", "operators.crl", "hsm-1.pem", "hsm-1.key");
         plane.shell(
                 "kubectl get secret hsm-authority -o jsonpath='{.data.break-glass\\.password}' | base64 -d >password; chmod 600 password");
-        runAdmin("login --break-glass --password-file password --endpoint https://hsm-admin.hsm.svc:7103 --ca ca.pem")
+        runAdmin(
+                        "login --name break-glass --password-file password --endpoint https://hsm-admin.hsm.svc:7103 --ca ca.pem")
                 .succeeds();
         // As the ServiceMonitor does it: it verifies the name of the Service, but requests the pod's address.
         assertThat(plane.shell("""

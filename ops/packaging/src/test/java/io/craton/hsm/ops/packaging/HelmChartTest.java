@@ -50,7 +50,7 @@ class HelmChartTest {
         config:
           pkcs11: {min-pin-length: 12}
           audit: {keep-megabytes: 1024, syslog: {host: log.example.org, authorities: /etc/craton-hsm/trust/ca.pem}}
-          admin: {metrics: loopback}
+          admin: {console: {host: 127.0.0.1}}
         extraVolumes: [{name: extra, emptyDir: {}}]
         extraVolumeMounts: [{name: extra, mountPath: /extra}]
         javaOptions: [-Xmx1g, -Xms1g]
@@ -244,6 +244,8 @@ class HelmChartTest {
         Manifests objects = Manifests.render(scratch, EVERYTHING).and(Manifests.secret("own", own));
         PodVolumes volumes = PodVolumes.create(scratch.toRealPath().resolve("pod"), "hsm-1", objects.pod());
         assertThat(volumes.update(objects)).isTrue();
+        // In a pod, it belongs to root and not to the reader.
+        Files.setAttribute(volumes.directory().resolve("key/cluster.key"), "unix:mode", 0400);
         // What the driver of cert-manager would write.
         Files.copy(own.resolve("ca-hsm-1.pem"), volumes.directory().resolve("tls/tls.crt"));
         Files.copy(own.resolve("ca-hsm-1.key"), volumes.directory().resolve("tls/tls.key"));

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -136,10 +135,9 @@ final class Kubelet {
             }
         }
         String states = containers
-                .podman("ps", "--all", "--format", "{{.Names}} {{.State}} {{.ExitCode}};")
+                .podman("ps", "--all", "--format", "{{.Names}} {{.Exited}} {{.ExitCode}};")
                 .succeeds()
-                .out()
-                .toLowerCase(Locale.ROOT);
+                .out();
         for (JsonObject object : present.values()) {
             if (!pods.containsKey(uid(object))) {
                 pods.put(uid(object), admit(object, objects));
@@ -185,8 +183,8 @@ final class Kubelet {
     private void advance(Pod pod, Manifests objects, String states) throws IOException {
         String name = pod.volumes.podName();
         boolean isNode = name.matches("hsm-\\d");
-        if (!pod.started.isEmpty() && !states.contains(pod.started.getLast() + " exited 0;")) {
-            if (states.contains(pod.started.getLast() + " exited")) {
+        if (!pod.started.isEmpty() && !states.contains(pod.started.getLast() + " true 0;")) {
+            if (states.contains(pod.started.getLast() + " true")) {
                 assertThat(isNode).as(() -> name + " has failed: " + log(name)).isFalse();
                 containers.podman("start", pod.started.getLast()).succeeds();
             }
