@@ -44,6 +44,7 @@
     <module>ops/certification</module>
     <module>ops/setup</module>
     <module>ops/node</module>
+    <module>ops/dev</module>
     <module>ops/system-tests</module>
     <module>ops/benchmarks</module>
     <module>ops/packaging</module>
@@ -224,6 +225,11 @@
       <dependency>
         <groupId>io.craton.hsm</groupId>
         <artifactId>ops-setup</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
+        <artifactId>ops-dev</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -49,6 +49,39 @@ train_aot_cache() {
     rm -rf "$scratch"
 }
 
+# Runs development mode once with the first requests of each kind of client. Its JVM writes the cache on exit.
+train_dev_cache() {
+    local scratch pid deadline=$((SECONDS + AOT_TRAINING_SECONDS))
+    scratch=$(mktemp -d)
+    echo 'tokens: {dev: {keys: {training: {type: aes-256}}}}' >"$scratch/hsm.yaml"
+    (
+        # The user's settings are for the run that follows.
+        unset "${!CRATON_DEV_@}"
+        DEV_AOT_CACHE_OUTPUT=$scratch/dev.aot dev_program --port 0 --plain-http --apply "$scratch/hsm.yaml" --env-file "$scratch/env"
+    ) >"$scratch/log" 2>&1 </dev/null 8<&- &
+    pid=$!
+    while kill -0 $pid 2>/dev/null && [ $SECONDS -lt $deadline ] && [ ! -e "$scratch/env" ]; do sleep 0.2; done
+    [ ! -e "$scratch/env" ] || (train_dev_requests "$scratch/env") >>"$scratch/log" 2>&1 || true
+    kill -TERM $pid 2>/dev/null || true
+    while kill -0 $pid 2>/dev/null && [ $SECONDS -lt $deadline ]; do sleep 0.2; done
+    if kill -KILL $pid 2>/dev/null || ! mv "$scratch/dev.aot" "$dev_aot_cache" 2>/dev/null; then
+        echo "craton: could not create the start-up cache, so \"dev\" will start more slowly. Last log line: $(tail -n 1 "$scratch/log")" >&2
+    fi
+    rm -rf "$scratch"
+}
+
+train_dev_requests() { # ENV_FILE
+    # shellcheck disable=SC1090 # written by development mode
+    . "$1"
+    local url options=(-sS --noproxy '*' --max-time "$AOT_WORKLOAD_SECONDS" --cacert "$VAULT_CACERT")
+    timeout "$AOT_WORKLOAD_TIMEOUT_SECONDS" "$load_tool" "$module" "$CRATON_TOKEN" "$CRATON_USER_PIN_FILE" fill 1 || true
+    for url in "$VAULT_ADDR" "$AZURE_KEYVAULT_URL"; do
+        curl "${options[@]}" -H "X-Vault-Token: $VAULT_TOKEN" -d '{"plaintext":"aGVsbG8="}' "$url/v1/transit/encrypt/new"
+    done
+    curl "${options[@]}" --aws-sigv4 "aws:amz:$AWS_REGION:kms" --user "$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY" \
+        -H "X-Amz-Target: TrentService.CreateKey" -d '{}' "$VAULT_ADDR/"
+}
+
 # Runs craton-load with the client configuration $1 on the token $2. If it fails, the cache only covers less code.
 training_load() {
     CRATON_HSM_CONFIG=$1 timeout --foreground --kill-after 1 $AOT_WORKLOAD_TIMEOUT_SECONDS \

@@ -73,3 +73,15 @@ prepare_node() {
         $(aot_flags "$aot_cache" "${AOT_CACHE_OUTPUT:-}") ${CRATON_NODE_JAVA_OPTS:-}
         "$backends_flag" "-Dcraton.site=$site" io.craton.hsm.ops.Main node)
 }
+
+# Replaces this process with development mode.
+dev_program() {
+    find_java
+    set_class_path dev
+    # glibc would keep a heap for each busy thread.
+    export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2}
+    # shellcheck disable=SC2046,SC2086 # words on purpose
+    exec "$java" "${base_flags[@]}" "@$jvm_arguments/dev.args" ${TMPDIR:+"-Djava.io.tmpdir=$TMPDIR"} \
+        $(aot_flags "$dev_aot_cache" "${DEV_AOT_CACHE_OUTPUT:-}") ${CRATON_NODE_JAVA_OPTS:-} \
+        "$backends_flag" "-Dcraton.site=$site" "-Dcraton.module=$module" io.craton.hsm.ops.dev.DevMain "$@"
+}

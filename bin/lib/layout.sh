@@ -5,9 +5,10 @@
 command_name=bin/craton
 
 # The last file that every build writes, so any newer source has not been built.
-class_path_file=$repo/ops/node/target/classpath
+class_path_file=$repo/ops/dev/target/classpath
 aot_cache=$repo/ops/node/target/node.aot
 admin_aot_cache=$repo/ops/cli/target/admin.aot
+dev_aot_cache=$repo/ops/dev/target/dev.aot
 
 jvm_arguments=$repo/ops/packaging/jvm
 backends_directory=$repo/crypto-backend/module/target/backends
@@ -39,17 +40,22 @@ require_build() {
     [ -s "$class_path_file" ] || die "nothing is built yet: run bin/craton up"
 }
 
-# Does nothing when the build is up to date or CRATON_NO_BUILD is set (a packaged installation, or a test of a finished build).
+# Builds, and creates the start-up cache $1 with the function $2 (default: that of nodes). Does nothing when both are up to
+# date or CRATON_NO_BUILD is set (a test of a finished build).
 build_if_stale() {
+    local cache=${1:-$aot_cache}
     if [ -n "${CRATON_NO_BUILD:-}" ]; then
         require_build
         return 0
     fi
     build_sources
-    [ ! "$aot_cache" -nt "$class_path_file" ] || return 0
+    [ ! "$cache" -nt "$class_path_file" ] || return 0
     find_java
     lock_build
-    [ "$aot_cache" -nt "$class_path_file" ] || train_aot_cache
+    [ "$cache" -nt "$class_path_file" ] || {
+        echo "Creating the start-up cache (once after each build)..." >&2
+        "${2:-train_aot_cache}"
+    }
     exec 8<&-
 }
 

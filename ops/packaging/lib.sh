@@ -117,12 +117,13 @@ stage_jvm_arguments() {
 }
 
 # Creates what a node needs to run in directory $1: runtime/, lib/, backends/, jvm/ and node.classpath, the same for the
-# setup program, site/ and the integrity files.
+# setup program and development mode, site/ and the integrity files.
 stage_node_programs() {
     local backend
     stage_runtime "$1/runtime" "$packaging/node/runtime.modules"
     stage_program node "$1"
     stage_program setup "$1"
+    stage_program dev "$1"
     stage_jvm_arguments "$1"
     stage_site "$1"
     for backend in "$repo"/crypto-backend/module/target/backends/*/; do

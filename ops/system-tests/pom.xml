@@ -35,9 +35,9 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- bin/craton runs it as a program. No provider may be on the class path of a node. -->
+      <!-- bin/craton runs it and ops-setup as programs. No provider may be on the class path of a node. -->
       <groupId>io.craton.hsm</groupId>
-      <artifactId>ops-setup</artifactId>
+      <artifactId>ops-dev</artifactId>
       <scope>test</scope>
       <exclusions>
         <exclusion>

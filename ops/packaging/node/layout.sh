@@ -13,6 +13,7 @@ command_name="craton-hsm demo"
 startup_cache=${CRATON_STARTUP_CACHE:-$STARTUP_CACHES/$(<"$repo/build-id")}
 aot_cache=$startup_cache/node.aot
 admin_aot_cache=$startup_cache/admin.aot
+dev_aot_cache=$startup_cache/dev.aot
 class_path_file=$repo/node.classpath
 
 jvm_arguments=$repo/jvm
@@ -41,4 +42,5 @@ class_path() {
 
 # An installation is always built.
 require_build() { :; }
+build_sources() { :; }
 build_if_stale() { :; }

@@ -128,13 +128,22 @@ public record RaftSettings(
                 DEFAULT_SNAPSHOT_THRESHOLD);
     }
 
-    /** Settings for a standalone node: no network, one token group, and short election timeouts. */
+    /** Settings for a standalone node with one token group. */
     public static RaftSettings alone(Path dataDirectory) {
+        return alone("embedded", new RaftPeer("embedded", "localhost", 1, 1), 1, dataDirectory);
+    }
+
+    /** These settings for a node that is the only member: it opens no port, and elects itself at once. */
+    public RaftSettings withoutNetwork() {
+        return alone(clusterName, selfPeer(), tokenGroups, dataDirectory);
+    }
+
+    private static RaftSettings alone(String clusterName, RaftPeer self, int tokenGroups, Path dataDirectory) {
         return new RaftSettings(
-                "embedded",
-                "embedded",
-                List.of(new RaftPeer("embedded", "localhost", 1, 1)),
-                1,
+                clusterName,
+                self.name(),
+                List.of(self),
+                tokenGroups,
                 dataDirectory,
                 null,
                 Duration.ofMillis(50),

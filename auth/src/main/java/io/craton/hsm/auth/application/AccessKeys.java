@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Issues access keys, and verifies the requests that are signed with them. The ID is {@code CRAT} and 16 characters of
@@ -49,13 +50,30 @@ public final class AccessKeys {
     }
 
     public IssuedSecret issue(SecureRandom random, Instant expires) {
-        String id = random.ints(RANDOM_ID_CHARS, 0, BASE32.length())
+        String secret = IssuedSecret.hex(random, IssuedSecret.RANDOM_BYTES);
+        return new IssuedSecret(secret, stored(id(random.ints(0, BASE32.length())), secret, expires));
+    }
+
+    /** The credential for an ID and a secret in ASCII that a person has chosen. Only for development mode. */
+    public Credential.Generated chosen(String id, String secret, Instant expires) {
+        return stored(idOfChosen(id), secret, expires);
+    }
+
+    private Credential.Generated stored(String id, String secret, Instant expires) {
+        Octets sealed = seal.apply(secret.getBytes(StandardCharsets.US_ASCII), context(id));
+        return new Credential.Generated(SecretKind.ACCESS_KEY, id, sealed, expires.toEpochMilli());
+    }
+
+    /** A chosen ID can have any form, so the cluster knows the key under an ID that is made from its digest. */
+    static String idOfChosen(String id) {
+        byte[] digest = BearerCredentials.digest(id).toByteArray();
+        return id(IntStream.range(0, digest.length).map(i -> Math.floorMod(digest[i], BASE32.length())));
+    }
+
+    private static String id(IntStream digits) {
+        return digits.limit(RANDOM_ID_CHARS)
                 .mapToObj(digit -> BASE32.substring(digit, digit + 1))
                 .collect(Collectors.joining("", "CRAT", ""));
-        String secret = IssuedSecret.hex(random, IssuedSecret.RANDOM_BYTES);
-        Octets sealed = seal.apply(secret.getBytes(StandardCharsets.US_ASCII), context(id));
-        return new IssuedSecret(
-                secret, new Credential.Generated(SecretKind.ACCESS_KEY, id, sealed, expires.toEpochMilli()));
     }
 
     void verify(Credential.Generated key, Proof.SignedRequest request) throws InvalidProof {

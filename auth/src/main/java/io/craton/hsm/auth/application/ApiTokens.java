@@ -22,10 +22,22 @@ public final class ApiTokens {
     public static IssuedSecret issue(SecureRandom random, Instant expires) {
         String id = IssuedSecret.hex(random, ID_BYTES);
         String token = PREFIX + id + "_" + IssuedSecret.hex(random, IssuedSecret.RANDOM_BYTES);
-        return new IssuedSecret(
-                token,
-                new Credential.Generated(
-                        SecretKind.API_TOKEN, id, BearerCredentials.digest(token), expires.toEpochMilli()));
+        return new IssuedSecret(token, stored(id, token, expires));
+    }
+
+    /** The credential for a token that a person has chosen, and that may be easy to guess. Only for development mode. */
+    public static Credential.Generated chosen(String token, Instant expires) {
+        return stored(idOfChosen(token), token, expires);
+    }
+
+    private static Credential.Generated stored(String id, String token, Instant expires) {
+        return new Credential.Generated(
+                SecretKind.API_TOKEN, id, BearerCredentials.digest(token), expires.toEpochMilli());
+    }
+
+    /** A chosen token contains no ID, so the ID is the start of its digest. */
+    static String idOfChosen(String token) {
+        return BearerCredentials.digest(token).toHex().substring(0, 2 * ID_BYTES);
     }
 
     /** Empty unless the text has the prefix and the length of a token. */

@@ -6,6 +6,7 @@ import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Peer;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -80,4 +81,12 @@ public interface ApplicationAuthenticator {
      * @throws Refusal as {@link #authenticate}, and if the proof is itself a sign-in token
      */
     SignInToken signIn(Proof proof, ApplicationInterface used, String address);
+
+    /**
+     * Makes a token with the rights of a proof, which may be a sign-in token. It ends after {@code lifetime}, or earlier
+     * if the proof expires or is revoked.
+     *
+     * @throws Refusal as {@link #authenticate}
+     */
+    SignInToken delegate(Proof proof, Duration lifetime, ApplicationInterface used, String address);
 }

@@ -72,6 +72,10 @@ final class BearerCredentials {
         return issuers;
     }
 
+    boolean hasGenerated(String id) {
+        return generatedById.containsKey(id);
+    }
+
     Held ofGenerated(SecretKind kind, String id, SecretCheck check, Instant now) throws InvalidProof {
         Held held = generatedById.get(id);
         if (held == null || !(held.credential() instanceof Credential.Generated stored) || stored.kind() != kind) {

@@ -14,6 +14,8 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.X509TrustManager;
@@ -67,9 +69,20 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
             throw refused(new InvalidProof("a sign-in token cannot sign in"), address);
         }
         Proven proven = prove(proof, used, address);
+        return issue(proven, SIGN_IN_LIFETIME, proven.signIn().expires());
+    }
+
+    @Override
+    public SignInToken delegate(Proof proof, Duration lifetime, ApplicationInterface used, String address) {
+        Proven proven = prove(proof, used, address);
+        return issue(
+                proven, lifetime, Objects.requireNonNull(proven.application().expires()));
+    }
+
+    private SignInToken issue(Proven proven, Duration lifetime, Instant limit) {
         SignInTokens.Content latest = proven.signIn();
-        Instant usual = Instant.ofEpochMilli(clock.millis()).plus(SIGN_IN_LIFETIME);
-        Instant expires = usual.isBefore(latest.expires()) ? usual : latest.expires();
+        Instant wanted = Instant.ofEpochMilli(clock.millis()).plus(lifetime);
+        Instant expires = wanted.isBefore(limit) ? wanted : limit;
         return new SignInToken(
                 signInTokens.write(
                         new SignInTokens.Content(expires, latest.binding(), latest.subject(), latest.chain())),
@@ -85,7 +98,8 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
                 case Proof.SignedRequest request ->
                     ofGenerated(
                             SecretKind.ACCESS_KEY,
-                            request.accessKeyId(),
+                            registered(AccessKeys.idOfChosen(request.accessKeyId()))
+                                    .orElse(request.accessKeyId()),
                             it -> accessKeys.verify(it, request),
                             used,
                             address);
@@ -100,11 +114,26 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
                             used,
                             address);
                 case Proof.Bearer bearer when bearer.isSignInToken() -> ofSignIn(bearer.token(), used, address);
-                case Proof.Bearer(String token) -> ofJwt(token, used, address);
+                case Proof.Bearer(String token) -> {
+                    Optional<String> chosen = registered(ApiTokens.idOfChosen(token));
+                    yield chosen.isEmpty()
+                            ? ofJwt(token, used, address)
+                            : ofGenerated(
+                                    SecretKind.API_TOKEN,
+                                    chosen.get(),
+                                    it -> ApiTokens.verify(it, token),
+                                    used,
+                                    address);
+                }
             };
         } catch (InvalidProof invalid) {
             throw refused(invalid, address);
         }
+    }
+
+    /** Only a node in development mode has credentials with chosen secrets. */
+    private Optional<String> registered(String idOfChosen) {
+        return Optional.of(idOfChosen).filter(admission.list().bearers()::hasGenerated);
     }
 
     private Refusal refused(InvalidProof invalid, String address) {

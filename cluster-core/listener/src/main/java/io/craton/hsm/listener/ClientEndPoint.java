@@ -57,15 +57,17 @@ public final class ClientEndPoint extends SocketChannelEndPoint {
         onIdentified(requests::releaseAll);
     }
 
-    /** @param connection of a protocol above TLS */
+    /** @param connection of HTTP or KMIP */
     public static ClientEndPoint of(Connection connection) {
         return of(connection.getEndPoint());
     }
 
-    /** @param decrypted the end point above TLS */
+    /** @param decrypted the end point above TLS, or the socket itself if the connection has no TLS */
     static ClientEndPoint of(EndPoint decrypted) {
         return (ClientEndPoint)
-                ((SslConnection.SslEndPoint) decrypted).getSslConnection().getEndPoint();
+                (decrypted instanceof SslConnection.SslEndPoint tls
+                        ? tls.getSslConnection().getEndPoint()
+                        : decrypted);
     }
 
     /** Whether the client has not shown a credential yet. */

@@ -11,6 +11,7 @@ import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.RateControl;
 import org.eclipse.jetty.server.ConnectionFactory;
+import org.eclipse.jetty.server.DetectorConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.Server;
 
@@ -45,8 +46,11 @@ public final class HttpsConnector extends TlsConnector {
                         || limit.onEvent(event);
             }
         });
+        TlsFactory tls = new TlsFactory(new ListenerTls(settings.tls()), alpn.getProtocol());
+        Http1Factory http1 = new Http1Factory(http);
+        // The detector passes a connection that does not begin with a handshake to the factory that follows it.
         return new ConnectionFactory[] {
-            new TlsFactory(new ListenerTls(settings.tls()), alpn.getProtocol()), alpn, http2, new Http1Factory(http)
+            settings.acceptsPlainHttp() ? new DetectorConnectionFactory(tls) : tls, http1, alpn, http2
         };
     }
 

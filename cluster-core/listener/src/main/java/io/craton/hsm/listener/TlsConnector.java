@@ -94,10 +94,9 @@ public class TlsConnector extends ServerConnector {
 
     /** The client's verified chain, or an empty list if it presented none. */
     public static List<X509Certificate> certificates(Connection connection) {
-        return ConnectionWatch.certificates(tls(connection).getSSLEngine().getSession());
-    }
-
-    static SslConnection tls(Connection connection) {
-        return ((SslConnection.SslEndPoint) connection.getEndPoint()).getSslConnection();
+        return connection.getEndPoint() instanceof SslConnection.SslEndPoint tls
+                ? ConnectionWatch.certificates(
+                        tls.getSslConnection().getSSLEngine().getSession())
+                : List.of();
     }
 }

@@ -120,6 +120,14 @@ public final class CryptoModule implements AutoCloseable {
         return CryptoStart.open(settings, CryptoStart.Choices.standard(settings));
     }
 
+    /**
+     * As {@link #open}, but tests the algorithms with key pairs before their first use instead of now. For development
+     * mode, where the time to start matters more than finding a damaged backend early.
+     */
+    public static CryptoModule openQuickly(CryptoSettings settings) {
+        return CryptoStart.open(settings, CryptoStart.Choices.standard(settings).postponingKeyPairs());
+    }
+
     /** The store that holds the secrets of this process. */
     public SecretStore secrets() {
         return secrets;
@@ -232,7 +240,7 @@ public final class CryptoModule implements AutoCloseable {
      *     match the mechanism
      */
     public Outcome<GeneratedKeyPair> generateKeyPair(Mechanism mechanism, KeyPairParameters parameters) {
-        return gate.pass(() -> {
+        return tested(mechanism, () -> {
             Fault refusal = KeyPairFactory.refusal(policy, mechanism, parameters);
             return refusal == null ? generator.generate(mechanism, parameters) : Outcome.refused(refusal);
         });

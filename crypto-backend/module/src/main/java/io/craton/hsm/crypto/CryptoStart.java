@@ -64,6 +64,16 @@ public final class CryptoStart {
                     });
         }
 
+        /** These choices, with the slow tests of the start postponed until a key of their type is needed. */
+        Choices postponingKeyPairs() {
+            return new Choices(
+                    backends,
+                    answers.stream().filter(it -> !it.isAsymmetric()).toList(),
+                    Stream.concat(answers.stream().filter(KnownAnswer::isAsymmetric), later.stream())
+                            .toList(),
+                    maxBufferedBytes);
+        }
+
         static Choices only(BackendLoader.Known backend) {
             return of(Set.of(backend));
         }

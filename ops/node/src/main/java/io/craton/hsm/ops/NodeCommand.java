@@ -7,6 +7,7 @@ import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.hardening.HardeningException;
 import io.craton.hsm.ops.hardening.ProcessHardening;
+import io.craton.hsm.ops.node.NodeMode;
 import io.craton.hsm.ops.node.NodeProcess;
 import io.craton.hsm.ops.node.NodeStartException;
 import io.craton.hsm.ops.node.SealedStart;
@@ -62,7 +63,7 @@ final class NodeCommand extends ConfiguredCommand {
         } catch (HardeningException e) {
             throw new NodeStartException(String.valueOf(e.getMessage()), e);
         }
-        run(new NodeProcess(configuration, new SealedStart()));
+        run(new NodeProcess(configuration, new SealedStart(NodeMode.CLUSTER)));
     }
 
     /** Only a check refuses this: a node must start while its backup server is down. */

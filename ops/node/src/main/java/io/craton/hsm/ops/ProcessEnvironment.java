@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts the JVM to the service manager or container that it runs in. */
-final class ProcessEnvironment {
+public final class ProcessEnvironment {
     /** A pod gets a new address whenever it is created again. The JDK's defaults are 30 and 10 seconds. */
     private static final String KNOWN_NAME_SECONDS = "5";
 
@@ -20,7 +20,7 @@ final class ProcessEnvironment {
     private ProcessEnvironment() {}
 
     /** Call before anything resolves a name or starts a virtual thread, because these settings are read only once. */
-    static void prepare() {
+    public static void prepare() {
         Security.setProperty("networkaddress.cache.ttl", KNOWN_NAME_SECONDS);
         Security.setProperty("networkaddress.cache.negative.ttl", UNKNOWN_NAME_SECONDS);
         // gRPC has its own cache, and reads a system property of the same name.
@@ -64,7 +64,7 @@ final class ProcessEnvironment {
      * The database, TLS and cryptography libraries unpack native code into the temporary directory. If they cannot load
      * it, they fail with errors that do not name the cause.
      */
-    static void requireExecutable(Path temporaryDirectory) throws ConfigurationException {
+    public static void requireExecutable(Path temporaryDirectory) throws ConfigurationException {
         String problem;
         try {
             Path probe = Files.createTempFile(temporaryDirectory, "craton-", ".probe");

@@ -130,6 +130,8 @@ class ArchitectureTest {
     private static final Module NODE =
             new Module("ops/node", "ops ops.node.. ops.status.. ops.hardening..", GATEWAY, KMIP, PROGRAM, CONSOLE);
 
+    private static final Module DEV = new Module("ops/dev", "ops.dev..", NODE, SETUP);
+
     static List<Module> modules() {
         return List.of(
                 CORE,
@@ -154,7 +156,8 @@ class ArchitectureTest {
                 CONSOLE,
                 CERTIFICATION,
                 SETUP,
-                NODE);
+                NODE,
+                DEV);
     }
 
     private static JavaClasses classes;

@@ -224,14 +224,15 @@ public final class TestRun {
     /** Creates the start-up cache, which halves the start time of a node. The command reports its own failure. */
     private void train() {
         long start = System.nanoTime();
-        craton(Map.of(), TRAINING, "train");
+        craton(Map.of(), TRAINING, "train", "node");
         System.out.println(String.format(
                 Locale.ROOT, "The start-up cache of nodes took %.0f s.", (System.nanoTime() - start) / 1e9));
     }
 
-    private void craton(Map<String, String> environment, Duration patience, String command) {
-        ProcessBuilder craton = new ProcessBuilder(
-                        repository.resolve("bin/craton").toString(), command)
+    private void craton(Map<String, String> environment, Duration patience, String... command) {
+        List<String> line = new ArrayList<>(List.of(command));
+        line.addFirst(repository.resolve("bin/craton").toString());
+        ProcessBuilder craton = new ProcessBuilder(line)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         craton.environment().putAll(environment);
@@ -239,7 +240,7 @@ public final class TestRun {
             Process process = craton.start();
             if (!process.waitFor(patience.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroy();
-                System.err.println("bin/craton " + command + " did not end within " + patience.toSeconds() + " s");
+                System.err.println(String.join(" ", line) + " did not end within " + patience.toSeconds() + " s");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -68,9 +68,17 @@ public final class KmsAccess {
         if (token.isEmpty() && request.certificates().isEmpty()) {
             throw new Refusal(ProblemKind.NOT_SIGNED_IN, "The request has neither a token nor a client certificate.");
         }
-        Proof proof =
-                token.<Proof>map(Proof.Bearer::new).orElseGet(() -> new Proof.Certificate(request.certificates()));
-        return authenticate(used, request, proof);
+        return authenticate(used, request, proof(request, token));
+    }
+
+    private static Proof proof(KmsRequest request, Optional<String> token) {
+        return token.<Proof>map(Proof.Bearer::new).orElseGet(() -> new Proof.Certificate(request.certificates()));
+    }
+
+    /** {@link ApplicationAuthenticator#delegate} with the token of a request, or else its client certificate. */
+    public SignInToken delegate(
+            ApplicationInterface used, KmsRequest request, Optional<String> token, Duration lifetime) {
+        return authenticator.delegate(proof(request, token), lifetime, used, request.address());
     }
 
     /** @throws Refusal as {@link ApplicationAuthenticator#authenticate} */

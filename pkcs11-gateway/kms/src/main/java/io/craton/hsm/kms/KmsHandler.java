@@ -107,6 +107,10 @@ final class KmsHandler extends Handler.Abstract {
     }
 
     private KmsResponse own(KmsRequest head) {
+        if (node.isDevelopment() && head.path().equals("/_localstack/health")) {
+            // Scripts for LocalStack wait for this.
+            return json(200, "services", "{\"kms\": \"running\"}");
+        }
         if (!head.path().equals("/healthz")) {
             return json(
                     404,

@@ -336,6 +336,14 @@ public final class KmsFixture {
                     Instant.now().plusSeconds(3_600));
         }
 
+        @Override
+        public SignInToken delegate(Proof proof, Duration lifetime, ApplicationInterface used, String address) {
+            return new SignInToken(
+                    token(proof),
+                    authenticate(proof, used, address),
+                    Instant.now().plus(lifetime));
+        }
+
         private static String token(Proof proof) {
             return switch (proof) {
                 case Proof.Bearer bearer -> bearer.token();

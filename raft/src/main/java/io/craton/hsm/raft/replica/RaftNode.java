@@ -181,6 +181,11 @@ public final class RaftNode implements AutoCloseable {
                 scrubber.status());
     }
 
+    /** Whether this node has no network, so that no other node has ever been a member. */
+    public boolean isStandalone() {
+        return settings.tls() == null;
+    }
+
     /** The name of this node. */
     public String name() {
         return settings.self();

@@ -26,6 +26,8 @@ final class RatisConfiguration {
     /** Maximum size of a log segment. */
     static final long SEGMENT_BYTES = 8L << 20;
 
+    private static final long MAX_BATCH_BYTES = 4L << 20;
+
     /** The longest average pause before a leader tries a follower again after an error. */
     private static final long LONGEST_RETRY_PAUSE_MILLIS = 200;
 
@@ -105,7 +107,9 @@ final class RatisConfiguration {
                 LONGEST_RETRY_PAUSE_MILLIS, ElectionTimeouts.of(settings).heartbeatMillis());
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(
                 p, "ExponentialBackoffRetry,10ms," + pauseMillis + "ms,1000000");
-        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(p, SizeInBytes.valueOf("4MB"));
+        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(p, SizeInBytes.valueOf(MAX_BATCH_BYTES));
+        // Each group keeps this buffer in memory. Ratis requires room for a batch, its length and its checksum.
+        RaftServerConfigKeys.Log.setWriteBufferSize(p, SizeInBytes.valueOf(MAX_BATCH_BYTES + 2 * Integer.BYTES));
         RaftServerConfigKeys.Log.setCorruptionPolicy(p, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
         RaftServerConfigKeys.Log.setForceSyncNum(p, LogCheck.SYNC_WINDOW);
         // Otherwise Ratis writes and syncs an extra entry after each of ours, only to record the commit index, which

@@ -102,8 +102,19 @@ public record KnownAnswer(
         return implemented.test(mechanism) && implemented.test(needed);
     }
 
-    /** Whether the mechanism depends on the scheme under test or, for a digest test, on its hash. */
+    /** Whether the test uses a key pair. These tests take most of the time. */
+    public boolean isAsymmetric() {
+        return mechanism.keyType().filter(type -> !type.isSecret()).isPresent();
+    }
+
+    /**
+     * Whether the mechanism depends on the scheme under test or, for a digest test, on its hash. A start-up test that
+     * was postponed also covers everything else that is done with its type of key, such as generating one.
+     */
     boolean covers(Mechanism other) {
+        if (atStart && other.keyType().filter(mechanism::accepts).isPresent()) {
+            return true;
+        }
         return mechanism.algorithm() == Algorithm.DIGEST
                 ? mechanism.hash().equals(other.hash())
                 : mechanism.algorithm() == other.algorithm();

@@ -180,6 +180,11 @@ public final class ApplicationService implements AutoCloseable {
         };
     }
 
+    /** See {@link AccessKeys#chosen}. */
+    public Credential chosenAccessKey(String id, String secret, Instant expires) {
+        return accessKeys.chosen(id, secret, expires);
+    }
+
     public AdmissionControl admission() {
         return follower.admission();
     }

@@ -46,7 +46,7 @@ public record Hosts(Function<String, Optional<InetAddress>> lookup, Predicate<In
     }
 
     /** Whether {@code host} stands for all interfaces. One can listen on it, but not connect to it. */
-    static boolean isWildcard(String host) {
+    public static boolean isWildcard(String host) {
         return literal(host).filter(InetAddress::isAnyLocalAddress).isPresent();
     }
 

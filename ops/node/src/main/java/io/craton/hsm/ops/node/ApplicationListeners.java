@@ -79,25 +79,27 @@ final class ApplicationListeners {
 
     /** Opens both, unless they are already open or a self-test has failed. */
     synchronized void open() throws NodeStartException {
-        if (gateway == null
-                && !hasEnded
-                && services.keyReplacement().isActiveKeyKnown()
-                && crypto.serveApplications(true)) {
-            try {
+        try {
+            if (gateway == null
+                    && !hasEnded
+                    && services.keyReplacement().isActiveKeyKnown()
+                    && crypto.serveApplications(true)) {
                 gateway = GatewayServer.start(
                         gatewaySettings,
                         services.hsm(),
                         new KnownGateways(services.admin()::lastKnown, System::nanoTime));
+            }
+            if (gateway != null && kms == null) {
                 kms = kmsEndpoint
                         .open(
                                 services.applications(),
                                 services.hsm(),
                                 services.admin().time())
                         .orElse(null);
-            } catch (GatewayStartException | IOException e) {
-                close();
-                throw new NodeStartException(String.valueOf(e.getMessage()), e);
             }
+        } catch (GatewayStartException | IOException e) {
+            close();
+            throw new NodeStartException(String.valueOf(e.getMessage()), e);
         }
     }
 

@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -166,32 +167,26 @@ public final class ClusteredNode implements NodeAssembly.Running, NodeAccess {
 
     /** Starts all components of a node whose key file is not protected; see {@link NodeAssembly#start}. */
     public static ClusteredNode start(NodeConfiguration configuration) throws NodeStartException {
-        return start(configuration, KeyFileAccess.plain(configuration));
+        return start(configuration, NodeMode.CLUSTER, KeyFileAccess.plain(configuration));
     }
 
-    static ClusteredNode start(NodeConfiguration configuration, KeyFileAccess keyFile) throws NodeStartException {
+    static ClusteredNode start(NodeConfiguration configuration, NodeMode mode, KeyFileAccess keyFile)
+            throws NodeStartException {
         NodeFoundation.prepare(configuration);
         try (CloseStack started = new CloseStack()) {
-            NodeFoundation foundation = NodeFoundation.start(configuration, keyFile, started);
+            NodeFoundation foundation = NodeFoundation.start(configuration, mode, keyFile, started);
             ClusteredNode node = new ClusteredNode(configuration, foundation);
             started.add(node.drain);
             started.add(node.membership);
             started.add(node.health).start(node.handOver::allTo);
-            // Until the revocations of a restore are repeated, the API would accept revoked operators.
-            boolean isRestored = PendingRevocations.existIn(DisasterRecovery.raftDirectory(configuration));
-            if (isRestored) {
-                started.add(node.serving).start();
-            }
-            Optional<RenewableTls> admin = foundation.certificates().admin();
-            if (admin.isPresent()) {
-                node.api = started.add(AdminEndpoint.start(configuration, admin.get(), node, node.audit.operators()));
-            }
-            if (!isRestored) {
-                node.serving.start();
-            }
+            node.startInterfaces(started);
             node.module = started.add(
                     new SelfTestMonitor(node.crypto, configuration.crypto().selfTestEvery(), node::stepAside));
-            node.membership.begin(node.new Host());
+            Host host = node.new Host();
+            node.membership.begin(host);
+            if (!mode.prepared().isDone()) {
+                var _ = mode.prepared().thenRun(host::mayServe);
+            }
             node.audit.follow(node::auditTree);
             node.raft.startScrub();
             started.add(node.monitor).start();
@@ -208,6 +203,31 @@ public final class ClusteredNode implements NodeAssembly.Running, NodeAccess {
                 | IOException e) {
             throw new NodeStartException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** Starts the administration API and the serving parts at the same time, because each takes long. */
+    private void startInterfaces(CloseStack started) throws NodeStartException {
+        FutureTask<Optional<AdminEndpoint>> admin = new FutureTask<>(this::startAdmin);
+        // Until the revocations of a restore are repeated, the API would accept revoked operators.
+        if (PendingRevocations.existIn(DisasterRecovery.raftDirectory(configuration))) {
+            started.add(serving).start();
+            admin.run();
+            api = NodeStarter.resultOf(admin).map(started::add).orElse(null);
+            return;
+        }
+        Thread.ofPlatform().daemon().name("craton-admin-start").start(admin);
+        try {
+            started.add(serving).start();
+        } finally {
+            api = NodeStarter.resultOf(admin).map(started::add).orElse(null);
+        }
+    }
+
+    private Optional<AdminEndpoint> startAdmin() throws NodeStartException {
+        Optional<RenewableTls> tls = foundation.certificates().admin();
+        return tls.isEmpty()
+                ? Optional.empty()
+                : Optional.of(AdminEndpoint.start(configuration, tls.get(), this, audit.operators()));
     }
 
     private ServingParts startServing() throws NodeStartException {

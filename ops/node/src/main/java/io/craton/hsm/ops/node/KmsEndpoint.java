@@ -31,13 +31,17 @@ final class KmsEndpoint {
         this.configuration = configuration;
         this.foundation = foundation;
         this.node = new KmsNode(
-                configuration.cluster().name(), configuration.node().name(), ProgramVersion.number(), isReady);
+                configuration.cluster().name(),
+                configuration.node().name(),
+                ProgramVersion.number(),
+                isReady,
+                foundation.mode().isDevelopment());
     }
 
-    /** Starts the listener, if one is configured. */
+    /** Starts the listener, if one is configured and the node is prepared. */
     Optional<KmsListener> open(ApplicationService applications, HsmService audited, ClusterTime time)
             throws IOException {
-        if (configuration.kms().isEmpty()) {
+        if (configuration.kms().isEmpty() || !foundation.mode().prepared().isDone()) {
             return Optional.empty();
         }
         NodeConfiguration.Kms address = configuration.kms().get();
@@ -58,7 +62,8 @@ final class KmsEndpoint {
             adapters.addFirst(new KmipAdapter(access, node));
         }
         KmsListener listener = KmsListener.start(
-                AdminEndpoint.listenOn(address.host(), address.port(), tls),
+                AdminEndpoint.listenOn(address.host(), address.port(), tls)
+                        .withPlainHttp(foundation.mode().acceptsPlainHttp()),
                 node,
                 access,
                 adapters,

@@ -27,6 +27,11 @@ public interface NodeAssembly {
         return Optional.empty();
     }
 
+    /** See {@link NodeMode#prepared}. Thread-safe. */
+    default boolean isPrepared() {
+        return true;
+    }
+
     /** The running components. Thread-safe. */
     interface Running extends AutoCloseable {
         /**

@@ -31,6 +31,7 @@ import java.util.function.Supplier;
 
 /** The components that live as long as the process, even when the {@link ServingParts} restart. */
 public record NodeFoundation(
+        NodeMode mode,
         KnownLevel level,
         NodeCertificates certificates,
         ClusterKey clusterKey,
@@ -62,7 +63,8 @@ public record NodeFoundation(
     }
 
     /** Adds each component to {@code started} as soon as it runs, so that it is closed if a later one fails. */
-    static NodeFoundation start(NodeConfiguration configuration, KeyFileAccess keyFile, CloseStack started)
+    static NodeFoundation start(
+            NodeConfiguration configuration, NodeMode mode, KeyFileAccess keyFile, CloseStack started)
             throws IOException, TlsFilesException, NodeStartException {
         started.<AutoCloseable>add(TimeOfDay.CLOCK::release);
         KnownLevel level = KnownLevel.open(configuration.node().dataDirectory());
@@ -75,12 +77,14 @@ public record NodeFoundation(
         NodeAudit audit = started.add(NodeAudit.start(configuration));
         OperatorSettingsService operatorSettings = operatorSettings(configuration, clusterKey, audit);
         // The self-tests take about as long as starting Raft, so run both in parallel.
-        CompletableFuture<CryptoModule> opening = openCrypto(configuration);
-        RaftNode raft = started.add(startRaft(settings(configuration, certificates.node()), opening));
+        CompletableFuture<CryptoModule> opening = openCrypto(cryptoSettings(configuration), mode);
+        RaftSettings settings = settings(configuration, certificates.node());
+        RaftNode raft = started.add(startRaft(mode.isDevelopment() ? settings.withoutNetwork() : settings, opening));
         CryptoModule crypto = started.add(opened(opening));
         audit.tested(crypto);
         DeviceService devices = started.add(new DeviceService(configuration, crypto, clusterKey));
-        return new NodeFoundation(level, certificates, clusterKey, audit, operatorSettings, crypto, devices, raft);
+        return new NodeFoundation(
+                mode, level, certificates, clusterKey, audit, operatorSettings, crypto, devices, raft);
     }
 
     private static OperatorSettingsService operatorSettings(
@@ -103,9 +107,9 @@ public record NodeFoundation(
                 crypto.mechanisms());
     }
 
-    private static CompletableFuture<CryptoModule> openCrypto(NodeConfiguration configuration) {
+    private static CompletableFuture<CryptoModule> openCrypto(CryptoSettings settings, NodeMode mode) {
         return CompletableFuture.supplyAsync(
-                () -> CryptoModule.open(cryptoSettings(configuration)),
+                () -> mode.isDevelopment() ? CryptoModule.openQuickly(settings) : CryptoModule.open(settings),
                 task -> Thread.ofPlatform().daemon().name("craton-crypto-start").start(task));
     }
 

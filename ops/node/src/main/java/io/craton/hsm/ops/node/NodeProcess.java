@@ -133,7 +133,7 @@ public final class NodeProcess {
     /** The node's current status. */
     public NodeReport report() {
         NodeAssembly.Running parts = running;
-        boolean serving = parts != null && !stopping && parts.isServing();
+        boolean serving = parts != null && !stopping && parts.isServing() && assembly.isPrepared();
         return new NodeReport(
                 configuration.node().name(),
                 ProcessHandle.current().pid(),

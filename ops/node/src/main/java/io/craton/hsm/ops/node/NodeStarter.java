@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -138,6 +139,11 @@ final class NodeStarter {
         if (started.completeExceptionally(gaveUp)) {
             throw gaveUp;
         }
+        return resultOf(started);
+    }
+
+    /** Waits for a component that starts on another thread. */
+    static <T> T resultOf(Future<T> started) throws NodeStartException {
         try {
             return started.get();
         } catch (ExecutionException e) {

@@ -91,6 +91,9 @@ final class RaftConsensus implements Consensus {
 
     @Override
     public boolean coversEarlierHolders(int group, Set<String> nodes) {
+        if (raft.isStandalone()) {
+            return nodes.contains(raft.name());
+        }
         return steady.areCoveredBy(new GroupId(group), nodes, System.nanoTime());
     }
 

@@ -19,6 +19,7 @@ import io.craton.hsm.ops.keyring.KeyFileAccess;
 import io.craton.hsm.ops.keyring.unseal.MemberFile;
 import io.craton.hsm.ops.keyring.unseal.SealedNode;
 import io.craton.hsm.ops.keyring.unseal.SealedPeers;
+import io.craton.hsm.ops.route.ServingServices;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -44,6 +45,22 @@ public final class SealedStart implements NodeAssembly {
     private volatile @Nullable KeyFileAccess access;
 
     private volatile @Nullable ClusteredNode started;
+
+    private final NodeMode mode;
+
+    public SealedStart(NodeMode mode) {
+        this.mode = mode;
+    }
+
+    @Override
+    public boolean isPrepared() {
+        return mode.prepared().isDone();
+    }
+
+    /** The services of the node, while it has them. */
+    public Optional<ServingServices> services() {
+        return Optional.ofNullable(started).filter(ClusteredNode::isServing).flatMap(node -> node.ifServing(it -> it));
+    }
 
     @Override
     public void unseal(NodeConfiguration configuration, CompletableFuture<?> stopped) throws NodeStartException {
@@ -141,7 +158,7 @@ public final class SealedStart implements NodeAssembly {
     @Override
     public Running start(NodeConfiguration configuration) throws NodeStartException {
         KeyFileAccess keys = Objects.requireNonNull(access, "unseal comes first");
-        ClusteredNode node = ClusteredNode.start(configuration, keys);
+        ClusteredNode node = ClusteredNode.start(configuration, mode, keys);
         keys.close();
         started = node;
         return node;

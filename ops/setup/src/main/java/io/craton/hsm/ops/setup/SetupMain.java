@@ -37,7 +37,7 @@ import picocli.CommandLine.ScopeType;
 public final class SetupMain {
     /** The commands that the script craton-hsm does not pass to this program. */
     private static final List<String> LAUNCHER_COMMANDS =
-            List.of("status", "node", "demo", "recover", "restore", "train");
+            List.of("status", "node", "dev", "demo", "recover", "restore", "train");
 
     private SetupMain() {}
 

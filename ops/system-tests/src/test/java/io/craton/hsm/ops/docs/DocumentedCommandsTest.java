@@ -29,7 +29,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Checks the commands in the documentation and in messages against the programs, without running them. */
 class DocumentedCommandsTest {
     /** The script craton-hsm handles them itself. */
-    private static final Set<String> LAUNCHER_COMMANDS = Set.of("demo", "train", "help");
+    private static final Set<String> LAUNCHER_COMMANDS = Set.of("dev", "demo", "train", "help");
 
     /** A token label, gRPC trailers, the packages' user and units, and the program that only Windows has. */
     private static final Pattern OTHER_NAME = Pattern.compile("craton-(demo|problem|fault|hsm-.*|cng)");

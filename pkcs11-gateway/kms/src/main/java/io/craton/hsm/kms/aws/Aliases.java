@@ -31,7 +31,8 @@ final class Aliases {
 
     /** @param targetKeyId null if the application has no grant for the key */
     private record Entry(
-            String aliasName, String aliasArn, @Nullable String targetKeyId, long creationDate) implements AwsMessage {}
+            String aliasName, String aliasArn, @Nullable String targetKeyId, long creationDate, long lastUpdatedDate)
+            implements AwsMessage {}
 
     private record Listed(List<Entry> aliases, @Nullable String nextMarker, boolean truncated) implements AwsMessage {}
 
@@ -93,11 +94,9 @@ final class Aliases {
         String target = key.or(() -> uid.flatMap(call::withUid).flatMap(AwsKey::of))
                 .map(AwsKey::id)
                 .orElse(null);
-        return Optional.of(new Entry(
-                AwsCall.ALIAS + name,
-                call.aliasArn(name),
-                target,
-                AwsKey.createdSeconds(object.versions().getFirst())));
+        // The token does not record when an alias was last changed.
+        long created = AwsKey.createdSeconds(object.versions().getFirst());
+        return Optional.of(new Entry(AwsCall.ALIAS + name, call.aliasArn(name), target, created, created));
     }
 
     private static Key find(AwsCall call, String aliasName) {
@@ -111,7 +110,10 @@ final class Aliases {
     }
 
     private static String name(String aliasName) {
-        String name = aliasName.startsWith(AwsCall.ALIAS) ? aliasName.substring(AwsCall.ALIAS.length()) : "";
+        if (!aliasName.startsWith(AwsCall.ALIAS)) {
+            throw Refusal.malformed("AliasName must have the form alias/NAME.");
+        }
+        String name = aliasName.substring(AwsCall.ALIAS.length());
         if (!isName(name)) {
             throw AwsError.INVALID_ALIAS_NAME.because("AliasName must have the form alias/NAME. " + NAME_RULE);
         }

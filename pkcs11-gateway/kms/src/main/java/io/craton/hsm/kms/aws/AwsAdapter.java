@@ -52,7 +52,8 @@ public final class AwsAdapter implements KmsAdapter {
             }
             AwsOperation<?> operation = AwsOperation.named(target.get());
             RequestTrace.noteCall(operation.name());
-            try (AwsCall call = new AwsCall(access.keysOrDefault(request, application, signature.region()))) {
+            try (AwsCall call =
+                    new AwsCall(access.keysOrDefault(request, application, signature.region()), signature.region())) {
                 return response(200, operation.call(call, request.body()));
             }
         } catch (AwsError.Raised raised) {

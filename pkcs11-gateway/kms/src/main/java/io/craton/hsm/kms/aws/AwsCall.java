@@ -32,11 +32,25 @@ final class AwsCall implements AutoCloseable {
 
     private final KeyService keys;
     private final String arnPrefix;
+
+    /** The start of the ARNs that have the label of the token as their region. */
+    private final String tokenArnPrefix;
+
     private final List<byte[]> secrets = new ArrayList<>(2);
 
     AwsCall(KeyService keys) {
+        this(keys, keys.tokenLabel());
+    }
+
+    /** @param region that of the request. Clients refuse ARNs of another region, and some that is not one of AWS's */
+    AwsCall(KeyService keys, String region) {
         this.keys = keys;
-        this.arnPrefix = "arn:aws:kms:" + region(keys.tokenLabel()) + ":" + ACCOUNT + ":";
+        this.tokenArnPrefix = arnPrefix(region(keys.tokenLabel()));
+        this.arnPrefix = REGION.matcher(region).matches() ? arnPrefix(region) : tokenArnPrefix;
+    }
+
+    private static String arnPrefix(String region) {
+        return "arn:aws:kms:" + region + ":" + ACCOUNT + ":";
     }
 
     /** Clients accept only a region that could be part of a host name. */
@@ -77,7 +91,7 @@ final class AwsCall implements AutoCloseable {
         String resource = resource(reference);
         if (resource.startsWith(KEY)) {
             String id = resource.substring(KEY.length());
-            return reference.startsWith(arnPrefix) ? withArn(id) : withId(id);
+            return reference.startsWith("arn:") ? withArn(id) : withId(id);
         }
         String name = resource.substring(ALIAS.length());
         Key named = object(name).orElseThrow(() -> missing(name));
@@ -180,11 +194,13 @@ final class AwsCall implements AutoCloseable {
         if (!reference.startsWith("arn:")) {
             return reference.startsWith(ALIAS) ? reference : KEY + reference;
         }
-        if (!reference.startsWith(arnPrefix)) {
-            throw AwsError.NOT_FOUND.because(
-                    "The ARN is of another region or account. Those of this token begin with " + arnPrefix);
+        for (String prefix : List.of(arnPrefix, tokenArnPrefix)) {
+            if (reference.startsWith(prefix)) {
+                return reference.substring(prefix.length());
+            }
         }
-        return reference.substring(arnPrefix.length());
+        throw AwsError.NOT_FOUND.because(
+                "The ARN is of another region or account. Those of this request begin with " + arnPrefix);
     }
 
     /** Has the array wiped after the response is written. */

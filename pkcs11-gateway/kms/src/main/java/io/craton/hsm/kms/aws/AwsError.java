@@ -26,6 +26,7 @@ enum AwsError {
     INVALID_SIGNATURE("KMSInvalidSignature"),
     INVALID_STATE("KMSInvalidState", XksError.INVALID_STATE),
     LIMIT_EXCEEDED("LimitExceeded", XksError.THROTTLING),
+    MALFORMED_POLICY("MalformedPolicyDocument"),
     MISSING_AUTHENTICATION("MissingAuthenticationToken", XksError.AUTHENTICATION_FAILED),
     NOT_FOUND("NotFound", XksError.KEY_NOT_FOUND),
     TAG("Tag"),

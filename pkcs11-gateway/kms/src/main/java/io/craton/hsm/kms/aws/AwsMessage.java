@@ -3,8 +3,6 @@ package io.craton.hsm.kms.aws;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.craton.hsm.core.fault.Refusal;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** A request or response of the KMS API, or a part of one. In JSON, the names of its fields are capitalised. */
 @JsonNaming(PropertyNamingStrategies.UpperCamelCaseStrategy.class)
@@ -13,14 +11,9 @@ interface AwsMessage {
 
     record OfKey(@Required String keyId) implements AwsMessage {}
 
-    /** A request with options that are accepted only if they ask for nothing. */
-    interface WithOptions extends AwsMessage {
-        @Nullable
-        List<String> grantTokens();
-
-        default boolean dryRun() {
-            return false;
-        }
+    /** Whether the request asks only for a check. Those that have this option implement it with a component. */
+    default boolean dryRun() {
+        return false;
     }
 
     /** A time as the API has it. */

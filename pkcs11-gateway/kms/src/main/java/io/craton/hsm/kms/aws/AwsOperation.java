@@ -4,7 +4,6 @@ import io.craton.hsm.core.Printable;
 import io.craton.hsm.kms.Json;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -39,7 +38,9 @@ record AwsOperation<R extends AwsMessage>(String name, Class<R> type, BiFunction
             row("ImportKeyMaterial", Imports.Import.class, Imports::complete),
             row("DeleteImportedKeyMaterial", AwsMessage.OfKey.class, Imports::withdraw),
             row("GetKeyPolicy", DefaultPolicy.Get.class, DefaultPolicy::get),
+            change("PutKeyPolicy", DefaultPolicy.Put.class, DefaultPolicy::put),
             row("ListKeyPolicies", Page.OfKey.class, DefaultPolicy::list),
+            row("ListGrants", Page.OfKey.class, DefaultPolicy::listGrants),
             row("Encrypt", Ciphers.Encrypt.class, Ciphers::encrypt),
             row("Decrypt", Ciphers.Decrypt.class, Ciphers::decrypt),
             row("ReEncrypt", Ciphers.ReEncrypt.class, Ciphers::reEncrypt),
@@ -89,13 +90,7 @@ record AwsOperation<R extends AwsMessage>(String name, Class<R> type, BiFunction
 
     AwsMessage call(AwsCall call, byte[] body) {
         R request = Json.read(body, type);
-        if (request instanceof AwsMessage.WithOptions options) {
-            AwsError.unsupportedIf(options.dryRun(), "DryRun");
-            AwsError.unsupportedIf(
-                    !Objects.requireNonNullElse(options.grantTokens(), List.of())
-                            .isEmpty(),
-                    "GrantTokens");
-        }
+        AwsError.unsupportedIf(request.dryRun(), "DryRun");
         return handler.apply(call, request);
     }
 }

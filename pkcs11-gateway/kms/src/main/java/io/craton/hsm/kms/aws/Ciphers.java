@@ -27,7 +27,7 @@ final class Ciphers {
             @Nullable AwsAlgorithm encryptionAlgorithm,
             @Nullable List<String> grantTokens,
             boolean dryRun)
-            implements AwsMessage.WithOptions {}
+            implements AwsMessage {}
 
     record Decrypt(
             @Nullable String keyId,
@@ -36,7 +36,7 @@ final class Ciphers {
             @Nullable AwsAlgorithm encryptionAlgorithm,
             @Nullable List<String> grantTokens,
             boolean dryRun)
-            implements AwsMessage.WithOptions {}
+            implements AwsMessage {}
 
     record ReEncrypt(
             @Required byte[] ciphertextBlob,
@@ -48,7 +48,7 @@ final class Ciphers {
             @Nullable AwsAlgorithm destinationEncryptionAlgorithm,
             @Nullable List<String> grantTokens,
             boolean dryRun)
-            implements AwsMessage.WithOptions {}
+            implements AwsMessage {}
 
     record Encrypted(String keyId, byte[] ciphertextBlob, AwsAlgorithm encryptionAlgorithm) implements AwsMessage {}
 
@@ -122,8 +122,13 @@ final class Ciphers {
         byte[] blob = AwsMessage.sized("CiphertextBlob", request.ciphertextBlob(), MAX_CIPHERTEXT_BYTES);
         Function<AwsKey, Cipher> with =
                 key -> Cipher.of(call, key, request.encryptionAlgorithm(), request.encryptionContext());
-        Optional<Cipher> named =
-                Optional.ofNullable(request.keyId()).map(call::key).map(with);
+        Optional<AwsKey> namedKey = Optional.ofNullable(request.keyId()).map(call::key);
+        if (isSymmetric(request.encryptionAlgorithm())
+                && namedKey.filter(it -> !it.usages().contains(Usage.ENCRYPT_DECRYPT))
+                        .isPresent()) {
+            throw AwsError.INCORRECT_KEY.because("The ciphertext was made with another key.");
+        }
+        Optional<Cipher> named = namedKey.map(with);
         if (!isSymmetric(request.encryptionAlgorithm())) {
             Cipher cipher =
                     named.orElseThrow(() -> Refusal.malformed("A ciphertext of an RSA key needs the ID of that key."));

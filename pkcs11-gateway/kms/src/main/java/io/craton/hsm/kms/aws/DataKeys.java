@@ -32,7 +32,7 @@ final class DataKeys {
             @Nullable Map<String, String> encryptionContext,
             @Nullable List<String> grantTokens,
             boolean dryRun)
-            implements AwsMessage.WithOptions {}
+            implements AwsMessage {}
 
     record GeneratePair(
             @Required String keyId,
@@ -40,7 +40,7 @@ final class DataKeys {
             @Nullable Map<String, String> encryptionContext,
             @Nullable List<String> grantTokens,
             boolean dryRun)
-            implements AwsMessage.WithOptions {}
+            implements AwsMessage {}
 
     record GenerateRandom(int numberOfBytes) implements AwsMessage {}
 
@@ -50,7 +50,7 @@ final class DataKeys {
             @Required byte[] publicKey,
             @Nullable List<String> grantTokens,
             boolean dryRun)
-            implements AwsMessage.WithOptions {}
+            implements AwsMessage {}
 
     private record Generated(String keyId, byte[] ciphertextBlob, byte @Nullable [] plaintext) implements AwsMessage {}
 

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class KeyManagement {
     /** In CreateKey, this tag chooses the ID of the key. It is not stored. */
     private static final String NAME_TAG = "kms:name";
+
+    /** LocalStack's name for that tag. */
+    private static final String LOCALSTACK_NAME_TAG = "_custom_id_";
 
     private static final int MIN_WINDOW_DAYS = 7;
     private static final int MAX_WINDOW_DAYS = 30;
@@ -41,7 +45,7 @@ final class KeyManagement {
             boolean multiRegion)
             implements AwsMessage {}
 
-    record Describe(@Required String keyId, @Nullable List<String> grantTokens) implements AwsMessage.WithOptions {}
+    record Describe(@Required String keyId, @Nullable List<String> grantTokens) implements AwsMessage {}
 
     record Delete(@Required String keyId, @Nullable Integer pendingWindowInDays) implements AwsMessage {}
 
@@ -99,7 +103,7 @@ final class KeyManagement {
 
     static AwsMessage create(AwsCall call, Create request) {
         if (request.policy() != null) {
-            throw AwsError.UNSUPPORTED_OPERATION.because("Policy is not supported." + DefaultPolicy.ADVICE);
+            DefaultPolicy.require(request.policy());
         }
         AwsError.unsupportedIf(request.multiRegion(), "MultiRegion");
         AwsKeySpec spec = spec(request);
@@ -108,6 +112,7 @@ final class KeyManagement {
             throw Refusal.malformed("The KeyUsage of " + spec + " must be one of " + spec.usages + ".");
         }
         Map<String, String> chosen = Tags.asMap(Objects.requireNonNullElse(request.tags(), List.of()));
+        Optional.ofNullable(chosen.remove(LOCALSTACK_NAME_TAG)).ifPresent(id -> chosen.putIfAbsent(NAME_TAG, id));
         String name = name(call, chosen.remove(NAME_TAG));
         List<KeyEdit> texts = Tags.checked(() -> List.of(
                 new KeyEdit.SetTags(chosen, false),

@@ -25,7 +25,7 @@ final class Signatures {
             @Required AwsAlgorithm signingAlgorithm,
             @Nullable List<String> grantTokens,
             boolean dryRun)
-            implements AwsMessage.WithOptions {}
+            implements AwsMessage {}
 
     record Verify(
             @Required String keyId,
@@ -35,7 +35,7 @@ final class Signatures {
             @Required AwsAlgorithm signingAlgorithm,
             @Nullable List<String> grantTokens,
             boolean dryRun)
-            implements AwsMessage.WithOptions {}
+            implements AwsMessage {}
 
     record GenerateMac(
             @Required String keyId,
@@ -43,7 +43,7 @@ final class Signatures {
             @Required AwsAlgorithm macAlgorithm,
             @Nullable List<String> grantTokens,
             boolean dryRun)
-            implements AwsMessage.WithOptions {}
+            implements AwsMessage {}
 
     record VerifyMac(
             @Required String keyId,
@@ -52,7 +52,7 @@ final class Signatures {
             @Required AwsAlgorithm macAlgorithm,
             @Nullable List<String> grantTokens,
             boolean dryRun)
-            implements AwsMessage.WithOptions {}
+            implements AwsMessage {}
 
     private record Signed(String keyId, byte[] signature, AwsAlgorithm signingAlgorithm) implements AwsMessage {}
 

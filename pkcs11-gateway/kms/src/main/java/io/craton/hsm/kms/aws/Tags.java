@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** The operations on the tags and the description of a key. */
 final class Tags {
 
+    private static final int MAX_VALUE_CHARS = 256;
+
     record Tag(@Required String tagKey, @Required String tagValue) implements AwsMessage {}
 
     record Add(@Required String keyId, @Required List<Tag> tags) implements AwsMessage {}
@@ -29,7 +31,8 @@ final class Tags {
     private Tags() {}
 
     static void add(AwsCall call, Add request) {
-        change(call, request.keyId(), () -> new KeyEdit.SetTags(asMap(request.tags()), false));
+        Map<String, String> tags = asMap(request.tags());
+        change(call, request.keyId(), () -> new KeyEdit.SetTags(tags, false));
     }
 
     static void remove(AwsCall call, Remove request) {
@@ -55,6 +58,10 @@ final class Tags {
     static Map<String, String> asMap(List<Tag> tags) {
         Map<String, String> byName = new HashMap<>();
         for (Tag tag : tags) {
+            if (tag.tagKey().startsWith("aws:")) {
+                throw AwsError.TAG.because("The names of tags must not begin with aws:.");
+            }
+            AwsMessage.inRange("The length of a tag's value", tag.tagValue().length(), 0, MAX_VALUE_CHARS);
             if (byName.put(tag.tagKey(), tag.tagValue()) != null) {
                 throw AwsError.TAG.because("A tag must not be given twice.");
             }

@@ -217,12 +217,12 @@ public final class NodeSystem implements AutoCloseable {
 
     /**
      * Leaves the cluster and stops, within ten seconds. Leaving needs the consent of all members, so it is skipped if
-     * one of them is gone. Idempotent.
+     * one of them is gone, and also if there is no other. Idempotent.
      */
     @Override
     public void close() {
         try {
-            allMembersAnswer()
+            canLeave()
                     .thenCompose(canLeave -> shutdown.run(
                             CoordinatedShutdown.actorSystemTerminateReason(),
                             canLeave
@@ -240,7 +240,7 @@ public final class NodeSystem implements AutoCloseable {
         }
     }
 
-    private CompletionStage<Boolean> allMembersAnswer() {
+    private CompletionStage<Boolean> canLeave() {
         if (isEnding() || ended.toCompletableFuture().isDone()) {
             return CompletableFuture.completedStage(false);
         }
@@ -254,7 +254,7 @@ public final class NodeSystem implements AutoCloseable {
             }
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-                .handle((_, failure) -> failure == null);
+                .handle((_, failure) -> failure == null && answers.size() > 1);
     }
 
     /** Terminates without notifying the other nodes, as far as a running process can. */

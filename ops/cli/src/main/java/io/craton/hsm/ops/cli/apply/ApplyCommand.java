@@ -121,6 +121,11 @@ public final class ApplyCommand extends AdminCommand {
         }
     }
 
+    /** The labels of the tokens in a file, whose PINs a run may need. Refuses a file that is not valid. */
+    public static Set<String> tokensIn(Path file) throws CliException {
+        return DesiredState.orEmpty(StateFile.read(file).tokens()).keySet();
+    }
+
     private int export(Secrets secrets) throws CliException {
         AdminClient client = client();
         String cluster =

@@ -10,6 +10,7 @@ import io.craton.hsm.kms.KmsNode;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.KmsResponse;
 import io.craton.hsm.kms.vault.Mount;
+import io.craton.hsm.kms.vault.Mounts;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.Routes;
 import io.craton.hsm.kms.vault.VaultErrors;
@@ -31,6 +32,7 @@ public final class VaultAdapter implements KmsAdapter {
             + " before the name of a secret, or use \"vault kv\".";
 
     private final KmsAccess access;
+    private final Mounts mounts;
     private final Routes transit = transit();
     private final Routes kv = kv();
 
@@ -41,13 +43,14 @@ public final class VaultAdapter implements KmsAdapter {
 
     public VaultAdapter(KmsAccess access, KmsNode node) {
         this.access = access;
-        Routes mounts = new Routes("system");
+        this.mounts = new Mounts(access, node.isDevelopment());
+        Routes table = new Routes("system");
         Routes internal = new Routes("");
         Routes token = new Routes("token");
         new ServerStatus(node).addTo(open);
         new SignIn(access).addTo(open, token);
-        new MountTable(access).addTo(mounts, internal);
-        this.system = List.of(internal, token, mounts);
+        new MountTable(mounts).addTo(table, internal);
+        this.system = List.of(internal, token, table);
     }
 
     private static Routes transit() {
@@ -92,7 +95,7 @@ public final class VaultAdapter implements KmsAdapter {
             return open.answer(request, null, null).orElseGet(() -> system(request));
         }
         Authenticated application = access.authenticate(served(), http, request.token());
-        return Mount.find(access, http, application, first)
+        return mounts.find(http, application, first)
                 .map(mount -> mounted(request, application, mount))
                 .orElseGet(() -> unmounted(request, first));
     }

@@ -3,23 +3,23 @@ package io.craton.hsm.kms.vault.sys;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.vault.Mount;
 import io.craton.hsm.kms.vault.Mount.Engines;
+import io.craton.hsm.kms.vault.Mounts;
+import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.Routes;
 import io.craton.hsm.kms.vault.VaultCall;
-import java.util.List;
 
 /**
  * The routes that describe the mounts of the calling application. A mount under a token's label has the type
  * {@code kv}, because only the clients of that engine check the type.
  */
 public final class MountTable {
-    private final KmsAccess access;
+    private final Mounts mounts;
 
-    public MountTable(KmsAccess access) {
-        this.access = access;
+    public MountTable(Mounts mounts) {
+        this.mounts = mounts;
     }
 
     /** @param system the routes whose responses have the mount type {@code system} */
@@ -34,12 +34,8 @@ public final class MountTable {
 
     private ObjectNode all(VaultCall call) {
         ObjectNode table = Reply.object();
-        List<String> labels = access.tokens(call.request(), call.application());
-        access.defaultToken(call.request(), call.application()).ifPresent(label -> {
-            table.set(Mount.KV_ALIAS + "/", entry(Mount.KV_ALIAS, label));
-            table.set(Mount.TRANSIT_ALIAS + "/", entry(Mount.TRANSIT_ALIAS, label));
-        });
-        labels.stream().filter(Mount::isPossible).forEach(label -> table.set(label + "/", entry(label, label)));
+        mounts.labels(call.request(), call.application())
+                .forEach((name, label) -> table.set(name + "/", entry(name, label)));
         return table;
     }
 
@@ -60,24 +56,45 @@ public final class MountTable {
         return Reply.repeatedAtTop(entry.withObjectProperty("config").setAll(entry.retain("description", "options")));
     }
 
-    /** Scripts that enable an engine look for Vault's words to see that it is already there. */
+    /** The engines of a token are always enabled, so this succeeds if the mount exists and has the engine. */
     private Reply enable(VaultCall call) {
-        throw Refusal.conflict("path is already in use at "
-                + find(call, ProblemKind.REFUSED).name() + "/. The engines of a token are always enabled.");
+        Engines wanted = engine(call.parameters());
+        call.parameters().ignore("description", "config", "local", "seal_wrap", "external_entropy_access");
+        String name = call.parameters().requiredText("path");
+        if (mounts.find(call.request(), call.application(), name).isEmpty()
+                && mounts.addAlias(call.request(), call.application(), name, wanted)) {
+            call.warn("This mount has the same keys and secrets as transit/ and secret/, and lasts until a restart.");
+        }
+        Engines present = find(call, ProblemKind.REFUSED).engines();
+        if (present != wanted && present != Engines.BOTH) {
+            throw Refusal.conflict("path is already in use at " + name + "/. It has another engine.");
+        }
+        return Reply.noContent();
+    }
+
+    private static Engines engine(Parameters parameters) {
+        String version =
+                parameters.object("options").flatMap(it -> it.text("version")).orElse("1");
+        return switch (parameters.requiredText("type")) {
+            case "transit" -> Engines.TRANSIT;
+            case "kv-v2" -> Engines.KV;
+            case String type when type.equals("kv") && version.equals("2") -> Engines.KV;
+            default -> throw Refusal.malformed("The only engines are transit and kv-v2.");
+        };
     }
 
     private Mount find(VaultCall call, ProblemKind ifMissing) {
         String name = call.parameters().requiredText("path").split("/", 2)[0];
-        return Mount.find(access, call.request(), call.application(), name)
+        return mounts.find(call.request(), call.application(), name)
                 .orElseThrow(() -> new Refusal(ifMissing, Mount.missing(name)));
     }
 
-    private static ObjectNode entry(Mount mount) {
+    private ObjectNode entry(Mount mount) {
         return entry(mount.name(), mount.keys().tokenLabel());
     }
 
-    private static ObjectNode entry(String name, String label) {
-        Engines engines = Mount.engines(name, label);
+    private ObjectNode entry(String name, String label) {
+        Engines engines = mounts.engines(name, label);
         String type = engines == Engines.TRANSIT ? "transit" : "kv";
         String id = ServerStatus.idOf(name + "/" + label);
         String content = switch (engines) {

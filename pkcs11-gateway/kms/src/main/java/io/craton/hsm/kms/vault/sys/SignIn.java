@@ -16,8 +16,11 @@ import io.craton.hsm.kms.vault.Routes;
 import io.craton.hsm.kms.vault.VaultCall;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +34,9 @@ public final class SignIn {
     private static final String METHODS = "Sign in with an API token, AppRole (role_id and secret_id), a JWT or"
             + " Kubernetes (jwt), or a client certificate.";
 
+    /** Vault's default, and its default maximum. */
+    private static final Duration MAX_CHILD_LIFETIME = Duration.ofDays(32);
+
     private final KmsAccess access;
 
     public SignIn(KmsAccess access) {
@@ -42,7 +48,8 @@ public final class SignIn {
         open.write("auth/{method}/login", this::signIn).write("auth/{method}/login/{user}", _ -> {
             throw Refusal.malformed("Applications have no passwords. " + METHODS);
         });
-        token.read("auth/token/lookup-self", SignIn::lookUp)
+        token.write("auth/token/create", this::createChild)
+                .read("auth/token/lookup-self", SignIn::lookUp)
                 .write("auth/token/lookup-self", SignIn::lookUp)
                 .write("auth/token/renew-self", SignIn::renew)
                 .write("auth/token/revoke-self", SignIn::revoke);
@@ -70,6 +77,26 @@ public final class SignIn {
             }
         }
         return auth(issued.token(), issued.application(), issued.expires());
+    }
+
+    /** A child has the rights of its parent, so whatever would give it fewer is refused rather than ignored. */
+    private Reply createChild(VaultCall call) {
+        Parameters parameters = call.parameters();
+        String name = call.application().peer().name();
+        if (!List.of(name, "root").containsAll(parameters.texts("policies"))) {
+            throw Refusal.malformed("A child token has the grants of its parent, and no other policies. For fewer"
+                    + " rights, ask an operator for another application.");
+        }
+        parameters.refuse("num_uses", "Give the token a short \"ttl\" instead.");
+        parameters.refuse("id", "The cluster chooses the token.");
+        parameters.refuse("no_parent", "A token ends with the credential that has obtained it.");
+        parameters.ignore("display_name", "meta", "renewable", "type", "no_default_policy", "entity_alias");
+        Duration lifetime = Stream.of("ttl", "lease", "period", "explicit_max_ttl")
+                .flatMap(it -> parameters.duration(it).stream())
+                .filter(Duration::isPositive)
+                .reduce(MAX_CHILD_LIFETIME, BinaryOperator.minBy(Comparator.naturalOrder()));
+        SignInToken child = access.delegate(ApplicationInterface.VAULT, call.request(), call.token(), lifetime);
+        return auth(child.token(), child.application(), child.expires());
     }
 
     private static Proof proof(VaultCall call) {
@@ -114,7 +141,7 @@ public final class SignIn {
     private static Reply revoke(VaultCall call) {
         throw Refusal.malformed(
                 isSignInToken(call.token().orElse(""))
-                        ? "batch tokens cannot be revoked. This one ends within an hour, or when an operator removes"
+                        ? "batch tokens cannot be revoked. This one ends when it expires, or when an operator removes"
                                 + " the credential that obtained it."
                         : "Only an operator can revoke a credential: \"craton-admin application credential revoke\" for"
                                 + " an API token, and \"application set\" for others.");
