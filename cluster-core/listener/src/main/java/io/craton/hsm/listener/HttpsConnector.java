@@ -30,7 +30,7 @@ public final class HttpsConnector extends TlsConnector {
         http.setRequestHeaderSize(MAX_HEADER_BYTES);
         // The cache would keep credentials for as long as the connection, and compares them without regard to case.
         http.setHeaderCacheSize(0);
-        ALPNServerConnectionFactory alpn = new ALPNServerConnectionFactory();
+        ALPNServerConnectionFactory alpn = new ALPNServerConnectionFactory("h2", "http/1.1");
         alpn.setDefaultProtocol("http/1.1");
         HTTP2ServerConnectionFactory http2 = new HTTP2ServerConnectionFactory(http);
         http2.setInitialSessionRecvWindow(Http2Watch.ANONYMOUS_WINDOW_BYTES);

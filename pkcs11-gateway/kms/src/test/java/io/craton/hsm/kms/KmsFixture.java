@@ -67,7 +67,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The adapters of this module on a node in memory, with the unattended token "demo" in slot 0. Credentials are entries of a map. */
-public final class KmsFixture {
+public class KmsFixture {
     public static final String TOKEN = "demo";
 
     /** The bearer token of the application "owner", which has all rights on {@link #TOKEN}. */
@@ -97,7 +97,8 @@ public final class KmsFixture {
         }
     };
 
-    private final InMemoryNode node;
+    private final @Nullable InMemoryNode node;
+    private final HsmService service;
     private final Optional<DeviceBinding> device;
     private final Map<String, Authenticated> applications = new ConcurrentHashMap<>();
     private final HsmService hsm;
@@ -119,12 +120,31 @@ public final class KmsFixture {
     }
 
     /** @param trail gets the audit records of the adapters' requests */
+    @SuppressWarnings("this-escape") // A subclass uses the other constructor.
     public KmsFixture(InMemoryNode node, Optional<DeviceBinding> device, AuditTrail trail) {
+        this(node, node.service(), node.admin().time(), device, trail);
+        node.reserveNamesOf(this::policies);
+        addUnattendedToken(0, TOKEN);
+        addOwner();
+    }
+
+    /** For a real node in this process. The subclass creates tokens, registers applications and sends the requests. */
+    protected KmsFixture(HsmService service, ClusterTime time) {
+        this(null, service, time, Optional.empty(), NO_LOG);
+    }
+
+    private KmsFixture(
+            @Nullable InMemoryNode node,
+            HsmService service,
+            ClusterTime time,
+            Optional<DeviceBinding> device,
+            AuditTrail trail) {
         this.device = device;
         this.node = node;
+        this.service = service;
         Recorder recorder =
                 new Recorder(trail, Clock.systemUTC(), KeyUseAuditMode.BATCHED, new RecordNames(_ -> TOKEN, true));
-        this.hsm = new ForwardingHsm(new AuditedHsm(node.service(), recorder)) {
+        this.hsm = new ForwardingHsm(new AuditedHsm(service, recorder)) {
             @Override
             public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
                 if (REQUESTS.isBound()) {
@@ -133,12 +153,12 @@ public final class KmsFixture {
                 return next.ask(call, request);
             }
         };
-        this.access =
-                new KmsAccess(new Credentials(), hsm, node.admin().time(), new KeyGrants(this::policies), recorder);
-        node.reserveNamesOf(this::policies);
+        this.access = new KmsAccess(new Credentials(), hsm, time, new KeyGrants(this::policies), recorder);
         this.adapters =
                 new CopyOnWriteArrayList<>(Protocols.of(EnumSet.allOf(ApplicationInterface.class), access, NODE));
-        addUnattendedToken(0, TOKEN);
+    }
+
+    protected final void addOwner() {
         application(
                 "owner",
                 "slot=0 keys=all allow=use,export,create,destroy,lifecycle",
@@ -146,6 +166,7 @@ public final class KmsFixture {
     }
 
     public void addUnattendedToken(int slotNumber, String label) {
+        InMemoryNode node = node();
         SlotId slot = new SlotId(slotNumber);
         device.ifPresentOrElse(it -> node.initialize(slot, label, it), () -> node.initialize(slot, label));
         RequestId request =
@@ -201,7 +222,7 @@ public final class KmsFixture {
     }
 
     public InMemoryNode node() {
-        return node;
+        return requireNonNull(node);
     }
 
     /** The audited service. */
@@ -246,7 +267,7 @@ public final class KmsFixture {
     /** An operator's view of {@link #TOKEN} without a session, which is enough to change states. */
     public KeyService operatorKeys() {
         Peer.Operator anne = new Peer.Operator("anne");
-        return new KeyService(node.service(), access.time(), new KeyGrants(this::policies), new KeyCaller() {
+        return new KeyService(service, access.time(), new KeyGrants(this::policies), new KeyCaller() {
             @Override
             public KeyScope scope() {
                 return KeyScope.of(new SlotId(0));
@@ -254,24 +275,23 @@ public final class KmsFixture {
 
             @Override
             public <T> T call(Function<Call, T> request) {
-                return request.apply(new Call(
-                        Principal.operator("anne"), node.service().admit(anne).application(), 1, 1, deadline(), 0));
+                return request.apply(
+                        new Call(Principal.operator("anne"), service.admit(anne).application(), 1, 1, deadline(), 0));
             }
         });
     }
 
     /** An operator's view of {@link #TOKEN} after a login, which rotating, renaming and destroying need. */
     public KeyService loggedInOperator() {
-        ApplicationId application =
-                node.service().admit(new Peer.Operator("anne")).application();
+        ApplicationId application = service.admit(new Peer.Operator("anne")).application();
         AtomicLong sequence = new AtomicLong();
         Supplier<Call> calls = () -> new Call(
                 Principal.operator("anne"), application, sequence.incrementAndGet(), sequence.get(), deadline(), 0);
         SessionHandle session =
-                Refusal.valueOf(node.service().ask(calls.get(), new HsmRequest.OpenSession(new SlotId(0), true)));
-        Secret pin = node.service().secrets().take("1234".getBytes(StandardCharsets.UTF_8));
-        Refusal.valueOf(node.service().ask(calls.get(), new HsmRequest.Login(session, Role.USER, pin)));
-        return new KeyService(node.service(), access.time(), new KeyGrants(this::policies), new KeyCaller() {
+                Refusal.valueOf(service.ask(calls.get(), new HsmRequest.OpenSession(new SlotId(0), true)));
+        Secret pin = service.secrets().take("1234".getBytes(StandardCharsets.UTF_8));
+        Refusal.valueOf(service.ask(calls.get(), new HsmRequest.Login(session, Role.USER, pin)));
+        return new KeyService(service, access.time(), new KeyGrants(this::policies), new KeyCaller() {
             @Override
             public KeyScope scope() {
                 return KeyScope.of(session);

@@ -40,6 +40,7 @@ final class DevServer {
     private final PrintWriter out;
     private final PrintWriter err;
     private final CompletableFuture<Boolean> prepared = new CompletableFuture<>();
+    private final CompletableFuture<ServingServices> ready = new CompletableFuture<>();
     private final CompletableFuture<Boolean> nodeEnded = new CompletableFuture<>();
 
     /** @param out gets only the settings for clients, so that a shell can read them */
@@ -73,8 +74,9 @@ final class DevServer {
                     apply(options.apply, configuration, files, files.writePins(appliedTokens));
                 }
                 prepared.complete(true);
-                await(assembly::services, node);
+                ServingServices services = await(assembly::services, node);
                 announce(ClientVariables.of(configuration, files, label), directory);
+                ready.complete(services);
                 // The start leaves more garbage than hours of tests, and the heap would keep that size.
                 System.gc();
                 CompletableFuture.anyOf(stop, nodeEnded).join();
@@ -85,6 +87,11 @@ final class DevServer {
                 deleteEnvFile();
             }
         }
+    }
+
+    /** Completes with the services of the node when it is ready for clients. For tests. */
+    CompletableFuture<ServingServices> ready() {
+        return ready;
     }
 
     private void runNode(NodeProcess node) {

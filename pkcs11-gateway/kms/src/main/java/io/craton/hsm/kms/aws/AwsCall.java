@@ -28,6 +28,7 @@ final class AwsCall implements AutoCloseable {
     private static final String KEY = "key/";
     private static final int MAX_REFERENCE_CHARS = 2_048;
     private static final Pattern REGION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9-]*+(?<!-)");
+    private static final Pattern REGION_OF_AWS = Pattern.compile("[a-z]{2,4}(-[a-z]+){1,2}-[0-9]{1,2}");
     private static final Pattern ARN = Pattern.compile("arn:[^:]+:kms:[^:]+:[^:]+:(key|alias)/.+");
 
     private final KeyService keys;
@@ -42,11 +43,11 @@ final class AwsCall implements AutoCloseable {
         this(keys, keys.tokenLabel());
     }
 
-    /** @param region that of the request. Clients refuse ARNs of another region, and some that is not one of AWS's */
+    /** @param region that of the request. If it is one of AWS, ARNs have it too, because clients check that */
     AwsCall(KeyService keys, String region) {
         this.keys = keys;
         this.tokenArnPrefix = arnPrefix(region(keys.tokenLabel()));
-        this.arnPrefix = REGION.matcher(region).matches() ? arnPrefix(region) : tokenArnPrefix;
+        this.arnPrefix = REGION_OF_AWS.matcher(region).matches() ? arnPrefix(region) : tokenArnPrefix;
     }
 
     private static String arnPrefix(String region) {

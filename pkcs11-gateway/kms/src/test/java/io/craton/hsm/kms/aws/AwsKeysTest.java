@@ -266,7 +266,9 @@ class AwsKeysTest {
         client.call("UntagResource", "'KeyId':'%s','TagKeys':['old','kms:description']", key)
                 .ok();
         client.call("TagResource", tag, key, "", "x").fails("Tag");
-        client.call("TagResource", tag, key, "long", "x".repeat(KeyTags.MAX_BYTES - 10))
+        client.call("TagResource", tag, key, "long", "x".repeat(257)).fails("Validation");
+        client.call("TagResource", tag, key, "aws:name", "x").fails("Tag");
+        client.call("TagResource", tag, key, "x".repeat(KeyTags.MAX_BYTES - 10), "long")
                 .fails("Tag");
 
         client.on(key, "RotateKeyOnDemand").ok();

@@ -92,14 +92,13 @@ class AwsRequestsTest {
         String key = client.create();
         String dataKey = "'KeyId':'" + key + "','KeySpec':'AES_256',";
 
-        for (String operation : List.of("PutKeyPolicy", "CreateGrant", "ListGrants", "RevokeGrant", "RetireGrant")) {
+        for (String operation : List.of("CreateGrant", "RevokeGrant", "RetireGrant")) {
             client.on(key, operation).fails("UnsupportedOperation", operation, "application grant");
         }
-        client.call("CreateKey", "'Policy':'{}'").fails("UnsupportedOperation", "Policy");
         client.call("CreateKey", "'MultiRegion':true").fails("UnsupportedOperation", "MultiRegion");
         client.call("CreateKey", "'Origin':'AWS_CLOUDHSM'").fails("Validation", "Origin");
         client.call("GenerateDataKey", dataKey + "'DryRun':true").fails("UnsupportedOperation", "DryRun");
-        client.call("GenerateDataKey", dataKey + "'GrantTokens':['x']").fails("UnsupportedOperation", "GrantTokens");
+        client.call("GenerateDataKey", dataKey + "'GrantTokens':['x']").ok();
         client.call("GenerateDataKey", dataKey + "'Recipient':{}").fails("Validation", "Recipient");
         client.call("GenerateDataKey", dataKey + "'DryRun':false,'GrantTokens':[]")
                 .ok();
@@ -130,7 +129,10 @@ class AwsRequestsTest {
         String own = both.named("k", "").text("Arn");
         String foreign = both.in("payroll").named("k", "").text("Arn");
 
-        assertThat(client.in("eu-west-1").encrypt(own).text("KeyId")).isEqualTo(ARN + "key/k");
+        String regional = client.in("eu-west-1").encrypt(own).text("KeyId");
+        assertThat(regional).isEqualTo("arn:aws:kms:eu-west-1:000000000000:key/k");
+        client.in("eu-west-1").encrypt(regional).ok();
+        client.in("us-east-1").encrypt(regional).fails("NotFound");
         client.in("payroll").encrypt(foreign).fails("NotFound");
         both.encrypt(foreign).fails("NotFound");
         both.in("eu-west-1").encrypt("k").fails("NotFound");
@@ -185,5 +187,29 @@ class AwsRequestsTest {
         headers.put(header, List.of(values));
         return client.send(new KmsRequest(
                 "POST", "/", "", headers, request.body(), request.address(), List.of(), request.deadlineNanos()));
+    }
+
+    @Test
+    void acceptsOnlyPoliciesThatLeaveAccessToTheGrants() {
+        String key = client.create();
+        String standard = client.on(key, "GetKeyPolicy").text("Policy");
+        String everyone =
+                "{\"Statement\":{\"Effect\":\"Allow\",\"Principal\":\"*\",\"Action\":[\"kms:*\"],\"Resource\":\"*\"}}";
+
+        for (String policy : List.of(standard, everyone)) {
+            client.call("PutKeyPolicy", "'KeyId':'%s','Policy':'%s'", key, policy.replace("\"", "\\\""))
+                    .ok();
+        }
+        for (String narrower : List.of(
+                standard.replace("Allow", "Deny"),
+                standard.replace("kms:*", "kms:Encrypt"),
+                standard.replace(":root", ":role/shop"),
+                standard.replace("\"Resource\"", "\"Condition\":{},\"Resource\""))) {
+            client.call("CreateKey", "'Policy':'%s'", narrower.replace("\"", "\\\""))
+                    .fails("UnsupportedOperation", "application grant");
+        }
+        client.call("CreateKey", "'Policy':'{}'").fails("MalformedPolicyDocument");
+        assertThat(client.on(key, "ListGrants").ok().get("Grants")).isEmpty();
+        assertThat(client.call("ListKeys", "").all("KeyId")).containsExactly(key);
     }
 }

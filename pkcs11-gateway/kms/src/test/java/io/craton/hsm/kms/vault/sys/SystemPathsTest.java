@@ -85,8 +85,16 @@ class SystemPathsTest {
         assertThat(vault.get("sys/mounts/transit/").text("type")).isEqualTo("transit");
         assertThat(vault.get("sys/mounts/secret/tune").json().get("options")).isEqualTo(parse("{'version':'2'}"));
         assertThat(vault.get("sys/internal/ui/mounts/demo/a/b").text("path")).isEqualTo("demo/");
-        assertThat(vault.post("sys/mounts/transit", "{'type':'transit'}").error(400))
+        assertThat(vault.post("sys/mounts/transit", "{'type':'transit'}").status())
+                .isEqualTo(204);
+        assertThat(vault.post("sys/mounts/secret", "{'type':'kv','options':{'version':'2'}}")
+                        .status())
+                .isEqualTo(204);
+        assertThat(vault.post("sys/mounts/transit", "{'type':'kv-v2'}").error(400))
                 .startsWith("path is already in use at transit/");
+        assertThat(vault.post("sys/mounts/secret", "{'type':'kv'}").error(400)).contains("kv-v2");
+        assertThat(vault.post("sys/mounts/other", "{'type':'transit'}").error(400))
+                .startsWith("There is no mount");
         assertThat(vault.get("transit/data/s").error(404)).startsWith("unsupported path");
         assertThat(vault.get("secret/s").json().at("/warnings/0").asText()).contains("vault kv");
     }

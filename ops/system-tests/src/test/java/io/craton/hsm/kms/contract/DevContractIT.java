@@ -1,0 +1,21 @@
+package io.craton.hsm.kms.contract;
+
+import org.junit.jupiter.api.Tag;
+
+/** The contract of the adapters, with the real listener, registry and journal of development mode. */
+@Tag("own-node")
+class DevContractIT extends AdapterContractTest {
+    private static final CompletableFuture<Boolean> STOP = new CompletableFuture<>();
+    private static final CompletableFuture<Boolean> STOPPED = new CompletableFuture<>();
+
+    @Override
+    KmsFixture newFixture() {
+        return DevFixture.start(STOP, STOPPED);
+    }
+
+    @AfterAll
+    static void stop() {
+        STOP.complete(true);
+        STOPPED.join();
+    }
+}
