@@ -371,11 +371,6 @@
         <version>${bcprov.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.bouncycastle</groupId>
-        <artifactId>bcpkix-jdk18on</artifactId>
-        <version>${bcprov.version}</version>
-      </dependency>
-      <dependency>
         <groupId>com.marcnuri.helm-java</groupId>
         <artifactId>helm-java</artifactId>
         <version>${helm-java.version}</version>

@@ -28,10 +28,6 @@
       <artifactId>config</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.craton.hsm</groupId>
       <artifactId>ops-cluster</artifactId>
       <scope>test</scope>

@@ -35,16 +35,9 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- bin/craton runs it and ops-setup as programs. No provider may be on the class path of a node. -->
       <groupId>io.craton.hsm</groupId>
       <artifactId>ops-dev</artifactId>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>org.bouncycastle</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.microsoft.playwright</groupId>

@@ -21,7 +21,7 @@ public final class ApiTokens {
 
     public static IssuedSecret issue(SecureRandom random, Instant expires) {
         String id = IssuedSecret.hex(random, ID_BYTES);
-        String token = PREFIX + id + "_" + IssuedSecret.hex(random, IssuedSecret.RANDOM_BYTES);
+        String token = text(id, IssuedSecret.hex(random, IssuedSecret.RANDOM_BYTES));
         return new IssuedSecret(token, stored(id, token, expires));
     }
 
@@ -38,6 +38,10 @@ public final class ApiTokens {
     /** A chosen token contains no ID, so the ID is the start of its digest. */
     static String idOfChosen(String token) {
         return BearerCredentials.digest(token).toHex().substring(0, 2 * ID_BYTES);
+    }
+
+    static String text(String id, String secret) {
+        return PREFIX + id + "_" + secret;
     }
 
     /** Empty unless the text has the prefix and the length of a token. */

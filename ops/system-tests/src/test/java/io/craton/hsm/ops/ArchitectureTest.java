@@ -378,24 +378,10 @@ class ArchitectureTest {
     @Test
     void keepsProvidersBehindTheCryptoModule() {
         noClasses()
-                .that(not(resideInAnyPackage(ROOT + "crypto..", SETUP_PROGRAM)))
+                .that(not(resideInAnyPackage(ROOT + "crypto..")))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("com.amazon..", "org.bouncycastle.."))
                 .allowEmptyShould(true)
-                .check(classes);
-    }
-
-    /** It uses Bouncy Castle to encode certificates, and the JDK for keys and signatures. */
-    @Test
-    void keepsProvidersOutOfTheSetupProgram() {
-        String[] encoders = Stream.of("asn1", "cert", "operator", "util")
-                .map(each -> "org.bouncycastle." + each + "..")
-                .toArray(String[]::new);
-        noClasses()
-                .that(resideInAPackage(SETUP_PROGRAM))
-                .should()
-                .dependOnClassesThat(
-                        resideInAnyPackage("com.amazon..", "org.bouncycastle..").and(not(resideInAnyPackage(encoders))))
                 .check(classes);
     }
 

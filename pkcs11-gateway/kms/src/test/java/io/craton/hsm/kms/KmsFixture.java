@@ -40,6 +40,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.lifecycle.KeyGrants;
 import io.craton.hsm.keys.token.KeyCaller;
@@ -65,6 +66,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The adapters of this module on a node in memory, with the unattended token "demo" in slot 0. Credentials are entries of a map. */
 public class KmsFixture {
@@ -335,6 +337,12 @@ public class KmsFixture {
     }
 
     private final class Credentials implements ApplicationAuthenticator {
+        @Override
+        public Renewed renew(String shown, String address) {
+            return new Renewed(
+                    shown, authenticate(new Proof.Bearer(shown), ApplicationInterface.NATIVE, address), false);
+        }
+
         @Override
         public Authenticated authenticate(Proof proof, ApplicationInterface used, String address) {
             Authenticated application = applications.get(token(proof));

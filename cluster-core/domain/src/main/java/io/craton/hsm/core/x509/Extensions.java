@@ -10,6 +10,8 @@ public final class Extensions {
 
     public static final String SUBJECT_KEY_ID = "2.5.29.14";
     public static final String SUBJECT_ALT_NAME = "2.5.29.17";
+    public static final String CRL_NUMBER = "2.5.29.20";
+    public static final String NAME_CONSTRAINTS = "2.5.29.30";
     public static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
     public static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
 
@@ -24,8 +26,7 @@ public final class Extensions {
     public static final Octets END_ENTITY = of(BASIC_CONSTRAINTS, true, Der.element(Der.SEQUENCE));
 
     /** The basic constraints of a CA that cannot have subordinate CAs. */
-    public static final Octets AUTHORITY =
-            of(BASIC_CONSTRAINTS, true, Der.element(Der.SEQUENCE, TRUE.toByteArray(), Der.unsigned(new byte[1])));
+    public static final Octets AUTHORITY = authority(0);
 
     /** The basic constraints of a CA without a limit on its subordinate CAs. */
     public static final Octets ROOT_AUTHORITY =
@@ -36,6 +37,9 @@ public final class Extensions {
 
     /** The key usage keyCertSign. */
     public static final Octets SIGNS_CERTIFICATES = keyUsage("0204");
+
+    /** The key usages digitalSignature and keyCertSign. */
+    public static final Octets SIGNS_DATA_AND_CERTIFICATES = keyUsage("0284");
 
     /** The key usages keyCertSign and cRLSign. */
     public static final Octets SIGNS_CERTIFICATES_AND_LISTS = keyUsage("0106");
@@ -53,6 +57,13 @@ public final class Extensions {
     private static Octets keyUsage(String bits) {
         return of(
                 KEY_USAGE, true, Der.element(Der.BIT_STRING, Octets.ofHex(bits).toByteArray()));
+    }
+
+    /** The basic constraints of a CA that may have this many levels of CAs below it, at most 127. */
+    public static Octets authority(int levels) {
+        return of(BASIC_CONSTRAINTS, true, Der.element(Der.SEQUENCE, TRUE.toByteArray(), Der.unsigned(new byte[] {
+            (byte) levels
+        })));
     }
 
     /** The extended key usage. */

@@ -34,13 +34,26 @@ public record LocalIssuer(BigInteger serial, X500Principal issuer, Instant notBe
 
     public byte[] sign(X500Principal subject, PublicKey key, List<Octets> extensions, PrivateKey signer)
             throws GeneralSecurityException {
-        boolean isRsa = signer.getAlgorithm().equals("RSA");
-        Octets algorithm = isRsa ? SHA256_WITH_RSA : CertificateWriter.ECDSA_WITH_SHA256;
-        byte[] toBeSigned = new CertificateWriter(serial, algorithm, issuer, notBefore, notAfter)
-                .toBeSigned(subject, key.getEncoded(), extensions);
-        Signature signature = Signature.getInstance(isRsa ? "SHA256withRSA" : "SHA256withECDSA");
+        return signed(
+                new CertificateWriter(serial, algorithm(signer), issuer, notBefore, notAfter)
+                        .toBeSigned(subject, key.getEncoded(), extensions),
+                signer);
+    }
+
+    /** The AlgorithmIdentifier of the signatures that {@link #signed} makes with this key. */
+    public static Octets algorithm(PrivateKey signer) {
+        return isRsa(signer) ? SHA256_WITH_RSA : CertificateWriter.ECDSA_WITH_SHA256;
+    }
+
+    /** Completes a certificate or a revocation list with its signature. */
+    public static byte[] signed(byte[] toBeSigned, PrivateKey signer) throws GeneralSecurityException {
+        Signature signature = Signature.getInstance(isRsa(signer) ? "SHA256withRSA" : "SHA256withECDSA");
         signature.initSign(signer);
         signature.update(toBeSigned);
-        return CertificateWriter.signed(toBeSigned, algorithm, signature.sign());
+        return CertificateWriter.signed(toBeSigned, algorithm(signer), signature.sign());
+    }
+
+    private static boolean isRsa(PrivateKey key) {
+        return key.getAlgorithm().equals("RSA");
     }
 }

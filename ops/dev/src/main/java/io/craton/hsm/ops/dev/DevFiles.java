@@ -144,11 +144,7 @@ record DevFiles(Path directory, DevOptions options) {
     }
 
     private static boolean expiresSoon(X509Certificate certificate) {
-        return certificate
-                .getNotAfter()
-                .toInstant()
-                .minus(Credential.Generated.WARNING)
-                .isBefore(Instant.now());
+        return certificate.getNotAfter().toInstant().minus(Duration.ofDays(30)).isBefore(Instant.now());
     }
 
     /** Writes the PINs of these tokens as {@code craton-admin apply} reads them, and returns their directory. */

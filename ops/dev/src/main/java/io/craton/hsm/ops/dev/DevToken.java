@@ -102,7 +102,8 @@ final class DevToken {
                 null,
                 null,
                 null,
-                interfaces.contains(ApplicationInterface.KMIP) ? ClientProfile.PYKMIP : null);
+                interfaces.contains(ApplicationInterface.KMIP) ? ClientProfile.PYKMIP : null,
+                false);
         change(
                 earlier.isEmpty()
                         ? new ApplicationCommand.Create(name, settings)

@@ -82,6 +82,7 @@ public record NodeFoundation(
         RaftNode raft = started.add(startRaft(mode.isDevelopment() ? settings.withoutNetwork() : settings, opening));
         CryptoModule crypto = started.add(opened(opening));
         audit.tested(crypto);
+        certificates.renewAndRecordIn(audit.operators());
         DeviceService devices = started.add(new DeviceService(configuration, crypto, clusterKey));
         return new NodeFoundation(
                 mode, level, certificates, clusterKey, audit, operatorSettings, crypto, devices, raft);

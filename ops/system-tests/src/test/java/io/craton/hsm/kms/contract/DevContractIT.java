@@ -1,5 +1,9 @@
 package io.craton.hsm.kms.contract;
 
+import io.craton.hsm.kms.KmsFixture;
+import io.craton.hsm.ops.dev.DevFixture;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 
 /** The contract of the adapters, with the real listener, registry and journal of development mode. */

@@ -1,7 +1,46 @@
 package io.craton.hsm.ops.dev;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.actors.admin.NewToken;
+import io.craton.hsm.actors.agreed.AgreedState;
+import io.craton.hsm.auth.application.ApiTokens;
+import io.craton.hsm.core.Repository;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.application.ApplicationCommand;
+import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.application.ClientProfile;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.kms.KmsFixture;
+import io.craton.hsm.kms.KmsRequest;
+import io.craton.hsm.kms.KmsResponse;
+import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.route.ServingServices;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** Development mode in this process, for the contract tests. Their requests reach it through its port. */

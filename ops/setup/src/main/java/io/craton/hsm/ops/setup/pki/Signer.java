@@ -1,8 +1,14 @@
 package io.craton.hsm.ops.setup.pki;
 
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.x509.CertificateWriter;
+import io.craton.hsm.core.x509.Der;
+import io.craton.hsm.core.x509.Extensions;
+import io.craton.hsm.formats.certificate.LocalIssuer;
 import io.craton.hsm.ops.setup.files.SetupException;
-import java.io.IOException;
 import java.math.BigInteger;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
@@ -11,37 +17,24 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Date;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import org.bouncycastle.asn1.ASN1OctetString;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
-import org.bouncycastle.asn1.x509.BasicConstraints;
-import org.bouncycastle.asn1.x509.CRLNumber;
-import org.bouncycastle.asn1.x509.CRLReason;
-import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.asn1.x509.KeyPurposeId;
-import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.cert.X509v2CRLBuilder;
-import org.bouncycastle.cert.X509v3CertificateBuilder;
-import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
-import org.bouncycastle.operator.ContentSigner;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.bouncycastle.util.IPAddress;
+import java.util.Objects;
+import java.util.Optional;
+import javax.security.auth.x500.X500Principal;
 
-/** The key of a CA, which signs certificates and revocation lists (RFC 5280). Bouncy Castle only encodes them. */
+/** The key of a CA, which signs certificates and revocation lists (RFC 5280). */
 final class Signer {
     /** Everything is valid from this long ago, so that a machine whose clock is behind accepts it. */
     private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
-    private static final int SERIAL_BITS = 158;
     private static final SecureRandom RANDOM = new SecureRandom();
+
+    /** The tags of a GeneralName (section 4.2.1.6). */
+    private static final int DNS_NAME = 0x82;
+
+    private static final int IP_ADDRESS = 0x87;
 
     private final X509Certificate certificate;
     private final PrivateKey key;
@@ -51,57 +44,126 @@ final class Signer {
         this.key = key;
     }
 
-    /** The certificate of a new CA that cannot have subordinate CAs. */
-    static X509Certificate selfSigned(String name, KeyPair keys, Instant now, Instant end) {
-        X500Name subject = new Subject(name, List.of()).encoded();
+    /** @param levels how many issuers there may be below the new CA */
+    static X509Certificate selfSigned(String name, int levels, KeyPair keys, Instant now, Instant end) {
+        X500Principal subject = new Subject(name, List.of()).encoded();
+        List<Octets> extensions = List.of(
+                Extensions.subjectKey(keys.getPublic().getEncoded()),
+                Extensions.authority(levels),
+                Extensions.SIGNS_CERTIFICATES_AND_LISTS);
         try {
-            X509v3CertificateBuilder builder = builder(subject, subject, keys.getPublic(), now, end)
-                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
-                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
-            return Pem.certificate(builder.build(signer(keys.getPrivate())).getEncoded());
-        } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
+            return Pem.certificate(
+                    issuer(subject, now, end).sign(subject, keys.getPublic(), extensions, keys.getPrivate()));
+        } catch (GeneralSecurityException e) {
             throw new SetupException("cannot create the certificate of " + name + ": " + e.getMessage(), e);
         }
     }
 
-    /** A certificate for a TLS client. If it has {@code hosts}, it is also valid for a TLS server. */
-    X509Certificate issue(Subject subject, List<String> hosts, PublicKey publicKey, Instant now, Instant end) {
-        KeyPurposeId[] purposes = hosts.isEmpty()
-                ? new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth}
-                : new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
+    /**
+     * A certificate for a TLS client. If it has {@code hosts}, it is also valid for a TLS server.
+     *
+     * @param renewsItself whether its holder may issue certificates for these hosts, if this CA allows subordinates
+     */
+    X509Certificate issue(
+            Subject subject, List<String> hosts, boolean renewsItself, PublicKey publicKey, Instant now, Instant end) {
+        boolean isIssuer = renewsItself && certificate.getBasicConstraints() > 0;
+        List<Octets> extensions = new ArrayList<>(List.of(
+                Extensions.subjectKey(publicKey.getEncoded()),
+                isIssuer ? Extensions.AUTHORITY : Extensions.END_ENTITY,
+                isIssuer ? Extensions.SIGNS_DATA_AND_CERTIFICATES : Extensions.SIGNS_DATA));
+        extensions.addAll(authorityKey());
+        if (hosts.isEmpty()) {
+            extensions.add(Extensions.purposes(false, Extensions.CLIENT_AUTH));
+        } else {
+            extensions.add(Extensions.purposes(false, Extensions.SERVER_AUTH, Extensions.CLIENT_AUTH));
+            byte[][] names = hosts.stream().map(Signer::alternativeName).toArray(byte[][]::new);
+            extensions.add(Extensions.of(Extensions.SUBJECT_ALT_NAME, false, Der.element(Der.SEQUENCE, names)));
+        }
+        if (isIssuer) {
+            // Not critical, because small TLS libraries would refuse the chain. The others enforce it anyway.
+            extensions.add(Extensions.of(Extensions.NAME_CONSTRAINTS, false, onlyFor(hosts)));
+        }
         try {
-            X509v3CertificateBuilder builder = builder(name(), subject.encoded(), publicKey, now, end)
-                    .addExtension(Extension.authorityKeyIdentifier, false, keyIdentifier())
-                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
-                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
-                    .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
-            if (!hosts.isEmpty()) {
-                GeneralName[] names =
-                        hosts.stream().map(Signer::alternativeName).toArray(GeneralName[]::new);
-                builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
-            }
-            return Pem.certificate(builder.build(signer(key)).getEncoded());
-        } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
+            return Pem.certificate(issuer(certificate.getSubjectX500Principal(), now, end)
+                    .sign(subject.encoded(), publicKey, extensions, key));
+        } catch (GeneralSecurityException e) {
             throw new SetupException("cannot create the certificate of " + subject.name() + ": " + e.getMessage(), e);
         }
     }
 
-    /** A list, in DER, of those of the {@code records} that are revoked. */
-    byte[] revocationList(List<Issued> records, BigInteger number, Instant now, Instant end) {
-        X509v2CRLBuilder builder = new X509v2CRLBuilder(name(), Date.from(now.minus(CLOCK_SKEW)));
-        builder.setNextUpdate(Date.from(end));
-        for (Issued each : records) {
-            Instant revoked = each.revoked();
-            if (revoked != null) {
-                builder.addCRLEntry(each.serial(), Date.from(revoked.minus(CLOCK_SKEW)), CRLReason.unspecified);
-            }
-        }
+    private static LocalIssuer issuer(X500Principal name, Instant now, Instant end) {
+        return new LocalIssuer(CertificateWriter.serial(RANDOM::nextBytes), name, now.minus(CLOCK_SKEW), end);
+    }
+
+    private static byte[] alternativeName(String host) {
+        return address(host)
+                .map(address -> Der.element(IP_ADDRESS, address))
+                .orElseGet(() -> Der.element(DNS_NAME, host.getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    /** Empty for a host name. The JDK would also take a name such as 1.2 for an address. */
+    private static Optional<byte[]> address(String host) {
         try {
-            return builder.addExtension(Extension.authorityKeyIdentifier, false, keyIdentifier())
-                    .addExtension(Extension.cRLNumber, false, new CRLNumber(number))
-                    .build(signer(key))
-                    .getEncoded();
-        } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
+            return host.matches("\\d+(\\.\\d+){3}|.*:.*")
+                    ? Optional.of(InetAddress.ofLiteral(host).getAddress())
+                    : Optional.empty();
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** A kind of name that is not listed would be unrestricted (section 4.2.1.10). */
+    private static byte[] onlyFor(List<String> hosts) {
+        byte[] permitted = Der.element(
+                Der.CONTEXT_0,
+                hosts.stream()
+                        .map(host -> address(host)
+                                .map(Signer::only)
+                                .orElseGet(() -> Der.element(Der.SEQUENCE, alternativeName(host))))
+                        .toArray(byte[][]::new));
+        byte[] allAddresses = Der.element(Der.CONTEXT_1, addresses(new byte[2 * 4]), addresses(new byte[2 * 16]));
+        return hosts.stream().anyMatch(host -> address(host).isPresent())
+                ? Der.element(Der.SEQUENCE, permitted)
+                : Der.element(Der.SEQUENCE, permitted, allAddresses);
+    }
+
+    private static byte[] only(byte[] address) {
+        byte[] range = Arrays.copyOf(address, 2 * address.length);
+        Arrays.fill(range, address.length, range.length, (byte) 0xff);
+        return addresses(range);
+    }
+
+    /** @param range an address and its mask */
+    private static byte[] addresses(byte[] range) {
+        return Der.element(Der.SEQUENCE, Der.element(IP_ADDRESS, range));
+    }
+
+    /** A list, in DER, of those of the {@code records} that are revoked. It is valid as long as the CA (section 5.1). */
+    byte[] revocationList(List<Issued> records, BigInteger number, Instant now) {
+        byte[][] revoked = records.stream()
+                .filter(each -> each.revoked() != null)
+                .map(each -> Der.element(
+                        Der.SEQUENCE,
+                        Der.unsigned(each.serial().toByteArray()),
+                        CertificateWriter.time(
+                                Objects.requireNonNull(each.revoked()).minus(CLOCK_SKEW))))
+                .toArray(byte[][]::new);
+        List<Octets> extensions = new ArrayList<>(authorityKey());
+        extensions.add(Extensions.of(Extensions.CRL_NUMBER, false, Der.unsigned(number.toByteArray())));
+        byte[] version2 = Der.unsigned(new byte[] {1});
+        try {
+            return LocalIssuer.signed(
+                    Der.element(
+                            Der.SEQUENCE,
+                            version2,
+                            LocalIssuer.algorithm(key).toByteArray(),
+                            certificate.getSubjectX500Principal().getEncoded(),
+                            CertificateWriter.time(now.minus(CLOCK_SKEW)),
+                            CertificateWriter.time(expires()),
+                            revoked.length == 0 ? new byte[0] : Der.element(Der.SEQUENCE, revoked),
+                            Der.element(Der.CONTEXT_0, Der.sequence(extensions))),
+                    key);
+        } catch (GeneralSecurityException e) {
             throw new SetupException("cannot create a revocation list: " + e.getMessage(), e);
         }
     }
@@ -110,38 +172,18 @@ final class Signer {
         return certificate.getNotAfter().toInstant();
     }
 
-    private X500Name name() {
-        return X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
-    }
-
-    private AuthorityKeyIdentifier keyIdentifier() throws GeneralSecurityException {
-        byte[] extension = certificate.getExtensionValue(Extension.subjectKeyIdentifier.getId());
-        SubjectKeyIdentifier own = extension == null
-                ? new JcaX509ExtensionUtils().createSubjectKeyIdentifier(certificate.getPublicKey())
-                : SubjectKeyIdentifier.getInstance(
-                        ASN1OctetString.getInstance(extension).getOctets());
-        return new AuthorityKeyIdentifier(own.getKeyIdentifier());
-    }
-
-    private static X509v3CertificateBuilder builder(
-            X500Name issuer, X500Name subject, PublicKey publicKey, Instant now, Instant end)
-            throws IOException, GeneralSecurityException {
-        SubjectPublicKeyInfo encoded = SubjectPublicKeyInfo.getInstance(publicKey.getEncoded());
-        BigInteger serial = new BigInteger(SERIAL_BITS, RANDOM).setBit(SERIAL_BITS);
-        return new X509v3CertificateBuilder(
-                        issuer, serial, Date.from(now.minus(CLOCK_SKEW)), Date.from(end), subject, encoded)
-                .addExtension(
-                        Extension.subjectKeyIdentifier,
-                        false,
-                        new JcaX509ExtensionUtils().createSubjectKeyIdentifier(encoded));
-    }
-
-    private static GeneralName alternativeName(String host) {
-        return new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
-    }
-
-    private static ContentSigner signer(PrivateKey key) throws OperatorCreationException {
-        return new JcaContentSignerBuilder(key.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA")
-                .build(key);
+    /** None if the CA was made elsewhere, and has no key identifier. */
+    private List<Octets> authorityKey() {
+        byte[] extension = certificate.getExtensionValue(Extensions.SUBJECT_KEY_ID);
+        try {
+            return extension == null
+                    ? List.of()
+                    : List.of(Extensions.authorityKey(new Der.Reader(extension)
+                            .enter(Der.OCTET_STRING)
+                            .enter(Der.OCTET_STRING)
+                            .rest()));
+        } catch (Der.MalformedException e) {
+            throw new SetupException("the key identifier of the CA is malformed", e);
+        }
     }
 }
