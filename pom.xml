@@ -44,6 +44,7 @@
     <module>ops/certification</module>
     <module>ops/setup</module>
     <module>ops/node</module>
+    <module>ops/dev</module>
     <module>ops/system-tests</module>
     <module>ops/benchmarks</module>
     <module>ops/packaging</module>
@@ -228,6 +229,11 @@
       </dependency>
       <dependency>
         <groupId>io.craton.hsm</groupId>
+        <artifactId>ops-dev</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
         <artifactId>ops-node</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -362,11 +368,6 @@
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
-        <version>${bcprov.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.bouncycastle</groupId>
-        <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bcprov.version}</version>
       </dependency>
       <dependency>

@@ -85,7 +85,7 @@ public record CertificateWriter(
     }
 
     /** Years before 2050 have two digits (section 4.1.2.5). */
-    private static byte[] time(Instant instant) {
+    public static byte[] time(Instant instant) {
         String text = TIME.format(instant);
         boolean isShort = instant.atZone(ZoneOffset.UTC).getYear() < 2050;
         return Der.element(
