@@ -29,7 +29,7 @@ class ChartIT {
     private static final String PIN = "chart-test-pin";
     private static final String CHART = " hsm craton-hsm-VERSION.tgz --set 'javaOptions={-XX:TieredStopAtLevel=1}' ";
     private static final String SECRET_VERSIONS =
-            "kubectl get secret hsm-cluster hsm-authority -o jsonpath={..resourceVersion}";
+            "kubectl get secret hsm-cluster hsm-authority -o jsonpath={.items[*].metadata.resourceVersion}";
 
     @TempDir
     Path scratch;

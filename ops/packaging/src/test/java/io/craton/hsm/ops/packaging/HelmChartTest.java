@@ -50,7 +50,7 @@ class HelmChartTest {
         config:
           pkcs11: {min-pin-length: 12}
           audit: {keep-megabytes: 1024, syslog: {host: log.example.org, authorities: /etc/craton-hsm/trust/ca.pem}}
-          admin: {console: {host: 127.0.0.1}}
+          admin: {health: {host: 0.0.0.0}}
         extraVolumes: [{name: extra, emptyDir: {}}]
         extraVolumeMounts: [{name: extra, mountPath: /extra}]
         javaOptions: [-Xmx1g, -Xms1g]
