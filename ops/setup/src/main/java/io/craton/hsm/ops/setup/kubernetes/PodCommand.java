@@ -235,15 +235,6 @@ public final class PodCommand {
         say("Wrote " + Files.size(file) + " bytes to " + file + ".");
     }
 
-    @Command(name = "delete-backup", description = "Delete a backup.")
-    void deleteBackup(@Parameters(paramLabel = "FILE") Path file) throws IOException {
-        if (!file.toString().endsWith(".backup") && !file.toString().endsWith(".zip")) {
-            throw new SetupException(file + " is not a backup: its name does not end with .backup or .zip");
-        }
-        Files.delete(existing(file));
-        say("Deleted " + file + ".");
-    }
-
     private static Path existing(Path file) {
         if (!Files.isRegularFile(file)) {
             throw new SetupException("file not found: " + file);
