@@ -32,7 +32,8 @@
 <details>
   <summary>Renew certificates</summary>
   <ol class="checklist">
-    @template.ui.step(title = "Renew those of the nodes", text = "Once a year, in a shell on the machine that has the key of the CA.",
+    @template.ui.step(title = "Replace the keys of the nodes",
+        text = "Nodes renew their certificates by themselves. After a theft, run this on the machine that has the key of the CA.",
         content = @`@template.ui.code(value = "sudo craton-hsm certificate renew --all", what = "the command that renews the nodes' certificates")`)
     @template.ui.step(title = "Apply the changes on the other machines",
         text = "Nodes load new files without a restart. This page then shows the new dates, or why the files were rejected.")

@@ -1,5 +1,6 @@
 package io.craton.hsm.kubernetes;
 
+import io.craton.hsm.core.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,8 +9,14 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Reads an API token each time, so that it can be replaced without a restart. */
-record ApiTokenFile(Path file) implements Supplier<String> {
+/**
+ * Reads an API token each time, so that it can be replaced without a restart. The configured file is never changed,
+ * because it may be read-only, or be put back by a configuration management tool.
+ *
+ * @param state the directory for renewed tokens
+ */
+record ApiTokenFile(Path file, Path state) implements Supplier<String> {
+
     private static final int MAX_BYTES = 8 * 1024;
     private static final Pattern TOKEN = Pattern.compile("\\p{Graph}+");
 
@@ -20,6 +27,24 @@ record ApiTokenFile(Path file) implements Supplier<String> {
 
     @Override
     public String get() {
+        return latest(configured());
+    }
+
+    String latest(String configured) {
+        return Files.exists(renewedFrom(configured)) ? read(renewedFrom(configured)) : configured;
+    }
+
+    String configured() {
+        return read(file);
+    }
+
+    /** The file with the latest successor of a configured token. A token that an operator puts in its place has none. */
+    Path renewedFrom(String configured) {
+        return state.resolve("renewed-"
+                + Sha256.hex(configured.getBytes(StandardCharsets.US_ASCII)).substring(0, 16) + ".token");
+    }
+
+    private static String read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             String token = new String(in.readNBytes(MAX_BYTES), StandardCharsets.US_ASCII).strip();
             if (in.read() >= 0 || !TOKEN.matcher(token).matches()) {

@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.logging.Logger;
 
 /**
- * Renews the API token in its file. Several processes may share the file, and several machines a copy of it, because
+ * Renews the API token. Several processes may share its files, and several machines have a copy of it, because
  * the cluster gives all of them the same new token. For the same reason, a lost reply or a crash only delays it.
  */
 final class ApiTokenRenewal {
@@ -62,12 +62,11 @@ final class ApiTokenRenewal {
     /** Returns false if it should be repeated soon. */
     private boolean attempt() throws InterruptedException {
         try {
-            renew();
+            boolean isDone = renew();
             reported = "";
-            return true;
+            return isDone;
         } catch (IOException e) {
-            report("the directory of --api-token-file cannot be written ("
-                    + e.getClass().getSimpleName() + ")");
+            report("--state-directory cannot be written (" + e.getClass().getSimpleName() + ")");
             return false;
         } catch (StatusRuntimeException e) {
             report(String.valueOf(e.getStatus().getDescription()));
@@ -79,27 +78,24 @@ final class ApiTokenRenewal {
      * The lock comes first. A process that cannot store a new token must not ask for one, because that would end the
      * alert about the old one.
      */
-    private void renew() throws IOException, InterruptedException {
-        Path file = token.file().toRealPath();
+    private boolean renew() throws IOException, InterruptedException {
+        String configured = token.configured();
+        Path file = token.renewedFrom(configured);
         try (FileChannel channel = FileChannel.open(
-                        file.resolveSibling(file.getFileName() + ".lock"),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE);
+                        token.state().resolve("renewal.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock lock = channel.tryLock()) {
             if (lock == null) {
-                return; // Another process is renewing this file.
+                return false; // Another process is at work, perhaps on another token.
             }
-            String present = token.get();
+            String present = token.latest(configured);
             String next = cluster.call(present, kms -> kms.renewCredential(RenewCredentialRequest.getDefaultInstance()))
                     .getSecret();
             if (!next.equals(present)) {
                 Thread.sleep(PROPAGATION);
-                // An operator may have replaced the file in the meantime.
-                if (token.get().equals(present)) {
-                    AtomicFiles.replace(file, next.getBytes(StandardCharsets.US_ASCII));
-                    LOG.info("Renewed the API token.");
-                }
+                AtomicFiles.replace(file, next.getBytes(StandardCharsets.US_ASCII));
+                LOG.info("Renewed the API token.");
             }
+            return true;
         }
     }
 

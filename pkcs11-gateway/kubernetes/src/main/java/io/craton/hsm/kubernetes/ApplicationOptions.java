@@ -23,8 +23,15 @@ final class ApplicationOptions {
             names = "--api-token-file",
             paramLabel = "FILE",
             defaultValue = "${env:CRATON_API_TOKEN_FILE}",
-            description = "The application's API token, which is renewed in this file (CRATON_API_TOKEN_FILE).")
+            description = "The application's API token (CRATON_API_TOKEN_FILE).")
     private @Nullable Path apiToken;
+
+    @Option(
+            names = "--state-directory",
+            paramLabel = "DIRECTORY",
+            defaultValue = "${env:STATE_DIRECTORY}",
+            description = "Where to keep the renewed API token (STATE_DIRECTORY). Default: the directory of its file.")
+    private @Nullable Path state;
 
     @Option(
             names = "--certificate",
@@ -43,7 +50,8 @@ final class ApplicationOptions {
     /** Checks the files, but does not need the cluster. An API token is renewed from now on. */
     RemoteKey key(String name) throws SSLException {
         if (apiToken != null && certificate == null && privateKey == null) {
-            ApiTokenFile file = new ApiTokenFile(apiToken);
+            ApiTokenFile file = new ApiTokenFile(
+                    apiToken, state == null ? apiToken.toAbsolutePath().resolveSibling("") : state);
             file.requireValid();
             ClusterClient client = cluster.client(null);
             Thread.ofPlatform().daemon().name("api-token-renewal").start(new ApiTokenRenewal(file, client)::run);

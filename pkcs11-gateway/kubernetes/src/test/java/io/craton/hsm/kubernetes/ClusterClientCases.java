@@ -158,7 +158,7 @@ abstract class ClusterClientCases {
     @Test
     void usesAReplacedApiToken() throws IOException {
         Path file = Files.writeString(directory.resolve("api.token"), "two words");
-        RemoteKey key = key(token.client, new ApiTokenFile(file));
+        RemoteKey key = key(token.client, new ApiTokenFile(file, file.resolveSibling("state")));
         assertThatThrownBy(key::describe).hasMessageContaining("only an API token");
 
         Files.writeString(file, KmsFixture.OWNER + "\n");

@@ -29,9 +29,9 @@ class KubernetesPackageIT {
             done
             install -D -m 644 "$VAULT_CACERT" /etc/craton-kubernetes/ca.pem
             cd /etc/craton-kubernetes
-            echo "$VAULT_TOKEN" | install -D -m 600 -o craton-kubernetes /dev/stdin /var/lib/craton-kubernetes/api.token
+            echo "$VAULT_TOKEN" | install -m 640 -g craton-kubernetes /dev/stdin api.token
             printf 'CRATON_%s\\n' "KMS_NODES=$VAULT_ADDR" "KMS_CA=$PWD/ca.pem" "TOKEN=$CRATON_TOKEN" \\
-              "API_TOKEN_FILE=/var/lib/craton-kubernetes/api.token" >settings.env
+              "API_TOKEN_FILE=$PWD/api.token" >settings.env
             """;
 
     @Test

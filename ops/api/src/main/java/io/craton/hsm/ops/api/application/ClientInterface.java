@@ -68,7 +68,7 @@ public enum ClientInterface {
         CRATON_KMS_NODES={urls}
         CRATON_KMS_CA=/etc/craton-kubernetes/ca.pem
         CRATON_TOKEN={label}
-        CRATON_API_TOKEN_FILE=/var/lib/craton-kubernetes/api.token
+        CRATON_API_TOKEN_FILE=/etc/craton-kubernetes/api.token
         """),
     /** The settings and files are those of the application's profile. */
     KMIP(ApplicationInterface.KMIP, "KMIP", Needs.CERTIFICATE, "", "");

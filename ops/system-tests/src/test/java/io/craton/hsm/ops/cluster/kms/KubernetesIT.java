@@ -159,7 +159,7 @@ class KubernetesIT {
         guide = Guide.read(host, "kubernetes.md")
                 .with("hsm1:7110,hsm2:7110,hsm3:7110", nodes)
                 .with("--out kubernetes", "--out " + root)
-                .with("-o craton-kubernetes ", "")
+                .with("-g craton-kubernetes ", "")
                 .with("unix://", "unix://" + root)
                 .with(
                         "OTHER-FLAGS",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.ops.cluster.AdminProgram;
 import io.craton.hsm.ops.cluster.AuditLogs;
 import io.craton.hsm.ops.cluster.KmsApplication;
@@ -18,13 +19,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Advances the clocks of the nodes and their clients month by month. No operator acts after the first day. */
+/** Advances the clocks of the nodes and their clients in steps. No operator acts after the first day. */
 @Tag("long")
 @Tag("own-cluster")
 @SuppressWarnings("NullAway.Init")
@@ -32,12 +35,13 @@ class ThreeYearsIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
-    private static final Duration MONTH = Duration.ofDays(30);
+    /** More than half of the life of an API token or a listener's certificate, so each step renews them. */
+    private static final Duration STEP = Duration.ofDays(50);
 
-    private static final int MONTHS = 37;
+    private static final int STEPS = 22;
 
-    /** A certificate of 365 days is in the second half of its life after this many steps. */
-    private static final int CERTIFICATE_MONTHS = 7;
+    /** An application's certificate is in the second half of its life after this many steps. */
+    private static final int CERTIFICATE_STEPS = 4;
 
     /** The word of fault_shim.c that is added to the time of day. */
     private static final int CLOCK_WORD = 2;
@@ -71,45 +75,64 @@ class ThreeYearsIT {
                 connected.awaitOperationsAfter(System.nanoTime(), 1);
                 signal(connected, "STOP");
                 assertThat(plugin.encrypt()).isNotEmpty();
-                for (int month = 1; month <= MONTHS; month++) {
-                    pass(month, apiToken);
+                for (int step = 1; step <= STEPS; step++) {
+                    pass(STEP.multipliedBy(step), apiToken);
                     awaitSignature(web);
                     assertThat(plugin.encrypt()).isNotEmpty();
-                    awaitRenewals("web", month / CERTIFICATE_MONTHS);
-                    awaitRenewals("idle", month / CERTIFICATE_MONTHS);
-                    // For longer than any certificate that it has issued is valid.
-                    if (month == 14) {
+                    awaitRenewals("web", step / CERTIFICATE_STEPS);
+                    awaitRenewals("idle", step / CERTIFICATE_STEPS);
+                    if (step == 9) {
                         cluster.craton("kill", "n1");
-                    } else if (month == 28) {
-                        cluster.start("n1", clock("all"));
-                    } else if (month == 15) {
                         assertMovesToAnotherNode(connected);
+                    } else if (step == 17) {
+                        // It was off for more than a year, and must carry the cluster at once.
+                        cluster.start("n1", clock("all"));
+                        cluster.craton("kill", "n3");
+                    } else if (step == 19) {
+                        cluster.start("n3", clock("all"));
                     }
                 }
             } finally {
                 connected.kill();
             }
-            assertOnlyRenewedCredentialsWork(firstToken, Files.readString(apiToken), forbidden);
+            assertOnlyRenewedCredentialsWork(firstToken, latest(apiToken), forbidden);
             assertRecordsAndAlerts();
         }
     }
 
-    /** The API token is due every second month. The plugin looks once an hour, so its hours must pass too. */
-    private void pass(int month, Path apiToken) throws IOException {
-        String before = Files.readString(apiToken);
-        Duration offset = MONTH.multipliedBy(month);
+    /** The nodes compare their clocks every ten seconds. The plugin's clock follows, because it asks only once. */
+    private void pass(Duration offset, Path apiToken) throws IOException {
+        Map<String, String> certificates = cluster.status().stream()
+                .filter(it -> it.pid() > 0)
+                .collect(Collectors.toMap(it -> it.name(), it -> certificateOf(it.name())));
         setClock("all", offset);
+        certificates.forEach((node, before) -> await("a new certificate of " + node)
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> !certificateOf(node).equals(before)));
+        String before = latest(apiToken);
         setClock("plugin", offset);
-        if (month % 2 == 0) {
-            AtomicInteger hours = new AtomicInteger();
-            await("the API token of month " + month)
-                    .atMost(PATIENCE)
-                    .pollInterval(Duration.ofMillis(500))
-                    .until(() -> {
-                        setClock("plugin", offset.plusHours(hours.incrementAndGet()));
-                        return !Files.readString(apiToken).equals(before);
-                    });
+        await("a new API token").atMost(PATIENCE).until(() -> !latest(apiToken).equals(before));
+    }
+
+    /** The plugin keeps the renewed token next to the configured one. */
+    private String latest(Path apiToken) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return Files.readString(
+                    files.filter(it -> it.getFileName().toString().matches("renewed-\\w+\\.token"))
+                            .findFirst()
+                            .orElse(apiToken));
         }
+    }
+
+    private String certificateOf(String node) {
+        return cluster.run(
+                Map.of(),
+                PATIENCE,
+                "bash",
+                "-c",
+                "openssl s_client -connect 127.0.0.1:" + cluster.kmsPort(node)
+                        + " </dev/null 2>/dev/null | openssl x509 -noout -serial");
     }
 
     /** It has made no connection since the first day, and its certificate has expired by its own dates. */
@@ -133,8 +156,9 @@ class ThreeYearsIT {
     }
 
     private void assertRecordsAndAlerts() throws IOException {
-        awaitRenewals("kubernetes", MONTHS / 2);
-        assertThat(new AuditLogs(cluster).find("IssueNodeCertificate")).hasSizeGreaterThan(2 * 2 * MONTHS / 2);
+        // A slow node gets the same request as the next one, and records it too.
+        assertThat(renewalsOf("kubernetes")).hasSizeGreaterThanOrEqualTo(STEPS);
+        assertThat(new AuditLogs(cluster).find("IssueNodeCertificate")).hasSizeGreaterThan(2 * STEPS);
         assertThat(cluster.log("n2")
                         .lines()
                         .filter(line -> line.contains("certificate-expir") || line.contains("credential-expir")))
@@ -167,10 +191,19 @@ class ThreeYearsIT {
 
     private void awaitRenewals(String application, int count) {
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(new AuditLogs(cluster).find("RenewCredential"))
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> assertThat(renewalsOf(application))
                         .as("the renewals of " + application)
-                        .filteredOn(it -> it.findValuesAsText("name").contains(application))
                         .hasSize(count));
+    }
+
+    private List<JsonNode> renewalsOf(String application) throws IOException {
+        return new AuditLogs(cluster)
+                .find("RenewCredential").stream()
+                        .filter(it -> it.at("/operation/RenewCredential/name")
+                                .asText()
+                                .equals(application))
+                        .toList();
     }
 
     private void signal(LoopClient client, String signal) {
