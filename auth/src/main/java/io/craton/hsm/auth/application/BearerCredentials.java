@@ -76,6 +76,10 @@ final class BearerCredentials {
         return issuers;
     }
 
+    boolean hasGenerated(String id) {
+        return generatedById.containsKey(id);
+    }
+
     /** The result has the secret that was shown: the present one of the credential, or the one that it has replaced. */
     Held ofGenerated(SecretKind kind, String id, SecretCheck check, Instant now) throws InvalidProof {
         InvalidProof failure = null;

@@ -38,8 +38,6 @@ record SelfIssued(List<X509Certificate> chain, PrivateKey key, Instant issued) {
     /** A node issues its first certificate before the others have confirmed its clock, which may be ahead. */
     private static final Duration BACKDATING = Duration.ofDays(30);
 
-    private static final String NAME_CONSTRAINTS = "2.5.29.30";
-
     private static final int DIGITAL_SIGNATURE = 0;
 
     private static final int CRL_SIGN = 6;
@@ -48,7 +46,7 @@ record SelfIssued(List<X509Certificate> chain, PrivateKey key, Instant issued) {
     static boolean isIssuer(X509Certificate certificate) {
         boolean[] usage = certificate.getKeyUsage();
         return certificate.getBasicConstraints() == 0
-                && certificate.getExtensionValue(NAME_CONSTRAINTS) != null
+                && certificate.getExtensionValue(Extensions.NAME_CONSTRAINTS) != null
                 && certificate.getExtensionValue(Extensions.SUBJECT_ALT_NAME) != null
                 && usage != null
                 && usage[DIGITAL_SIGNATURE]

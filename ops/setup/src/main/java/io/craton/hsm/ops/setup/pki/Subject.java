@@ -1,14 +1,16 @@
 package io.craton.hsm.ops.setup.pki;
 
+import io.craton.hsm.core.x509.Der;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.bouncycastle.asn1.ASN1ObjectIdentifier;
-import org.bouncycastle.asn1.DERUTF8String;
-import org.bouncycastle.asn1.x500.RDN;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x500.style.BCStyle;
+import java.util.stream.Stream;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * The holder of a certificate.
@@ -17,19 +19,27 @@ import org.bouncycastle.asn1.x500.style.BCStyle;
  * @param units the organisational units: an operator's groups
  */
 public record Subject(String name, List<String> units) {
+    private static final String COMMON_NAME = "2.5.4.3";
+    private static final String UNIT = "2.5.4.11";
+
     public Subject {
         units = List.copyOf(units);
     }
 
     public static Subject of(X509Certificate certificate) {
-        X500Name subject =
-                X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
-        return new Subject(String.join(" ", values(subject, BCStyle.CN)), values(subject, BCStyle.OU));
+        List<Rdn> parts;
+        try {
+            parts = new LdapName(certificate.getSubjectX500Principal().getName()).getRdns();
+        } catch (InvalidNameException e) {
+            throw new IllegalStateException("the JDK writes names as RFC 2253 says", e);
+        }
+        return new Subject(String.join(" ", values(parts, "CN")), values(parts, "OU"));
     }
 
-    private static List<String> values(X500Name subject, ASN1ObjectIdentifier type) {
-        return Arrays.stream(subject.getRDNs(type))
-                .map(rdn -> rdn.getFirst().getValue().toString())
+    private static List<String> values(List<Rdn> parts, String type) {
+        return parts.stream()
+                .filter(part -> part.getType().equals(type))
+                .map(part -> part.getValue().toString())
                 .toList();
     }
 
@@ -50,12 +60,19 @@ public record Subject(String name, List<String> units) {
         return units.stream().map(unit -> "/OU=" + unit).collect(Collectors.joining()) + "/CN=" + name;
     }
 
-    X500Name encoded() {
-        RDN[] parts = new RDN[units.size() + 1];
-        for (int i = 0; i < units.size(); i++) {
-            parts[i] = new RDN(BCStyle.OU, new DERUTF8String(units.get(i)));
-        }
-        parts[units.size()] = new RDN(BCStyle.CN, new DERUTF8String(name));
-        return new X500Name(parts);
+    X500Principal encoded() {
+        return new X500Principal(Der.element(
+                Der.SEQUENCE,
+                Stream.concat(units.stream().map(unit -> part(UNIT, unit)), Stream.of(part(COMMON_NAME, name)))
+                        .toArray(byte[][]::new)));
+    }
+
+    private static byte[] part(String type, String value) {
+        return Der.element(
+                Der.SET,
+                Der.element(
+                        Der.SEQUENCE,
+                        Der.identifier(type),
+                        Der.element(Der.UTF8_STRING, value.getBytes(StandardCharsets.UTF_8))));
     }
 }
