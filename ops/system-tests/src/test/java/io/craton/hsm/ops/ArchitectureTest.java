@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.RoundRobinQueue;
 import io.craton.hsm.core.Sha256;
@@ -295,6 +296,9 @@ class ArchitectureTest {
                         // It only wraps the JDK's digest.
                         .or(equivalentTo(Sha256.class))
                         .or(equivalentTo(RoundRobinQueue.class))
+                        // They only encode certificates.
+                        .or(resideInAPackage(ROOT + "core.x509"))
+                        .or(equivalentTo(Octets.class))
                         .or(equivalentTo(TimeOfDay.class)))
                 .check(classes);
     }

@@ -1,15 +1,16 @@
 package io.craton.hsm.core.tls;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.x509.CertificateWriter;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.core.x509.Extensions;
 import java.io.ByteArrayInputStream;
+import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
-import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -38,6 +39,8 @@ record SelfIssued(List<X509Certificate> chain, PrivateKey key, Instant issued) {
     /** A node issues its first certificate before the others have confirmed its clock, which may be ahead. */
     private static final Duration BACKDATING = Duration.ofDays(30);
 
+    private static final int SERIAL_BYTES = 16;
+
     private static final int DIGITAL_SIGNATURE = 0;
 
     private static final int CRL_SIGN = 6;
@@ -62,7 +65,8 @@ record SelfIssued(List<X509Certificate> chain, PrivateKey key, Instant issued) {
         KeyPair keys = generator.generateKeyPair();
         byte[] publicKey = keys.getPublic().getEncoded();
         byte[] toBeSigned = new CertificateWriter(
-                        CertificateWriter.serial(new SecureRandom()::nextBytes),
+                        // The key is random, and is certified only once.
+                        new BigInteger(1, Sha256.newDigest().digest(publicKey), 0, SERIAL_BYTES),
                         CertificateWriter.ECDSA_WITH_SHA256,
                         issuer.getSubjectX500Principal(),
                         Collections.max(List.of(

@@ -62,7 +62,7 @@ enum Ssp {
             "Authentication Data"),
     TLS_KEY(
             "TLS private key of a node",
-            "Authenticates the node to other nodes, applications and operators",
+            "Authenticates the node to other nodes, and certifies the keys in memory that its listeners use",
             "Depends on the certificate",
             "Depends on the certificate",
             "Signature Generation Key"),
