@@ -49,15 +49,15 @@ train_aot_cache() {
     rm -rf "$scratch"
 }
 
-# Runs development mode once with the first requests of each kind of client. Its JVM writes the cache on exit.
+# Runs development mode once with the first requests of common clients. Its JVM writes the cache on exit. All of the cache
+# will be resident, so it leaves out what is rare.
 train_dev_cache() {
     local scratch pid deadline=$((SECONDS + AOT_TRAINING_SECONDS))
     scratch=$(mktemp -d)
-    echo 'tokens: {dev: {keys: {training: {type: aes-256}}}}' >"$scratch/hsm.yaml"
     (
         # The user's settings are for the run that follows.
         unset "${!CRATON_DEV_@}"
-        DEV_AOT_CACHE_OUTPUT=$scratch/dev.aot dev_program --port 0 --plain-http --apply "$scratch/hsm.yaml" --env-file "$scratch/env"
+        DEV_AOT_CACHE_OUTPUT=$scratch/dev.aot dev_program --port 0 --plain-http --env-file "$scratch/env"
     ) >"$scratch/log" 2>&1 </dev/null 8<&- &
     pid=$!
     while kill -0 $pid 2>/dev/null && [ $SECONDS -lt $deadline ] && [ ! -e "$scratch/env" ]; do sleep 0.2; done

@@ -79,7 +79,7 @@ dev_program() {
     find_java
     set_class_path dev
     # glibc would keep a heap for each busy thread.
-    export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2}
+    export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-1}
     # shellcheck disable=SC2046,SC2086 # words on purpose
     exec "$java" "${base_flags[@]}" "@$jvm_arguments/dev.args" ${TMPDIR:+"-Djava.io.tmpdir=$TMPDIR"} \
         $(aot_flags "$dev_aot_cache" "${DEV_AOT_CACHE_OUTPUT:-}") ${CRATON_NODE_JAVA_OPTS:-} \

@@ -1,10 +1,16 @@
-# Benchmarks a cluster that has just started or is idle. Sourced by bin/bench; uses its $work, $seconds and functions.
+# Benchmarks the start of development mode, and a cluster that has just started or is idle. Sourced by bin/bench; uses its $work, $seconds and functions.
 
 start_threads=8
 # The target: this percentage of the peak in the second that follows these seconds.
 start_percent_min=50
 start_after_seconds=5
 idle_percent_max=1.5
+
+start() {
+    require_packages python3 && require_conda_package vault || exit 1
+    "$repo/bin/craton" dev --version >/dev/null
+    CRATON_NO_BUILD=1 /usr/bin/python3 "$repo/ops/benchmarks/scripts/start.py" "$repo/bin/craton" "$CRATON_PROGRAM_CACHE/vault/bin/vault" "$rounds"
+}
 
 require_whole_seconds() { # MINIMUM
     [[ $seconds =~ ^[1-9][0-9]*$ && $seconds -ge $1 ]] || usage_error "--seconds must be a whole number of at least $1"
@@ -25,7 +31,7 @@ measure_start() { # OPERATION
 }
 
 # The peak is the higher of the warm cluster's rate before the restart, and the best second after it.
-start() { # OPERATION...
+warm_up_curve() { # OPERATION...
     local operation columns=()
     [ $# -gt 0 ] || set -- ecdsa derive token-ecgen
     require_whole_seconds $((start_after_seconds + 1))

@@ -4,6 +4,8 @@
 
 readonly IMAGE_USER=65532
 readonly IMAGE_INSTALLATION=/usr/lib/craton-hsm
+# Not in /run/craton-hsm, so that development mode can run as any user.
+readonly IMAGE_DEV_STATUS=/tmp/craton-status.sock
 # What the JVM, RocksDB, Netty and AWS-LC load.
 readonly IMAGE_LIBRARIES=(libc.so.6 libdl.so.2 libm.so.6 libpthread.so.0 libresolv.so.2 librt.so.1 libgcc_s.so.1
     libstdc++.so.6 libz.so.1)
@@ -35,9 +37,12 @@ stage_image_commands() {
     mkdir -p "$root/usr/bin" "$commands"
     gcc -std=c11 -O2 -Wall -Wextra -Werror -D_FORTIFY_SOURCE=2 -fstack-protector-strong -fPIE -pie -Wl,-z,relro,-z,now -s \
         -o "$root/usr/bin/craton-hsm" "$packaging/image/launcher.c"
+    ln -s craton-hsm "$root/usr/bin/craton-dev"
     ln -s craton-hsm "$root/usr/bin/craton-admin"
     ln -s craton-hsm "$root/usr/bin/craton-kubernetes"
     image_arguments node "$backends -Dcraton.site=$IMAGE_INSTALLATION/site" node >"$commands/node.args"
+    image_arguments dev "$backends -Dcraton.site=$IMAGE_INSTALLATION/site -Dcraton.status-socket=$IMAGE_DEV_STATUS
+-Dcraton.module=$IMAGE_INSTALLATION/client/libcraton_hsm.so" dev >"$commands/dev.args"
     image_arguments node "$backends" offline >"$commands/offline.args"
     image_arguments setup "$backends -Dcraton.installation=$IMAGE_INSTALLATION" short-command no-logging >"$commands/setup.args"
     image_arguments cli "$backends" short-command no-logging >"$commands/admin.args"
@@ -150,11 +155,15 @@ image_configuration() {
   "os": "linux",
   "config": {
     "User": "$IMAGE_USER:$IMAGE_USER",
-    "Env": ["PATH=/usr/bin", "HOME=/tmp", "LANG=C.UTF-8", "MALLOC_ARENA_MAX=2"],
+    "Env": ["PATH=/usr/bin", "HOME=/tmp", "LANG=C.UTF-8", "MALLOC_ARENA_MAX=2", "CRATON_DEV_HOST=0.0.0.0"],
     "Entrypoint": ["/usr/bin/craton-hsm"],
     "Cmd": ["node", "--config", "/etc/craton-hsm/node.conf"],
+    "Healthcheck": {
+      "Test": ["CMD", "/usr/bin/craton-hsm", "status", "--socket", "/run/craton-hsm/status.sock", "--socket", "$IMAGE_DEV_STATUS"],
+      "Interval": 10000000000, "Timeout": 10000000000, "StartPeriod": 120000000000, "StartInterval": 2000000000, "Retries": 3
+    },
     "WorkingDir": "/",
-    "ExposedPorts": {"5696/tcp": {}, "7101/tcp": {}, "7102/tcp": {}, "7103/tcp": {}, "7104/tcp": {}, "7106/tcp": {}, "7108/tcp": {}, "7110/tcp": {}},
+    "ExposedPorts": {"5696/tcp": {}, "7101/tcp": {}, "7102/tcp": {}, "7103/tcp": {}, "7104/tcp": {}, "7106/tcp": {}, "7108/tcp": {}, "7110/tcp": {}, "8200/tcp": {}},
     "Labels": {
       "org.opencontainers.image.title": "Craton HSM",
       "org.opencontainers.image.description": "A clustered software HSM with a PKCS#11 interface",

@@ -1,6 +1,6 @@
 /*
- * The commands craton-hsm, craton-admin and craton-kubernetes of the container image, which has no shell. Replaces
- * itself with the JVM, so that the node receives the container's signals. build.sh writes the argument files.
+ * The commands craton-hsm, craton-dev, craton-admin and craton-kubernetes of the container image, which has no shell.
+ * Replaces itself with the JVM, so that the node receives the container's signals. build.sh writes the argument files.
  */
 #define _GNU_SOURCE
 #include <stdio.h>
@@ -20,6 +20,7 @@ struct program {
 };
 
 static const struct program NODE = {"@" INSTALLATION "/commands/node.args", "io.craton.hsm.ops.Main"};
+static const struct program DEV = {"@" INSTALLATION "/commands/dev.args", "io.craton.hsm.ops.dev.DevMain"};
 static const struct program OFFLINE = {"@" INSTALLATION "/commands/offline.args", "io.craton.hsm.ops.Main"};
 static const struct program SETUP = {"@" INSTALLATION "/commands/setup.args", "io.craton.hsm.ops.setup.SetupMain"};
 static const struct program ADMIN = {"@" INSTALLATION "/commands/admin.args", "io.craton.hsm.ops.cli.AdminCli"};
@@ -32,6 +33,10 @@ static const struct program *select_program(const char *name, const char *comman
     }
     if (strcmp(basename(name), "craton-kubernetes") == 0) {
         return &KUBERNETES;
+    }
+    /* craton-dev is for systems that let you choose the entry point, but not its arguments. */
+    if (strcmp(basename(name), "craton-dev") == 0 || strcmp(command, "dev") == 0) {
+        return &DEV;
     }
     if (strcmp(command, "node") == 0) {
         return &NODE;
@@ -84,11 +89,12 @@ int main(int argc, char **argv) {
     char **next = command;
     *next++ = JAVA;
     *next++ = program->argument_file;
-    if (program == &NODE) {
+    if (program == &NODE || program == &DEV) {
         next = append_java_options(next);
     }
     *next++ = program->main_class;
-    memcpy(next, argv + 1, ((size_t)argc - 1) * sizeof *argv);
+    int skipped = program == &DEV && argc > 1 && strcmp(argv[1], "dev") == 0 ? 2 : 1;
+    memcpy(next, argv + skipped, (size_t)(argc - skipped) * sizeof *argv);
 
     /* Flags from outside could open the node to a debugger or an agent. */
     unsetenv("JAVA_TOOL_OPTIONS");

@@ -160,6 +160,11 @@ public class KmsFixture {
                 new CopyOnWriteArrayList<>(Protocols.of(EnumSet.allOf(ApplicationInterface.class), access, NODE));
     }
 
+    /** The user PIN of all tokens. */
+    protected Secret pin() {
+        return service.secrets().take("1234".getBytes(StandardCharsets.UTF_8));
+    }
+
     protected final void addOwner() {
         application(
                 "owner",
@@ -173,7 +178,7 @@ public class KmsFixture {
         device.ifPresentOrElse(it -> node.initialize(slot, label, it), () -> node.initialize(slot, label));
         RequestId request =
                 new RequestId(node.service().admit(new Peer.Operator("anne")).application(), 1);
-        try (Secret pin = node.service().secrets().take("1234".getBytes(StandardCharsets.UTF_8))) {
+        try (Secret pin = pin()) {
             var proof = new TokenManager.UserPinProof(
                     request, node.token(slot).view().serial(), pin);
             Refusal.valueOf(node.admin().tokenManager().setUnattended(slot, proof, true, deadline()));
@@ -291,7 +296,7 @@ public class KmsFixture {
                 Principal.operator("anne"), application, sequence.incrementAndGet(), sequence.get(), deadline(), 0);
         SessionHandle session =
                 Refusal.valueOf(service.ask(calls.get(), new HsmRequest.OpenSession(new SlotId(0), true)));
-        Secret pin = service.secrets().take("1234".getBytes(StandardCharsets.UTF_8));
+        Secret pin = pin();
         Refusal.valueOf(service.ask(calls.get(), new HsmRequest.Login(session, Role.USER, pin)));
         return new KeyService(service, access.time(), new KeyGrants(this::policies), new KeyCaller() {
             @Override

@@ -86,6 +86,26 @@ class ImageIT {
     }
 
     @Test
+    void runsDevelopmentModeWithAHealthCheck() throws IOException {
+        for (List<String> start : List.of(List.of("--entrypoint=craton-dev", "--user=1234"), List.<String>of())) {
+            String name = "dev" + start.size();
+            List<String> options =
+                    new ArrayList<>(List.of("--detach", "--name=" + name, "--env=CRATON_DEV_PLAIN_HTTP=true"));
+            options.addAll(start);
+            containers
+                    .run(options, start.isEmpty() ? List.of("dev") : List.of())
+                    .succeeds();
+
+            await().atMost(Duration.ofMinutes(2))
+                    .pollInterval(Duration.ofSeconds(2))
+                    .untilAsserted(
+                            () -> containers.podman("healthcheck", "run", name).succeeds());
+            assertThat(log(name)).contains("export VAULT_ADDR=http://127.0.0.1:8200", "everyone who can reach 0.0.0.0");
+            containers.podman("stop", name).succeeds();
+        }
+    }
+
+    @Test
     void thePackagedChartUsesTheImage() throws IOException {
         String version = containers.image().substring(containers.image().indexOf(':') + 1);
         Path chart = Packages.file("/craton-hsm-" + version + ".tgz", "helm");

@@ -73,10 +73,13 @@ class ReadmeIT {
         assertThat(run(readme.start())).contains("The cluster is ready.");
         try {
             run("apt-get -qq install --no-install-recommends python3-pykcs11");
-            assertThat(run(readme.demonstration())).containsSubsequence("signature 1 took", "n2", "signature 12 took");
+            assertThat(run(readme.demonstration()))
+                    .containsSubsequence("signature 4 took", "killed the leader n", "signature 12 took");
         } finally {
             run("bin/craton down");
         }
+
+        assertThat(run(readme.trial())).containsSubsequence("\"ciphertext\":\"vault:v1:", "\"signature\":\"vault:v1:");
 
         run(readme.packaging());
         try (RootFileSystem server =

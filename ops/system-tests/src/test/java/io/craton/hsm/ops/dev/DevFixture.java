@@ -30,6 +30,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +46,12 @@ import picocli.CommandLine;
 
 /** Development mode in this process, for the contract tests. Their requests reach it through its port. */
 public final class DevFixture extends KmsFixture {
+    /** The listener takes a longer body only on a connection that has shown a credential before. */
+    private static final int LONG_BODY_BYTES = 100_000;
+
+    private static final String IDENTIFICATION =
+            "GET /v1/auth/token/lookup-self HTTP/1.1\r\nHost: localhost\r\nX-Vault-Token: " + OWNER + "\r\n\r\n";
+
     private final ServingServices node;
     private final int port;
 
@@ -93,7 +100,8 @@ public final class DevFixture extends KmsFixture {
         }
     }
 
-    private Secret pin() {
+    @Override
+    protected Secret pin() {
         return node.hsm().secrets().take("123456".getBytes(StandardCharsets.UTF_8));
     }
 
@@ -130,14 +138,20 @@ public final class DevFixture extends KmsFixture {
         Map<String, List<String>> headers = new HashMap<>(Map.of("host", List.of("localhost")));
         headers.putAll(request.headers());
         headers.put("content-length", List.of(String.valueOf(request.body().length)));
-        StringBuilder head = new StringBuilder(request.method() + " " + request.path()
-                + (request.query().isEmpty() ? "" : "?" + request.query()) + " HTTP/1.1\r\n");
+        StringBuilder head = new StringBuilder(
+                request.method() + " " + URI.create(request.path()).toASCIIString()
+                        + (request.query().isEmpty() ? "" : "?" + request.query()) + " HTTP/1.1\r\n");
         headers.forEach((name, values) -> values.forEach(value -> head.append(name + ": " + value + "\r\n")));
         try (Socket socket = new Socket("127.0.0.1", port)) {
             socket.setSoTimeout(60_000);
+            InputStream in = new BufferedInputStream(socket.getInputStream());
+            if (request.body().length > LONG_BODY_BYTES) {
+                socket.getOutputStream().write(IDENTIFICATION.getBytes(StandardCharsets.UTF_8));
+                assertThat(response(in).status()).isEqualTo(200);
+            }
             socket.getOutputStream().write((head + "\r\n").getBytes(StandardCharsets.UTF_8));
             socket.getOutputStream().write(request.body());
-            return response(new BufferedInputStream(socket.getInputStream()));
+            return response(in);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
