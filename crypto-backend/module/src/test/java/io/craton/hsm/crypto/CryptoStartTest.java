@@ -3,11 +3,15 @@ package io.craton.hsm.crypto;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
+import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.crypto.backend.CryptoStartException;
 import io.craton.hsm.crypto.engine.Operations;
 import io.craton.hsm.crypto.integrity.FileIntegrity;
+import io.craton.hsm.crypto.key.KeyPairParameters;
 import io.craton.hsm.crypto.libcrypto.LibcryptoSettings;
 import io.craton.hsm.crypto.selftest.BackendStatus;
 import io.craton.hsm.crypto.selftest.KnownAnswer;
@@ -218,5 +222,23 @@ class CryptoStartTest {
     private static ClassLoader loaderOf(BackendLoader.Known known) {
         BackendLoader.Loaded.Ready ready = (BackendLoader.Loaded.Ready) BackendLoader.load(known, Modules.SETTINGS);
         return ready.backend().getClass().getClassLoader();
+    }
+
+    @Test
+    void runsAPostponedTestBeforeTheFirstKeyOfItsTypeIsGenerated() {
+        List<KnownAnswer> answers = KnownAnswers.atStart().stream()
+                .map(answer -> answer.mechanism() == Mechanism.ECDSA ? answer.corrupted() : answer)
+                .toList();
+        CryptoStart.Choices choices = new CryptoStart.Choices(
+                EnumSet.of(BackendLoader.Known.JDK), answers, List.of(), Operations.MAX_BUFFERED_BYTES);
+        try (CryptoModule module = CryptoStart.open(Modules.SETTINGS, choices.postponingKeyPairs())) {
+            assertThat(module.digest(Mechanism.SHA256, new byte[1], 0, 1).isDone())
+                    .isTrue();
+
+            assertThat(module.generateKeyPair(
+                            Mechanism.EC_KEY_PAIR_GEN, new KeyPairParameters.Ec(NamedCurve.P_256.ecParams())))
+                    .isEqualTo(Outcome.refused(Fault.DEVICE_ERROR));
+            assertThat(module.state()).isEqualTo(ModuleState.ERROR);
+        }
     }
 }

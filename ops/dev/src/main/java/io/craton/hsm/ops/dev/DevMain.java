@@ -3,7 +3,6 @@ package io.craton.hsm.ops.dev;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.crypto.CryptoStart;
 import io.craton.hsm.ops.ProcessEnvironment;
 import io.craton.hsm.ops.config.ConfigurationException;
 import io.craton.hsm.ops.node.NodeStartException;
@@ -118,7 +117,7 @@ public final class DevMain implements Callable<Integer> {
         if (!options.verbose) {
             ((Logger) LoggerFactory.getLogger("io.craton")).setLevel(Level.WARN);
             // It warns that a source tree has no integrity files.
-            ((Logger) LoggerFactory.getLogger(CryptoStart.class)).setLevel(Level.ERROR);
+            ((Logger) LoggerFactory.getLogger("io.craton.hsm.crypto")).setLevel(Level.ERROR);
         }
     }
 
