@@ -69,9 +69,13 @@ class CertificatesIT {
         Files.copy(ca(), old.resolve("both.pem"));
         SSLContext holderOfTheOld = context(old, "both.pem");
         assertThat(everyPort()).allMatch(port -> TestDialler.isLetIn(holderOfTheOld, port));
+        List<String> underTheOld = fingerprints();
         cluster.craton("certificate", "renew", "n1", "n2", "n3");
         String issuer = issuerOf(cluster.home().resolve("ca/next.pem"));
-        awaitCertificates(it -> it.path("issuer").asText().equals(issuer));
+        awaitCertificates(it -> !underTheOld.contains(it.path("fingerprint").asText()));
+        // The nodes issue the other six themselves.
+        assertThat(certificates().filter(it -> it.path("issuer").asText().equals(issuer)))
+                .hasSize(3);
         cluster.craton("ca", "drop");
         awaitTrustOf(1);
         assertThat(everyPort()).noneMatch(port -> TestDialler.isLetIn(holderOfTheOld, port));
