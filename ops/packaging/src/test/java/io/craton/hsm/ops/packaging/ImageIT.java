@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -110,5 +111,10 @@ class ImageIT {
 
     private static List<String> words(String text) {
         return List.of(text.split(" ", -1));
+    }
+
+    private static String log(String container) {
+        Result log = containers.podman("logs", container);
+        return log.out() + log.err();
     }
 }
