@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.dev;
 
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.time.Duration;
-import java.time.Instant;
 
 /**
  * The directory with all files of the node. It is the one of {@code --data}, or else a temporary one in memory, which
@@ -76,7 +76,7 @@ final class DevDirectory implements AutoCloseable {
                     && found.lastModifiedTime()
                             .toInstant()
                             .plus(ABANDONED_AFTER)
-                            .isBefore(Instant.now())) {
+                            .isBefore(TimeOfDay.CLOCK.instant())) {
                 new DevDirectory(other, true).close();
             }
         } catch (IOException | SetupException _) {

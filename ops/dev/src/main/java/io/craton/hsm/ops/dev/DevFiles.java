@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigRenderOptions;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.crypto.seal.PinWrap;
 import io.craton.hsm.formats.certificate.ApplicationCertificate;
@@ -29,7 +30,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -144,7 +144,7 @@ record DevFiles(Path directory, DevOptions options) {
     }
 
     private static boolean expiresSoon(X509Certificate certificate) {
-        return certificate.getNotAfter().toInstant().minus(Duration.ofDays(30)).isBefore(Instant.now());
+        return certificate.getNotAfter().toInstant().minus(Duration.ofDays(30)).isBefore(TimeOfDay.CLOCK.instant());
     }
 
     /** Writes the PINs of these tokens as {@code craton-admin apply} reads them, and returns their directory. */

@@ -15,6 +15,7 @@ import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.route.ServingServices;
 import io.craton.hsm.ops.setup.files.SetupException;
@@ -71,7 +72,7 @@ final class DevToken {
      *     --apply} can claim the user. Its other members cannot reach the socket
      */
     void admitApplications(String group, Credential kmipCertificate) throws AgreedState.UnavailableException {
-        Instant expires = Instant.now().plus(CREDENTIAL_LIFETIME);
+        Instant expires = TimeOfDay.CLOCK.instant().plus(CREDENTIAL_LIFETIME);
         admit(
                 APPLICATION,
                 EnumSet.complementOf(EnumSet.of(ApplicationInterface.PKCS11)),
