@@ -124,6 +124,8 @@ class DevIT {
             if vault token create -policy=reader; then exit 1; fi
             ciphertext=$(vault write -field=ciphertext sops/encrypt/files plaintext=aGVsbG8=)
             echo "result: $(vault write -field=plaintext sops/decrypt/files ciphertext=$ciphertext) $(vault kv get -field=password kv/database)"
+            vault secrets disable sops
+            if vault read sops/keys/files; then exit 1; fi
             stop
             """);
 

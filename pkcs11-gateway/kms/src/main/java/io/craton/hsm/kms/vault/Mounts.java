@@ -9,7 +9,6 @@ import io.craton.hsm.kms.vault.Mount.Engines;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
@@ -21,12 +20,13 @@ import java.util.regex.Pattern;
 public final class Mounts {
     static final int MAX_ALIASES = 256;
 
+    private static final Map<String, Engines> STANDARD_ALIASES =
+            Map.of("transit", Engines.TRANSIT, "secret", Engines.KV);
     private static final Pattern ALIAS = Pattern.compile("[\\w-][\\w.-]{0,63}");
 
     private final KmsAccess access;
     private final boolean takesAliases;
-    private final Map<String, Engines> aliases =
-            new ConcurrentSkipListMap<>(Map.of("transit", Engines.TRANSIT, "secret", Engines.KV));
+    private final Map<String, Engines> aliases = new ConcurrentSkipListMap<>(STANDARD_ALIASES);
 
     /** @param takesAliases whether clients can add aliases. They are only in memory, so a cluster cannot have them */
     public Mounts(KmsAccess access, boolean takesAliases) {
@@ -65,7 +65,7 @@ public final class Mounts {
 
     /** @param label of the token that is mounted under this name */
     public Engines engines(String name, String label) {
-        return name.equals(label) ? Engines.BOTH : Objects.requireNonNull(aliases.get(name));
+        return name.equals(label) ? Engines.BOTH : aliases.getOrDefault(name, Engines.BOTH);
     }
 
     /** Returns false if this node takes no further aliases, or if the name cannot be one for this application. */
@@ -76,5 +76,13 @@ public final class Mounts {
                 && Mount.isPossible(name)
                 && access.defaultToken(request, application).isPresent()
                 && aliases.putIfAbsent(name, engines) == null;
+    }
+
+    /** Undoes {@link #addAlias}; other names stay. Returns false if this node takes no aliases. */
+    public boolean removeAlias(String name) {
+        if (takesAliases && !STANDARD_ALIASES.containsKey(name)) {
+            aliases.remove(name);
+        }
+        return takesAliases;
     }
 }

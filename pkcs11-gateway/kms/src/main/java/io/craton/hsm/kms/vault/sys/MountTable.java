@@ -27,7 +27,8 @@ public final class MountTable {
         system.read("sys/mounts", call -> Reply.repeatedAtTop(all(call)))
                 .read("sys/mounts/{path}/tune", this::tuning)
                 .read("sys/mounts/{path}", call -> Reply.repeatedAtTop(entry(find(call, ProblemKind.REFUSED))))
-                .write("sys/mounts/{path}", this::enable);
+                .write("sys/mounts/{path}", this::enable)
+                .delete("sys/mounts/{path}", this::disable);
         internal.read("sys/internal/ui/mounts", this::visible)
                 .read("sys/internal/ui/mounts/{path...}", this::preflight);
     }
@@ -69,6 +70,15 @@ public final class MountTable {
         if (present != wanted && present != Engines.BOTH) {
             throw Refusal.conflict("path is already in use at " + name + "/. It has another engine.");
         }
+        return Reply.noContent();
+    }
+
+    /** Tests do this when they end. A cluster refuses it, because the caller would believe that its keys are gone. */
+    private Reply disable(VaultCall call) {
+        if (!mounts.removeAlias(call.parameters().requiredText("path"))) {
+            throw Refusal.malformed("The engines of a token are always enabled. Delete its keys and secrets instead.");
+        }
+        call.warn("The keys and secrets of this mount were not deleted, because all mounts share them.");
         return Reply.noContent();
     }
 

@@ -93,6 +93,7 @@ class SystemPathsTest {
         assertThat(vault.post("sys/mounts/transit", "{'type':'kv-v2'}").error(400))
                 .startsWith("path is already in use at transit/");
         assertThat(vault.post("sys/mounts/secret", "{'type':'kv'}").error(400)).contains("kv-v2");
+        assertThat(vault.delete("sys/mounts/transit").error(400)).contains("always enabled");
         assertThat(vault.post("sys/mounts/other", "{'type':'transit'}").error(400))
                 .startsWith("There is no mount");
         assertThat(vault.get("transit/data/s").error(404)).startsWith("unsupported path");
