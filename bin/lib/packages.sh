@@ -68,6 +68,7 @@ missing_packages() {
             haproxy) [ -x /usr/sbin/haproxy ] || echo "haproxy haproxy" ;;
             python3-boto3) [ -d /usr/lib/python3/dist-packages/boto3 ] || echo "python3-boto3 boto3" ;;
             python3-pykmip) [ -d /usr/lib/python3/dist-packages/kmip ] || echo "python3-pykmip PyKMIP" ;;
+            python3-pytest) [ -d /usr/lib/python3/dist-packages/pytest ] || echo "python3-pytest pytest" ;;
             python3-hvac) [ -d /usr/lib/python3/dist-packages/hvac ] || echo "python3-hvac hvac" ;;
             python3-sphinx) [ -d /usr/lib/python3/dist-packages/sphinx ] || echo "python3-sphinx Sphinx" ;;
             python3-myst-parser) [ -d /usr/lib/python3/dist-packages/myst_parser ] || echo "python3-myst-parser Markdown for Sphinx" ;;

@@ -60,12 +60,12 @@ static ssize_t receive(struct ch_secure_channel *channel) {
     return n;
 }
 
-/* The certificate must match the host's IP address or DNS name. */
+/* The certificate must have the host's IP address or DNS name. A node could put any name into the subject. */
 static bool expect_host(SSL *state, const char *host) {
     if (ch_is_ip_address(host)) {
         return X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(state), host) == 1;
     }
-    SSL_set_hostflags(state, X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
+    SSL_set_hostflags(state, X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS | X509_CHECK_FLAG_NEVER_CHECK_SUBJECT);
     return SSL_set1_host(state, host) == 1 && SSL_set_tlsext_host_name(state, host) == 1;
 }
 

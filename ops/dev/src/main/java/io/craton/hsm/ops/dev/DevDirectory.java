@@ -41,7 +41,8 @@ final class DevDirectory implements AutoCloseable {
     private DevDirectory(Path path, boolean isTemporary) throws IOException {
         this.path = path;
         this.isTemporary = isTemporary;
-        this.lock = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        this.lock = FileChannel.open(
+                path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
         if (lock.tryLock() == null) {
             lock.close();
             throw new SetupException(path + " is in use by another \"craton-hsm dev\"");
@@ -87,6 +88,10 @@ final class DevDirectory implements AutoCloseable {
     /** Refuses a directory with anything else in it, above all that of a real node. */
     static DevDirectory kept(Path given) throws IOException {
         Path path = given.toAbsolutePath().normalize();
+        if (Files.exists(path) && !Files.getOwner(path).equals(Files.getOwner(Path.of("/proc/self")))) {
+            throw new SetupException(
+                    path + " belongs to another user, who could redirect its files; choose a new directory");
+        }
         if (Files.notExists(path.resolve(KEPT))
                 && !SafeFiles.list(path).stream().allMatch(it -> it.endsWith("lost+found"))) {
             throw new SetupException(

@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 
 /** One run of development mode: it starts the node, prepares it, tells the user about it, and cleans up. */
 final class DevServer {
@@ -42,6 +41,8 @@ final class DevServer {
     private final CompletableFuture<Boolean> prepared = new CompletableFuture<>();
     private final CompletableFuture<ServingServices> ready = new CompletableFuture<>();
     private final CompletableFuture<Boolean> nodeEnded = new CompletableFuture<>();
+
+    private boolean hasExplainedSealed;
 
     /** @param out gets only the settings for clients, so that a shell can read them */
     DevServer(DevOptions options, PrintWriter out, PrintWriter err) {
@@ -57,9 +58,10 @@ final class DevServer {
     void run(CompletableFuture<?> stop) throws Exception {
         Set<String> appliedTokens = options.apply == null ? Set.of() : ApplyCommand.tokensIn(options.apply);
         requireFreePorts();
-        deleteEnvFile();
+        requireOwnEnvFile();
         try (DevDirectory directory =
                 options.data == null ? DevDirectory.temporary() : DevDirectory.kept(options.data)) {
+            deleteEnvFile();
             DevFiles files = new DevFiles(directory.path(), options);
             NodeConfiguration configuration = files.create();
             SealedStart assembly = new SealedStart(NodeMode.development(options.plainHttp, prepared));
@@ -67,14 +69,14 @@ final class DevServer {
             Thread.ofPlatform().name("craton-node").start(() -> runNode(node));
             try {
                 Credential kmipCertificate = files.writeKmipClient(configuration);
-                DevToken token = new DevToken(await(assembly::services, node), options);
+                DevToken token = new DevToken(await(assembly, node, files, stop), options);
                 String label = token.create();
                 token.admitApplications(directory.group(), kmipCertificate);
                 if (options.apply != null) {
                     apply(options.apply, configuration, files, files.writePins(appliedTokens));
                 }
                 prepared.complete(true);
-                ServingServices services = await(assembly::services, node);
+                ServingServices services = await(assembly, node, files, stop);
                 announce(ClientVariables.of(configuration, files, label), directory);
                 ready.complete(services);
                 // The start leaves more garbage than hours of tests, and the heap would keep that size.
@@ -105,7 +107,8 @@ final class DevServer {
 
     /** A node would wait until its ports are free. */
     private void requireFreePorts() {
-        for (int port : options.ports().values()) {
+        // Port 0 shows whether the machine has the address.
+        for (int port : options.ports().isEmpty() ? List.of(0) : options.ports().values()) {
             try (ServerSocket probe = new ServerSocket()) {
                 probe.setReuseAddress(true);
                 probe.bind(new InetSocketAddress(Hosts.SYSTEM.listenAddress(options.host), port));
@@ -118,18 +121,35 @@ final class DevServer {
         }
     }
 
-    private ServingServices await(Supplier<Optional<ServingServices>> serving, NodeProcess node) {
+    private ServingServices await(SealedStart assembly, NodeProcess node, DevFiles files, CompletableFuture<?> stop) {
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         while (true) {
-            Optional<ServingServices> services = serving.get();
+            Optional<ServingServices> services = assembly.services();
             if (services.isPresent()) {
                 return services.get();
             }
-            if (nodeEnded.getNow(false) || System.nanoTime() - deadline > 0) {
+            boolean isSealed = assembly.sealed().isPresent();
+            if (nodeEnded.getNow(false) || (isSealed ? stop.isDone() : System.nanoTime() - deadline > 0)) {
                 throw new SetupException(
                         "the node did not start: " + node.report().reason());
             }
+            if (isSealed) {
+                explainSealed(node, files);
+                deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+            }
             LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    /** Somebody has protected the cluster key in an earlier run. */
+    private void explainSealed(NodeProcess node, DevFiles files) {
+        if (!hasExplainedSealed) {
+            hasExplainedSealed = true;
+            err.println("The node is sealed. Run: craton-admin unseal --endpoint "
+                    + node.report().adminUrl()
+                    + " --ca " + files.directory().resolve("ca/ca.pem") + " --certificate " + files.operator(".pem")
+                    + " --private-key " + files.operator(".key"));
+            err.flush();
         }
     }
 
@@ -172,6 +192,13 @@ final class DevServer {
 
     /** Scripts wait for the file, so one of an earlier run must go. */
     private void deleteEnvFile() {
+        requireOwnEnvFile();
+        if (options.envFile != null) {
+            SafeFiles.delete(options.envFile);
+        }
+    }
+
+    private void requireOwnEnvFile() {
         Path file = options.envFile;
         if (file == null || Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
             return;
@@ -181,6 +208,5 @@ final class DevServer {
             throw new SetupException(
                     file + " exists, and was not written by \"craton-hsm dev\"; choose another --env-file");
         }
-        SafeFiles.delete(file);
     }
 }

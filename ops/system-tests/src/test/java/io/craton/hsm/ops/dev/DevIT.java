@@ -65,7 +65,7 @@ class DevIT {
             craton-admin key list --token dev
             ciphertext=$(transit encrypt/orders '{"plaintext":"aGVsbG8="}' | grep -o 'vault:v1:[^"]*')
             if curl -sS -m 5 "${VAULT_ADDR/https/http}/healthz" | grep serving; then exit 1; fi
-            craton-hsm dev --port 0 --data data || true
+            craton-hsm dev --port 0 --data data --env-file hsm.env || [ -e hsm.env ]
             kill -KILL $server; wait $server || rm hsm.env
             craton-hsm dev --port 0 --data data --pin 654321 || true
             CRATON_DEV_API_TOKEN=second start --data data --apply hsm.yaml --tls-name hsm.test
@@ -92,12 +92,12 @@ class DevIT {
 
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String output = run("""
-                for options in "--env-file mine.env" "--data ." "--apply bad.yaml" "--pin 1234" "--kmip-port %d"; do
+                for options in "--env-file mine.env" "--data ." "--apply bad.yaml" "--pin 1234" "--host 192.0.2.1" "--kmip-port %d"; do
                     if craton-hsm dev --port 0 $options; then exit 1; fi
                 done
                 """.formatted(taken.getLocalPort()));
 
-            assertThat(output.lines()).hasSize(5);
+            assertThat(output.lines()).hasSize(6);
             assertThat(output)
                     .containsSubsequence(
                             "was not written by", "is not empty", "colour", "a PIN has 6", "cannot listen on");

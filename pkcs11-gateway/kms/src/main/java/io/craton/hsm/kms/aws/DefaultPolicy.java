@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.kms.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,7 @@ final class DefaultPolicy {
     static final String ADVICE = " An operator controls access with \"craton-admin application grant\".";
 
     private static final String NAME = "default";
+    private static final Set<String> MEMBERS = Set.of("Version", "Id", "Statement");
     private static final String ROOT = "arn:aws:iam::" + AwsCall.ACCOUNT + ":root";
     private static final String TEXT = """
             {"Version":"2012-10-17","Id":"key-default-1","Statement":[{"Sid":"Enable IAM User Permissions",\
@@ -56,9 +59,11 @@ final class DefaultPolicy {
     /** Refuses a policy unless it means the same as this one. Any other would seem to protect the key, and would not. */
     static void require(String policy) {
         JsonNode statements = Json.read(policy.getBytes(StandardCharsets.UTF_8))
+                .filter(it -> it.properties().stream().map(Map.Entry::getKey).allMatch(MEMBERS::contains))
                 .map(it -> it.path("Statement"))
                 .filter(it -> it.isContainerNode() && !it.isEmpty())
-                .orElseThrow(() -> AwsError.MALFORMED_POLICY.because("A policy is a JSON object with a Statement."));
+                .orElseThrow(() -> AwsError.MALFORMED_POLICY.because(
+                        "A policy is a JSON object with a Statement, and perhaps a Version and an Id."));
         if (!each(statements).allMatch(DefaultPolicy::allowsEverything)) {
             throw AwsError.UNSUPPORTED_OPERATION.because(
                     "A key policy can only allow kms:* to the account " + AwsCall.ACCOUNT + "." + ADVICE);

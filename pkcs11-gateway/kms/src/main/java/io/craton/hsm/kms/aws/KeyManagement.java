@@ -112,6 +112,8 @@ final class KeyManagement {
             throw Refusal.malformed("The KeyUsage of " + spec + " must be one of " + spec.usages + ".");
         }
         Map<String, String> chosen = Tags.asMap(Objects.requireNonNullElse(request.tags(), List.of()));
+        // LocalStack takes the key from this tag. Here, everyone who lists the tags would read it.
+        AwsError.unsupportedIf(chosen.containsKey("_custom_key_material_"), "The tag _custom_key_material_");
         Optional.ofNullable(chosen.remove(LOCALSTACK_NAME_TAG)).ifPresent(id -> chosen.putIfAbsent(NAME_TAG, id));
         String name = name(call, chosen.remove(NAME_TAG));
         List<KeyEdit> texts = Tags.checked(() -> List.of(

@@ -209,6 +209,13 @@ class AwsRequestsTest {
                     .fails("UnsupportedOperation", "application grant");
         }
         client.call("CreateKey", "'Policy':'{}'").fails("MalformedPolicyDocument");
+        client.call(
+                        "CreateKey",
+                        "'Policy':'%s'",
+                        standard.replace("\"Id\"", "\"Condition\"").replace("\"", "\\\""))
+                .fails("MalformedPolicyDocument");
+        client.call("CreateKey", "'Tags':[{'TagKey':'_custom_key_material_','TagValue':'x'}]")
+                .fails("UnsupportedOperation");
         assertThat(client.on(key, "ListGrants").ok().get("Grants")).isEmpty();
         assertThat(client.call("ListKeys", "").all("KeyId")).containsExactly(key);
     }

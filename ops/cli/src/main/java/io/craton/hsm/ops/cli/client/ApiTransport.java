@@ -4,6 +4,7 @@ import io.craton.hsm.core.Background;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.tls.NodeCredential;
+import io.craton.hsm.core.tls.NodeTrust;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.program.CliException;
@@ -22,7 +23,6 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Collections;
@@ -36,7 +36,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 
 /** Sends one request to one node over HTTPS. {@link AdminClient} chooses the node, and repeats. Thread-safe. */
 final class ApiTransport {
@@ -272,16 +272,8 @@ final class ApiTransport {
             KeyManager[] keys = settings.key().isPresent()
                     ? new KeyManager[] {OperatorKey.read(settings.key().get())}
                     : new KeyManager[0];
-            KeyStore authorities = KeyStore.getInstance("PKCS12");
-            authorities.load(null, null);
-            int number = 0;
-            for (X509Certificate authority : PemFiles.certificates(settings.authorities())) {
-                authorities.setCertificateEntry("ca-" + number++, authority);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(authorities);
             SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(keys, trust.getTrustManagers(), null);
+            context.init(keys, new TrustManager[] {NodeTrust.of(PemFiles.certificates(settings.authorities()))}, null);
             return context.getSocketFactory();
         } catch (TlsFilesException | GeneralSecurityException | IOException e) {
             throw new CliException(ExitCode.USAGE, PlainText.of(String.valueOf(e.getMessage())));

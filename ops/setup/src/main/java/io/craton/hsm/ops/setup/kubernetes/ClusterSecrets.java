@@ -162,8 +162,8 @@ record ClusterSecrets(SecretStore store, String release, List<Node> nodes, Set<G
         try (Cluster cluster = open(require(authorityName()), Purpose.NODES, secret)) {
             for (Node node : lacking) {
                 KeyPair keys = Pem.newKeyPair();
-                X509Certificate issued =
-                        cluster.authority(Purpose.NODES).issueNode(node.name(), node.certified(), keys.getPublic(), Lifetimes.NODE);
+                X509Certificate issued = cluster.authority(Purpose.NODES)
+                        .issueNode(node.name(), node.certified(), keys.getPublic(), Lifetimes.NODE);
                 secret.entries().put(node.name() + ".pem", Pem.of(issued));
                 secret.entries().put(node.name() + ".key", Pem.of(keys.getPrivate()));
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Shell;
+import io.craton.hsm.core.tls.NodeTrust;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFiles;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,5 +130,15 @@ class SelfIssuedCertificatesTest {
             assertThatThrownBy(() -> tls(use, "n2").trustManager().checkClientTrusted(chain, "EC"))
                     .hasMessageContaining("issued by a node");
         }
+    }
+
+    /** Name constraints do not cover a common name such as n2, which the JDK takes if there is no DNS name. */
+    @Test
+    void clientsRefuseACertificateOfANodeWithoutADnsName() throws Exception {
+        X509TrustManager trust = NodeTrust.of(PemFiles.certificates(node("n1").resolve("ca.pem")));
+        trust.checkServerTrusted(chain("n1", forge("n1", "DNS:n1")), "UNKNOWN");
+
+        assertThatThrownBy(() -> trust.checkServerTrusted(chain("n1", forge("n1", "IP:192.0.2.11")), "UNKNOWN"))
+                .hasMessageContaining("has no DNS name");
     }
 }

@@ -88,6 +88,8 @@ public final class SignIn {
                     + " rights, ask an operator for another application.");
         }
         parameters.refuse("num_uses", "Give the token a short \"ttl\" instead.");
+        parameters.refuse("bound_cidrs", "A token works from every address.");
+        parameters.refuse("role_name", "There are no token roles.");
         parameters.refuse("id", "The cluster chooses the token.");
         parameters.refuse("no_parent", "A token ends with the credential that has obtained it.");
         parameters.ignore("display_name", "meta", "renewable", "type", "no_default_policy", "entity_alias");
