@@ -103,7 +103,7 @@ public final class FirstUseTests {
     private Status test(Mechanism mechanism) {
         boolean passed = true;
         for (FirstUse test : firstUses) {
-            if (test.answer.covers(mechanism)) {
+            if (test.answer.precedes(mechanism)) {
                 passed &= test.passes();
             }
         }

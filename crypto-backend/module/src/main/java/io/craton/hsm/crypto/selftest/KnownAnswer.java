@@ -108,13 +108,16 @@ public record KnownAnswer(
     }
 
     /**
-     * Whether the mechanism depends on the scheme under test or, for a digest test, on its hash. A start-up test that
-     * was postponed also covers everything else that is done with its type of key, such as generating one.
+     * Whether the test must have passed before the mechanism is used. A test of the start that was postponed precedes
+     * everything that is done with its type of key, also generating one.
      */
+    boolean precedes(Mechanism other) {
+        return covers(other)
+                || (atStart && other.keyType().filter(mechanism::accepts).isPresent());
+    }
+
+    /** Whether the mechanism depends on the scheme under test or, for a digest test, on its hash. */
     boolean covers(Mechanism other) {
-        if (atStart && other.keyType().filter(mechanism::accepts).isPresent()) {
-            return true;
-        }
         return mechanism.algorithm() == Algorithm.DIGEST
                 ? mechanism.hash().equals(other.hash())
                 : mechanism.algorithm() == other.algorithm();
