@@ -64,6 +64,8 @@ class SourceRulesTest {
                         "Paging.java",
                         "Export.java",
                         "KeyExport.java",
+                        // It edits objects of Kubernetes, whose other members it must keep.
+                        "KubernetesSecrets.java",
                         "StateFile.java");
     }
 
