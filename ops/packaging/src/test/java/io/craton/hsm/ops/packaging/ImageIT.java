@@ -83,8 +83,8 @@ class ImageIT {
     void runsDevelopmentModeWithAHealthCheck() throws IOException {
         for (List<String> start : List.of(List.of("--entrypoint=craton-dev", "--user=1234"), List.<String>of())) {
             String name = "dev" + start.size();
-            List<String> options =
-                    new ArrayList<>(List.of("--detach", "--name=" + name, "--env=CRATON_DEV_PLAIN_HTTP=true"));
+            List<String> options = new ArrayList<>(List.of(
+                    "--detach", "--name=" + name, "--tmpfs=/tmp:exec,mode=1777", "--env=CRATON_DEV_PLAIN_HTTP=true"));
             options.addAll(start);
             containers
                     .run(options, start.isEmpty() ? List.of("dev") : List.of())
@@ -92,6 +92,7 @@ class ImageIT {
 
             await().atMost(Duration.ofMinutes(2))
                     .pollInterval(Duration.ofSeconds(2))
+                    .failFast(() -> assertThat(log(name)).doesNotContain("craton-hsm dev:", "Exception"))
                     .untilAsserted(
                             () -> containers.podman("healthcheck", "run", name).succeeds());
             assertThat(log(name)).contains("export VAULT_ADDR=http://127.0.0.1:8200", "everyone who can reach 0.0.0.0");

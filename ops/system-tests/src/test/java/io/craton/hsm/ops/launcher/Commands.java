@@ -122,6 +122,7 @@ final class Commands {
                 "ops/packaging/jvm",
                 "ops/node/target/lib",
                 "ops/node/target/classpath",
+                "ops/dev/target/classpath",
                 "crypto-backend/module/target/backends",
                 "pkcs11-gateway/client/target/native/libcraton_hsm.so",
                 "pkcs11-gateway/client/target/native/craton-token")) {
