@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -81,6 +82,16 @@ class ImageIT {
 
     @Test
     void runsDevelopmentModeWithAHealthCheck() throws IOException {
+        // Podman ignores the health check of an OCI image. The configuration is not compressed in the archive.
+        String test = Result.of(new ProcessBuilder(
+                        "grep",
+                        "-aom1",
+                        "\"Test\": .*]",
+                        Packages.file(".tar", "image").toString()))
+                .succeeds()
+                .out();
+        List<String> healthCheck = words(
+                test.replaceFirst(".*\"CMD\", ", "").replaceAll("[\",\\]]", "").strip());
         for (List<String> start : List.of(List.of("--entrypoint=craton-dev", "--user=1234"), List.<String>of())) {
             String name = "dev" + start.size();
             List<String> options = new ArrayList<>(List.of(
@@ -93,8 +104,10 @@ class ImageIT {
             await().atMost(Duration.ofMinutes(2))
                     .pollInterval(Duration.ofSeconds(2))
                     .failFast(() -> assertThat(log(name)).doesNotContain("craton-hsm dev:", "Exception"))
-                    .untilAsserted(
-                            () -> containers.podman("healthcheck", "run", name).succeeds());
+                    .untilAsserted(() -> containers
+                            .podman(Stream.concat(Stream.of("exec", name), healthCheck.stream())
+                                    .toArray(String[]::new))
+                            .succeeds());
             assertThat(log(name)).contains("export VAULT_ADDR=http://127.0.0.1:8200", "everyone who can reach 0.0.0.0");
             containers.podman("stop", name).succeeds();
         }
