@@ -69,7 +69,7 @@ def main(craton, vault, rounds):
     servers = [
         ("`vault server -dev`", peer, {}, None),
         ("`craton-hsm dev`", dev, {}, 3),
-        ("the same without the start-up cache", dev, {"CRATON_NODE_JAVA_OPTS": "-XX:AOTCache="}, 6),
+        ("the same without the start-up cache", dev, {"CRATON_NODE_JAVA_OPTS": "-XX:AOTMode=off"}, 6),
     ]
     results = [[measure(command, settings) for _, command, settings, _ in servers] for _ in range(int(rounds))]
     medians = [[statistics.median(values) for values in zip(*runs)] for runs in zip(*results)]
