@@ -273,8 +273,6 @@ class ArchitectureTest {
                 + "|ServingParts|ClockCheck|ClockMetrics"
                 // They work with times that the operating system has set.
                 + "|LocalNode|DirectoryStore|TokenBackupFiles|CheckedFile"
-                // Only clients use it, which have no other clock.
-                + "|NodeTrust"
                 // They only note the time.
                 + "|CryptoStart|BackendTests|ModuleRandom|NodeBundle";
         noClasses()

@@ -10,16 +10,13 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** A channel to each node. They connect when they are used, and are replaced when the TLS files change. Thread-safe. */
@@ -76,7 +73,7 @@ final class NodeChannels implements AutoCloseable {
         }
         SslContextBuilder builder = GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
                 .protocols("TLSv1.3")
-                .trustManager(trust(found.authorities()));
+                .trustManager(new NodeTrust(found.authorities()));
         if (identity != null) {
             builder.keyManager(
                     PemFiles.privateKey(identity.privateKey(), found.own().getFirst()), found.own());
@@ -104,13 +101,5 @@ final class NodeChannels implements AutoCloseable {
     @Override
     public synchronized void close() {
         channels.forEach(ManagedChannel::shutdownNow);
-    }
-
-    private static TrustManager trust(List<X509Certificate> authorities) throws SSLException {
-        try {
-            return NodeTrust.of(authorities);
-        } catch (GeneralSecurityException | IOException e) {
-            throw new SSLException("the certificates of the CAs cannot be used", e);
-        }
     }
 }

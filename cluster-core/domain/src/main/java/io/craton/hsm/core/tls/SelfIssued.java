@@ -2,20 +2,17 @@ package io.craton.hsm.core.tls;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
-import io.craton.hsm.core.x509.CertificateWriter;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.core.x509.Extensions;
+import io.craton.hsm.core.x509.LocalIssuer;
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -60,28 +57,22 @@ record SelfIssued(List<X509Certificate> chain, PrivateKey key, Instant issued) {
     static SelfIssued by(List<X509Certificate> own, PrivateKey signer, TlsUse use, Instant now)
             throws GeneralSecurityException {
         X509Certificate issuer = own.getFirst();
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(new ECGenParameterSpec("secp256r1"));
-        KeyPair keys = generator.generateKeyPair();
+        KeyPair keys = LocalIssuer.newKeyPair();
         byte[] publicKey = keys.getPublic().getEncoded();
-        byte[] toBeSigned = new CertificateWriter(
+        byte[] encoded = new LocalIssuer(
                         // The key is random, and is certified only once.
                         new BigInteger(1, Sha256.newDigest().digest(publicKey), 0, SERIAL_BYTES),
-                        CertificateWriter.ECDSA_WITH_SHA256,
                         issuer.getSubjectX500Principal(),
                         Collections.max(List.of(
                                 now.minus(BACKDATING), issuer.getNotBefore().toInstant())),
                         Collections.min(
                                 List.of(now.plus(LIFETIME), issuer.getNotAfter().toInstant())))
-                .toBeSigned(
+                .sign(
                         // A subject that equals the issuer would make some clients take it for a root.
                         new X500Principal(issuer.getSubjectX500Principal().getName() + ",OU=" + use.word()),
-                        publicKey,
-                        extensions(issuer, publicKey));
-        Signature signature = Signature.getInstance("SHA256withECDSA");
-        signature.initSign(signer);
-        signature.update(toBeSigned);
-        byte[] encoded = CertificateWriter.signed(toBeSigned, CertificateWriter.ECDSA_WITH_SHA256, signature.sign());
+                        keys.getPublic(),
+                        extensions(issuer, publicKey),
+                        signer);
         var certificate = (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
         return new SelfIssued(

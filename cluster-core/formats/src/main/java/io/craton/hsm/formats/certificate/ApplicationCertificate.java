@@ -4,6 +4,7 @@ import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.ClientProfile.ClientFile;
 import io.craton.hsm.core.tls.EnrolledClients;
+import io.craton.hsm.core.x509.LocalIssuer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -36,7 +37,10 @@ public record ApplicationCertificate(String fingerprint, SequencedMap<String, by
             throws IOException, GeneralSecurityException {
         Duration lifetime = SelfSigned.lifetime(days == null ? DEFAULT_DAYS : days);
         // The cluster trusts the fingerprint, so any key can sign the certificate for a request.
-        KeyPair own = LocalIssuer.newKeyPair(profile.key());
+        KeyPair own = switch (profile.key()) {
+            case EC -> LocalIssuer.newKeyPair();
+            case RSA -> LocalIssuer.newRsaKeyPair();
+        };
         KeyPair keys = requested == null ? own : new KeyPair(requested, own.getPrivate());
         byte[] certificate = SelfSigned.certificate(EnrolledClients.APPLICATION_ISSUER, subject(name), keys, lifetime);
         byte[] pem = SelfSigned.pem("CERTIFICATE", certificate);

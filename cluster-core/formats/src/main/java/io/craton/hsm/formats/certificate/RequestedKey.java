@@ -2,6 +2,7 @@ package io.craton.hsm.formats.certificate;
 
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.x509.Der;
+import io.craton.hsm.core.x509.LocalIssuer;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;

@@ -4,6 +4,7 @@ import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.x509.Extensions;
+import io.craton.hsm.core.x509.LocalIssuer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

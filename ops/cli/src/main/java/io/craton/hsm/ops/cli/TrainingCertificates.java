@@ -5,7 +5,7 @@ import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.x509.CertificateWriter;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.core.x509.Extensions;
-import io.craton.hsm.formats.certificate.LocalIssuer;
+import io.craton.hsm.core.x509.LocalIssuer;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -2,7 +2,7 @@ package io.craton.hsm.ops.cli.certificate;
 
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.tls.EnrolledClients;
-import io.craton.hsm.formats.certificate.LocalIssuer;
+import io.craton.hsm.core.x509.LocalIssuer;
 import io.craton.hsm.formats.certificate.SelfSigned;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.program.CliException;

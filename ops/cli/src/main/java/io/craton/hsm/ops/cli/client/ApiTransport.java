@@ -273,9 +273,9 @@ final class ApiTransport {
                     ? new KeyManager[] {OperatorKey.read(settings.key().get())}
                     : new KeyManager[0];
             SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(keys, new TrustManager[] {NodeTrust.of(PemFiles.certificates(settings.authorities()))}, null);
+            context.init(keys, new TrustManager[] {new NodeTrust(PemFiles.certificates(settings.authorities()))}, null);
             return context.getSocketFactory();
-        } catch (TlsFilesException | GeneralSecurityException | IOException e) {
+        } catch (TlsFilesException | GeneralSecurityException e) {
             throw new CliException(ExitCode.USAGE, PlainText.of(String.valueOf(e.getMessage())));
         }
     }

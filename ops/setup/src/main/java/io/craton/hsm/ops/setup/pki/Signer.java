@@ -4,7 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.x509.CertificateWriter;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.core.x509.Extensions;
-import io.craton.hsm.formats.certificate.LocalIssuer;
+import io.craton.hsm.core.x509.LocalIssuer;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.math.BigInteger;
 import java.net.InetAddress;

@@ -135,7 +135,7 @@ class SelfIssuedCertificatesTest {
     /** Name constraints do not cover a common name such as n2, which the JDK takes if there is no DNS name. */
     @Test
     void clientsRefuseACertificateOfANodeWithoutADnsName() throws Exception {
-        X509TrustManager trust = NodeTrust.of(PemFiles.certificates(node("n1").resolve("ca.pem")));
+        X509TrustManager trust = new NodeTrust(PemFiles.certificates(node("n1").resolve("ca.pem")));
         trust.checkServerTrusted(chain("n1", forge("n1", "DNS:n1")), "UNKNOWN");
 
         assertThatThrownBy(() -> trust.checkServerTrusted(chain("n1", forge("n1", "IP:192.0.2.11")), "UNKNOWN"))

@@ -1,8 +1,6 @@
-package io.craton.hsm.formats.certificate;
+package io.craton.hsm.core.x509;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.application.ClientProfile.ClientKey;
-import io.craton.hsm.core.x509.CertificateWriter;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -18,17 +16,22 @@ import javax.security.auth.x500.X500Principal;
 public record LocalIssuer(BigInteger serial, X500Principal issuer, Instant notBefore, Instant notAfter) {
 
     /** The size that every appliance accepts. */
-    static final int RSA_BITS = 2048;
+    public static final int RSA_BITS = 2048;
 
     private static final Octets SHA256_WITH_RSA = Octets.ofHex("300d06092a864886f70d01010b0500");
 
+    /** A key on P-256. */
     public static KeyPair newKeyPair() throws GeneralSecurityException {
-        return newKeyPair(ClientKey.EC);
+        return generate("EC", 256);
     }
 
-    static KeyPair newKeyPair(ClientKey type) throws GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance(type.name());
-        generator.initialize(type == ClientKey.RSA ? RSA_BITS : 256);
+    public static KeyPair newRsaKeyPair() throws GeneralSecurityException {
+        return generate("RSA", RSA_BITS);
+    }
+
+    private static KeyPair generate(String algorithm, int bits) throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+        generator.initialize(bits);
         return generator.generateKeyPair();
     }
 
