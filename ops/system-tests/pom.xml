@@ -252,6 +252,12 @@
                       <version>${openapi-generator.version}</version>
                       <destFileName>openapi-generator.jar</destFileName>
                     </artifactItem>
+                    <artifactItem>
+                      <groupId>net.jsign</groupId>
+                      <artifactId>jsign</artifactId>
+                      <version>${jsign.version}</version>
+                      <destFileName>jsign.jar</destFileName>
+                    </artifactItem>
                   </artifactItems>
                   <outputDirectory>${project.build.directory}/test-programs</outputDirectory>
                 </configuration>
