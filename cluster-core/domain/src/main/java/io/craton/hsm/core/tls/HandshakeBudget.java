@@ -11,8 +11,11 @@ public final class HandshakeBudget {
     /** The work that is allowed at once after a quiet time. It covers the connections of all members. */
     static final Duration BURST = Duration.ofMillis(500);
 
-    /** A step that takes longer has been loading classes or waiting for a processor, and counts as this. */
+    /** Without a flood, a step that takes longer has probably been loading classes, and counts as this. */
     private static final Duration LONGEST_STEP = Duration.ofMillis(20);
+
+    /** In a flood, waiting for a processor counts too, because it keeps the thread from its other work. */
+    private static final Duration LONGEST_STEP_IN_FLOOD = Duration.ofMillis(250);
 
     /** It takes this many nanoseconds to earn one nanosecond of work. */
     private static final int PRICE = 4;
@@ -28,8 +31,10 @@ public final class HandshakeBudget {
 
     /** Records one step of a handshake. */
     public synchronized void spend(long startNanos, long endNanos) {
-        long cost = PRICE * Math.min(endNanos - startNanos, LONGEST_STEP.toNanos());
-        fullNanos = startNanos + Math.max(0, fullNanos - startNanos) + cost;
+        long owedNanos = Math.max(0, fullNanos - startNanos);
+        Duration longest = owedNanos > REFILL_NANOS * 3 / 4 ? LONGEST_STEP_IN_FLOOD : LONGEST_STEP;
+        // The step itself earns nothing. Otherwise slow steps would never use up the budget.
+        fullNanos = endNanos + owedNanos + (PRICE - 1) * Math.min(endNanos - startNanos, longest.toNanos());
     }
 
     /** How long the next step must wait; zero if the budget is not used up. */

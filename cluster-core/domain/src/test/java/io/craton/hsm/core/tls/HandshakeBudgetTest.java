@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HandshakeBudgetTest {
     private static final long STEP_NANOS = Duration.ofMillis(5).toNanos();
@@ -11,14 +13,19 @@ class HandshakeBudgetTest {
     private long nowNanos = -Duration.ofSeconds(1).toNanos();
     private final HandshakeBudget budget = new HandshakeBudget(nowNanos);
 
-    @Test
-    void givesAFloodAQuarterOfTheTime() {
-        workWhileAllowed(false);
+    @ParameterizedTest
+    @ValueSource(ints = {5, 200})
+    void givesAFloodAQuarterOfTheTimeHoweverSlowTheMachineIs(int stepMillis) {
+        long stepNanos = Duration.ofMillis(stepMillis).toNanos();
+        for (int i = 0; i < 1_000 && budget.allows(false, nowNanos); i++) {
+            step(stepNanos);
+        }
+
         for (int i = 0; i < 100; i++) {
             nowNanos += budget.waitNanos(nowNanos);
-            step(STEP_NANOS);
+            step(stepNanos);
 
-            assertThat(budget.waitNanos(nowNanos)).isEqualTo(3 * STEP_NANOS);
+            assertThat(budget.waitNanos(nowNanos)).isEqualTo(3 * stepNanos);
         }
     }
 
