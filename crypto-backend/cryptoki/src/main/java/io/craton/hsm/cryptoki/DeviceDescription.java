@@ -9,6 +9,12 @@ public record DeviceDescription(DeviceToken token, DeviceProfile profile, Map<Lo
     /** A {@code CK_MECHANISM_INFO}. Both sizes are 0 if they are unknown. */
     public record MechanismInfo(long minKeySize, long maxKeySize, long flags) {}
 
+    /** What operators see of the device. */
+    public String inWords() {
+        return token.model() + ", serial number " + token.serialNumber()
+                + (profile.isExperimental() ? ", experimental profile " + profile.word() : "");
+    }
+
     void write(MessageWriter out) {
         token.write(out);
         out.text(profile.word()).number(mechanisms.size());

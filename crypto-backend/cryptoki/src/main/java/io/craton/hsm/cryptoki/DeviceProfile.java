@@ -79,6 +79,11 @@ public enum DeviceProfile {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /** Whether the profile is for hardware with which it has never been run. */
+    public boolean isExperimental() {
+        return !List.of(GENERIC, SOFTHSM, CRATON).contains(this);
+    }
+
     /** The default number of sessions. */
     public int sessions() {
         return sessions;

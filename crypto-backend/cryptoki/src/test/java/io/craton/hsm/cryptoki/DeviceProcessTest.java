@@ -232,6 +232,7 @@ class DeviceProcessTest {
     @Test
     void keepsAcknowledgedKeysWithinTheLimitsOfNxp() throws Exception {
         open(DeviceProfile.NXP_HSE, PATIENT);
+        assertThat(device.describe().inWords()).endsWith(", experimental profile nxp-hse");
         assertThat(device.describe().mechanisms())
                 .containsKeys(CKM_AES_KEY_GEN, CKM_RSA_PKCS_OAEP)
                 .doesNotContainKeys(CKM_AES_GCM, CKM_AES_KEY_WRAP_KWP);

@@ -93,8 +93,8 @@ public final class DeviceCheck {
         note(
                 "connection",
                 true,
-                () -> router.call(router.onRightDevice(
-                        (_, client) -> client.describe().token().model())));
+                () -> router.call(
+                        router.onRightDevice((_, client) -> client.describe().inWords())));
         if (results.getFirst().verdict != Verdict.WORKS) {
             return;
         }

@@ -6,7 +6,6 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.crypto.engine.ExternalKey.Failure;
 import io.craton.hsm.cryptoki.DeviceClient;
 import io.craton.hsm.cryptoki.DeviceDescription;
-import io.craton.hsm.cryptoki.DeviceToken;
 import io.craton.hsm.cryptoki.DeviceTransport;
 import io.craton.hsm.cryptoki.Pkcs11Exception;
 import java.io.IOException;
@@ -235,15 +234,14 @@ final class DeviceRouter {
     DeviceStatus status() {
         List<DeviceStatus.Instance> all = new ArrayList<>();
         for (DeviceInstance instance : instances()) {
-            Optional<DeviceToken> token =
-                    instance.seen.map(it -> it.description().token());
+            Optional<String> description =
+                    instance.seen.map(it -> it.description().inWords());
             Optional<String> outage = instance.outage;
             all.add(new DeviceStatus.Instance(
                     instance.node,
-                    token.isPresent() && outage.isEmpty(),
+                    description.isPresent() && outage.isEmpty(),
                     outage.or(() -> mismatch(instance)),
-                    token.map(DeviceToken::model).orElse(""),
-                    token.map(DeviceToken::serialNumber).orElse("")));
+                    description.orElse("")));
         }
         return new DeviceStatus(all, requests.sum(), failures.sum(), retries.sum(), refills.sum(), wrongKeys.sum());
     }

@@ -18,8 +18,9 @@ public record DeviceStatus(
      *
      * @param node empty for this node
      * @param problem why it is down, or why it gets no new keys although it is up
+     * @param description empty until it has answered
      */
-    public record Instance(String node, boolean isUp, Optional<String> problem, String model, String serial) {}
+    public record Instance(String node, boolean isUp, Optional<String> problem, String description) {}
 
     public Optional<Instance> own() {
         return instances.stream().filter(it -> it.node.isEmpty()).findFirst();

@@ -116,8 +116,7 @@ final class DeviceMonitor implements AutoCloseable {
         return new NodeDevice(
                 definition,
                 own.filter(it -> it.isUp() && it.problem().isEmpty()).isPresent(),
-                own.map(it -> it.problem().orElse(it.model() + ", serial number " + it.serial()))
-                        .orElse("not checked yet"),
+                own.map(it -> it.problem().orElse(it.description())).orElse("not checked yet"),
                 lastSurvey);
     }
 

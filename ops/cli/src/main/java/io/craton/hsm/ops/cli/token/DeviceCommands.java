@@ -68,7 +68,7 @@ public final class DeviceCommands {
                 "Test what a device can do. This creates and destroys temporary keys, and can take minutes. Exits with"
                         + " code 1 if a test fails.",
                 "",
-                "Example: craton-admin device check luna --node n2"
+                "Example: craton-admin device check hsm --node n2"
             })
     static final class Check extends AdminCommand {
         @Parameters(paramLabel = "NAME", description = "The device.")

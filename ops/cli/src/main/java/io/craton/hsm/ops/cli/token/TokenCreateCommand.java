@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  craton-admin token create --label payments",
             "  craton-admin token create --label root-ca --attended",
-            "  craton-admin token create --label signing --device luna",
+            "  craton-admin token create --label signing --device hsm",
             "  craton-admin token create --label payments --replace"
         })
 final class TokenCreateCommand extends AdminCommand {
