@@ -23,9 +23,9 @@ final class Batches {
     /** No item starts above it. With the longest result, a response stays below gRPC's usual limit of 4 MiB. */
     static final int MAX_RESULT_BYTES = 2 << 20;
 
-    private final Map<Descriptor, RpcMethod> methods;
+    private final Map<Descriptor, RpcMethod.OnToken> methods;
 
-    Batches(List<RpcMethod> methods) {
+    Batches(List<RpcMethod.OnToken> methods) {
         this.methods = methods.stream()
                 .collect(Collectors.toUnmodifiableMap(it -> it.descriptor().getInputType(), it -> it));
     }

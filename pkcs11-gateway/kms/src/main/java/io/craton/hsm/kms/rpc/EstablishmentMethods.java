@@ -26,7 +26,7 @@ import java.util.List;
 final class EstablishmentMethods {
     private EstablishmentMethods() {}
 
-    static List<RpcMethod> all() {
+    static List<RpcMethod.OnToken> all() {
         return List.of(
                 RpcMethod.of(WrapKeyRequest.getDefaultInstance(), EstablishmentMethods::wrap),
                 RpcMethod.of(UnwrapKeyRequest.getDefaultInstance(), EstablishmentMethods::unwrap),

@@ -47,7 +47,7 @@ final class KeyMethods {
 
     private KeyMethods() {}
 
-    static List<RpcMethod> all() {
+    static List<RpcMethod.OnToken> all() {
         return List.of(
                 RpcMethod.of(CreateKeyRequest.getDefaultInstance(), KeyMethods::create),
                 RpcMethod.of(ImportKeyRequest.getDefaultInstance(), KeyMethods::importKey),

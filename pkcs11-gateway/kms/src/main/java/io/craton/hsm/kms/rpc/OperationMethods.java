@@ -34,7 +34,7 @@ final class OperationMethods {
 
     private OperationMethods() {}
 
-    static List<RpcMethod> all() {
+    static List<RpcMethod.OnToken> all() {
         return List.of(
                 RpcMethod.of(SignRequest.getDefaultInstance(), OperationMethods::sign),
                 RpcMethod.of(VerifyRequest.getDefaultInstance(), OperationMethods::verify),

@@ -1,8 +1,6 @@
 package io.craton.hsm.kms.rpc;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.Timestamp;
-import io.craton.hsm.auth.application.ApplicationAuthenticator;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.audit.RequestTrace;
@@ -10,9 +8,6 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.KmsRequest;
-import io.craton.hsm.kms.rpc.v1.RenewCredentialRequest;
-import io.craton.hsm.kms.rpc.v1.RenewCredentialResponse;
-import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -35,35 +30,27 @@ final class RpcService {
             Function<SecretArrays, Message> decoder,
             BiFunction<Message, SecretArrays, byte[]> encoder) {
         RequestTrace.noteCall(method.descriptor().getName());
-        if (method.prototype() instanceof RenewCredentialRequest) {
-            return renew(http, encoder);
-        }
-        Authenticated application = access.authenticate(ApplicationInterface.NATIVE, http, http.bearerToken());
         try (SecretArrays arrays = new SecretArrays()) {
-            Message request = decoder.apply(arrays);
-            String token = Fields.text(request, "token");
-            Fields.require("token", !token.isEmpty());
-            if (token.length() > TokenLimits.MAX_LABEL_BYTES) {
-                // It may be a credential, which the error about a missing token would repeat.
-                throw Refusal.malformed("The field token must be the label of a token. Send a credential in the"
-                        + " Authorization header.");
-            }
-            RpcCall call = new RpcCall(access.keys(http, application, token), arrays, http.deadlineNanos());
-            return encoder.apply(method.call(call, request), arrays);
+            Message response = switch (method) {
+                case RpcMethod.OnToken onToken -> call(http, onToken, decoder, arrays);
+                case RpcMethod.OnCredential onCredential ->
+                    onCredential.handler().apply(access, http);
+            };
+            return encoder.apply(response, arrays);
         }
     }
 
-    /** The only method without a token. Its request has no fields, so the body is not read. */
-    private byte[] renew(KmsRequest http, BiFunction<Message, SecretArrays, byte[]> encoder) {
-        ApplicationAuthenticator.Renewed renewed = access.renew(http);
-        long expires = Objects.requireNonNull(renewed.application().expires()).getEpochSecond();
-        try (SecretArrays arrays = new SecretArrays()) {
-            return encoder.apply(
-                    RenewCredentialResponse.newBuilder()
-                            .setSecret(renewed.secret())
-                            .setExpireTime(Timestamp.newBuilder().setSeconds(expires))
-                            .build(),
-                    arrays);
+    private Message call(
+            KmsRequest http, RpcMethod.OnToken method, Function<SecretArrays, Message> decoder, SecretArrays arrays) {
+        Authenticated application = access.authenticate(ApplicationInterface.NATIVE, http, http.bearerToken());
+        Message request = decoder.apply(arrays);
+        String token = Fields.text(request, "token");
+        Fields.require("token", !token.isEmpty());
+        if (token.length() > TokenLimits.MAX_LABEL_BYTES) {
+            // It may be a credential, which the error about a missing token would repeat.
+            throw Refusal.malformed("The field token must be the label of a token. Send a credential in the"
+                    + " Authorization header.");
         }
+        return method.call(new RpcCall(access.keys(http, application, token), arrays, http.deadlineNanos()), request);
     }
 }

@@ -14,7 +14,7 @@ import java.util.OptionalInt;
 final class SecretMethods {
     private SecretMethods() {}
 
-    static List<RpcMethod> all() {
+    static List<RpcMethod.OnToken> all() {
         return List.of(
                 RpcMethod.of(PutSecretRequest.getDefaultInstance(), SecretMethods::put),
                 RpcMethod.of(GetSecretRequest.getDefaultInstance(), SecretMethods::get));
