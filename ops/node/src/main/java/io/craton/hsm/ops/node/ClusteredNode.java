@@ -205,6 +205,12 @@ public final class ClusteredNode implements NodeAssembly.Running, NodeAccess {
         }
     }
 
+    private interface Starting extends AutoCloseable {
+        /** Waits for the end of the start. */
+        @Override
+        void close() throws NodeStartException;
+    }
+
     /** Starts the administration API and the serving parts at the same time, because each takes long. */
     private void startInterfaces(CloseStack started) throws NodeStartException {
         FutureTask<Optional<AdminEndpoint>> admin = new FutureTask<>(this::startAdmin);
@@ -216,10 +222,10 @@ public final class ClusteredNode implements NodeAssembly.Running, NodeAccess {
             return;
         }
         Thread.ofPlatform().daemon().name("craton-admin-start").start(admin);
-        try {
+        // The API is closed with the rest even if serving fails. Its own failure is then only a suppressed one.
+        try (Starting _ =
+                () -> api = NodeStarter.resultOf(admin).map(started::add).orElse(null)) {
             started.add(serving).start();
-        } finally {
-            api = NodeStarter.resultOf(admin).map(started::add).orElse(null);
         }
     }
 

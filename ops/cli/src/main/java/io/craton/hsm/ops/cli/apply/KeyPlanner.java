@@ -112,7 +112,7 @@ final class KeyPlanner {
         }
     }
 
-    /** Whoever has created a key may know its value, so it is adopted only if the file says where it comes from. */
+    /** The creator of a key may know its value, so it is adopted only if the file says where it comes from. */
     private boolean isExpected(KeyDetails present, DesiredState.Key wanted) {
         if (present.owner() != null) {
             subject.conflict("it belongs to the owner " + Wording.quote(present.owner())
