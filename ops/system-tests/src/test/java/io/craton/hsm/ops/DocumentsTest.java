@@ -49,6 +49,16 @@ class DocumentsTest {
     }
 
     @Test
+    void theTableOfProgramsLeadsToEveryGuide() throws IOException {
+        String table = read("docs/integrate/programs.md");
+        try (Stream<Path> guides = Files.list(Repository.resolve("docs/integrate"))) {
+            assertThat(guides.map(guide -> guide.getFileName().toString()).filter(name -> !name.equals("programs.md")))
+                    .isNotEmpty()
+                    .allSatisfy(name -> assertThat(table).contains("](" + name));
+        }
+    }
+
+    @Test
     void relativeLinksOfTheDocumentsLeadSomewhere() throws IOException {
         try (Stream<Path> files = Stream.concat(Files.list(Repository.ROOT), Files.walk(Repository.resolve("docs")))) {
             List<Path> documents =
