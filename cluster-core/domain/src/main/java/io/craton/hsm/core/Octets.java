@@ -46,6 +46,17 @@ public final class Octets implements Comparable<Octets> {
         return bytes.length;
     }
 
+    /** With the ASCII letters in lower case. Other bytes stay, so the result depends on no version of Unicode. */
+    public Octets toLowerCase() {
+        byte[] lower = toByteArray();
+        for (int i = 0; i < lower.length; i++) {
+            if (lower[i] >= 'A' && lower[i] <= 'Z') {
+                lower[i] = (byte) (lower[i] - 'A' + 'a');
+            }
+        }
+        return wrap(lower);
+    }
+
     public boolean isEmpty() {
         return bytes.length == 0;
     }

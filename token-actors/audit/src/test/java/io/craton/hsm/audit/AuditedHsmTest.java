@@ -207,7 +207,7 @@ class AuditedHsmTest {
                 Map.entry(Role.class, Role.USER),
                 Map.entry(DeviceBinding.class, new DeviceBinding("tpm", Arrangement.SINGLE)),
                 Map.entry(KeyScope.class, KeyScope.of(SESSION)),
-                Map.entry(KeySelector.class, new KeySelector.Named("web")),
+                Map.entry(KeySelector.class, KeySelector.name("web")),
                 Map.entry(KeyChange.class, new KeyChange.Destroy(true)),
                 Map.entry(ObjectQuery.class, new ObjectQuery(Attributes.NONE, "", KEY, 1)),
                 Map.entry(Octets.class, Octets.EMPTY),

@@ -29,6 +29,7 @@ import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.keys.lifecycle.KeyCreator;
@@ -91,9 +92,31 @@ public final class KeyService {
 
     /** @param hsm the audited service of the node */
     public KeyService(HsmService hsm, ClusterTime time, KeyGrants grants, KeyCaller caller) {
+        this(new TokenAccess(hsm, caller), time, grants);
+    }
+
+    private KeyService(TokenAccess token, ClusterTime time, KeyGrants grants) {
         this.grants = grants;
-        this.token = new TokenAccess(hsm, caller);
+        this.token = token;
         this.access = new TokenKeyAccess(token, time);
+    }
+
+    /**
+     * The service for a protocol whose names ignore case (ADR 70). A name also finds its other spellings, the token
+     * refuses a new name that it has in any spelling, and a new name gets its {@link #spelling}.
+     */
+    public KeyService ignoringCase() {
+        return new KeyService(token.ignoringCase(), time(), grants);
+    }
+
+    /** Selects what a name means in the caller's protocol. */
+    public KeySelector.Named named(NameKind kind, String name) {
+        return token.named(kind, name);
+    }
+
+    /** The label that a new key or secret with this name gets. */
+    public String spelling(String name) {
+        return token.ignoresCase() ? grants.spelling(slot(), token.policy(), name) : name;
     }
 
     /** Only for the packages of this module, which {@code ArchitectureTest} checks. */
@@ -214,7 +237,7 @@ public final class KeyService {
 
     /** @throws Refusal NAME_TAKEN if another key has the name or the ID */
     public Key generate(String name, KeySpec spec, KeyProperties properties) {
-        return new KeyCreator(access).generate(name, spec, properties);
+        return new KeyCreator(access).generate(spelling(name), spec, properties);
     }
 
     /**
@@ -223,7 +246,7 @@ public final class KeyService {
      * @throws Refusal NAME_TAKEN if another key has the name or the ID
      */
     public Key importKey(String name, SuppliedKey material, KeyProperties properties) {
-        return new KeyCreator(access).importKey(name, material, properties, 1);
+        return new KeyCreator(access).importKey(spelling(name), material, properties, 1);
     }
 
     public KeyGrants grants() {
@@ -353,7 +376,7 @@ public final class KeyService {
     }
 
     public VersionedSecrets secrets() {
-        return new VersionedSecrets(access);
+        return new VersionedSecrets(access, this::spelling);
     }
 
     /**

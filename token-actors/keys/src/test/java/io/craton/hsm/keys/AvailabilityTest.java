@@ -278,7 +278,7 @@ final class AvailabilityTest {
                 Attributes.builder().put(AttributeType.SENSITIVE, true).build());
         keys().token().inSession(session -> new HsmRequest.SetAttributes(session, secret.selected(), sensitive));
 
-        Key changed = keys().find(KeySelector.name("sensitive"));
+        Key changed = keys().find(KeySelector.secret("sensitive"));
         assertThat(keys().availability(changed).inWords()).isEqualTo("disabled (unextractable)");
         assertThat(works(() -> keys().secrets().read(changed.current()))).isFalse();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
@@ -46,6 +47,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -64,6 +66,23 @@ class KeyServiceTest {
     KeyServiceTest() {
         node.initialize(SLOT, "demo");
         keys = as("owner", "slot=0 keys=all allow=use,export,create,destroy,lifecycle");
+    }
+
+    @Test
+    void makesOneSecretOfTwoSpellingsThatAreCreatedAtTheSameTime() {
+        KeyService other = as("other", "slot=0 keys=all allow=create").ignoringCase();
+
+        VersionedSecrets.Written written = keys.ignoringCase()
+                .secrets()
+                .put("db-password", OptionalInt.empty(), seen -> {
+                    if (seen.isEmpty()) {
+                        other.secrets().create("Db-Password", Octets.ofHex("01"));
+                    }
+                    return Octets.ofHex("02");
+                });
+
+        assertThat(written.secret().key().name()).isEqualTo("Db-Password");
+        assertThat(written.version().number()).isEqualTo(2);
     }
 
     @Test

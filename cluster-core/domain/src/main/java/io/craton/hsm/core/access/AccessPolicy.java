@@ -143,7 +143,7 @@ public final class AccessPolicy {
      * That name is this application's to give only if it may create all keys, or keys with that name.
      */
     public boolean plantsOn(Grant foreign, SlotId slot, Attributes object) {
-        if (!Owner.isShared(object) || !foreign.selects(slot, object)) {
+        if (!Owner.isShared(object) || !foreign.selectsInAnyCase(slot, object)) {
             return false;
         }
         Set<AttributeType> names = foreign.names();

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.access;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.object.AttributeType;
@@ -102,6 +103,17 @@ public record Grant(SlotSet slots, List<KeyCondition> keys, Set<Right> rights) {
             }
         }
         return true;
+    }
+
+    /** As {@link #selects}, whatever the case of the label, because some protocols ignore that. */
+    public boolean selectsInAnyCase(SlotId slot, Attributes object) {
+        Octets label = object.bytes(AttributeType.LABEL).orElse(Octets.EMPTY);
+        return selects(slot, object)
+                || keys.stream()
+                        .flatMap(it -> it.spelling(label).stream())
+                        .anyMatch(it -> selects(
+                                slot,
+                                object.toBuilder().put(AttributeType.LABEL, it).build()));
     }
 
     /** The names by which it selects: the label, the ID, both or neither. */

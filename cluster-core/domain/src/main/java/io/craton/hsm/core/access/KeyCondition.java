@@ -90,6 +90,19 @@ public record KeyCondition(AttributeType type, AttributeValue value, boolean isP
         return value.equals(actual);
     }
 
+    /** A label with the capital letters of this condition. Empty unless the condition is on that label in some case. */
+    public Optional<Octets> spelling(Octets label) {
+        if (type != AttributeType.LABEL
+                || !(value instanceof AttributeValue.Bytes(Octets own))
+                || !(isPrefix || own.length() == label.length())
+                || !startsWith(label.toLowerCase(), own.toLowerCase())) {
+            return Optional.empty();
+        }
+        byte[] spelled = label.toByteArray();
+        own.copyTo(spelled, 0);
+        return Optional.of(Octets.wrap(spelled));
+    }
+
     /** Whether it is on the label or the ID, by which programs look for their keys. */
     public boolean isName() {
         return type == AttributeType.LABEL || type == AttributeType.ID;

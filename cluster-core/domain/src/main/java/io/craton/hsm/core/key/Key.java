@@ -13,6 +13,7 @@ import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyTags;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.usage.KeyTotals;
@@ -76,6 +77,11 @@ public record Key(
 
         public boolean is(ObjectClass objectClass) {
             return attributes.objectClass().equals(Optional.of(objectClass));
+        }
+
+        /** Which names its label is among. */
+        public NameKind kind() {
+            return NameKind.of(attributes);
         }
 
         /** Whether it is a private, public or secret key. */

@@ -9,13 +9,18 @@ import java.util.List;
  * @param firstVersion above 1 for a key whose older versions were destroyed in another system. The label must then not
  *     end like that of the version.
  * @param edits the constraints that it has from the start; its texts are among the attributes of its main part
+ * @param ignoresCase whether the label is also taken if another key has it with other capital letters
  */
-public record KeyCreation(int firstVersion, List<KeyEdit> edits) {
+public record KeyCreation(int firstVersion, List<KeyEdit> edits, boolean ignoresCase) {
     /** A key that begins with version 1. */
     public static final KeyCreation DEFAULT = new KeyCreation(1);
 
     public KeyCreation(int firstVersion) {
         this(firstVersion, List.of());
+    }
+
+    public KeyCreation(int firstVersion, List<KeyEdit> edits) {
+        this(firstVersion, edits, false);
     }
 
     public KeyCreation {
@@ -26,6 +31,10 @@ public record KeyCreation(int firstVersion, List<KeyEdit> edits) {
     }
 
     public KeyCreation with(List<KeyEdit> chosen) {
-        return new KeyCreation(firstVersion, chosen);
+        return new KeyCreation(firstVersion, chosen, ignoresCase);
+    }
+
+    public KeyCreation ignoringCase(boolean chosen) {
+        return new KeyCreation(firstVersion, edits, chosen);
     }
 }

@@ -4,13 +4,29 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.object.NameKind;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /** How a caller names one key of a token, and thereby one of its versions. */
 public sealed interface KeySelector {
-    /** The name of a key selects its current version, and a label such as {@code web.v1} selects that version. */
-    record Named(String name) implements KeySelector {}
+    /**
+     * The name of a key or secret selects its current version, and a label such as {@code web.v1} selects that version.
+     *
+     * @param ignoresCase whether the label may have other capital letters, if the caller sees nothing with these
+     */
+    record Named(String name, NameKind kind, boolean ignoresCase) implements KeySelector {
+        public Octets label() {
+            return Octets.wrap(name.getBytes(StandardCharsets.UTF_8));
+        }
+
+        /** Whether this is the name of the key that it has found, and not the label of one version. */
+        public boolean isNameOf(Key found) {
+            return ignoresCase
+                    ? found.name().equalsIgnoreCase(name)
+                    : found.name().equals(name);
+        }
+    }
 
     /** The version with this CKA_ID. */
     record WithId(Octets id) implements KeySelector {}
@@ -18,19 +34,29 @@ public sealed interface KeySelector {
     /** The current version of the key with this {@link Key#uid}. */
     record WithUid(String uid) implements KeySelector {}
 
-    /** The current version of the key with this {@link Key#permanentName}. If there is none, as {@link Named}. */
+    /** The current version of the key with this {@link Key#permanentName}. If there is none, as {@link #name}. */
     record WithPermanentName(String name) implements KeySelector {}
 
     /** The version that has this object as a part. Only this selector can tell keys with the same name apart. */
     record WithHandle(ObjectHandle handle) implements KeySelector {}
 
-    static KeySelector name(String name) {
-        return new Named(name);
+    /** Selects a key, and never a secret. */
+    static Named name(String name) {
+        return name(NameKind.KEY, name);
+    }
+
+    static Named name(NameKind kind, String name) {
+        return new Named(name, kind, false);
+    }
+
+    static Named secret(String name) {
+        return name(NameKind.SECRET, name);
     }
 
     /**
      * Reads a decimal handle, {@code id:HEX}, {@code uid:UID}, {@code permanent-name:NAME}, {@code name:NAME}, or
-     * {@code name-hex:HEX} with the name in UTF-8. Any other text is a name.
+     * {@code name-hex:HEX} with the name in UTF-8. {@code secret:NAME} and {@code secret-hex:HEX} select a secret. Any
+     * other text is the name of a key.
      *
      * @throws Refusal if a handle or hexadecimal value is malformed
      */
@@ -42,15 +68,21 @@ public sealed interface KeySelector {
             String[] parts = text.split(":", 2);
             return switch (parts.length == 2 ? parts[0] : "") {
                 case "id" -> new WithId(Octets.ofHex(parts[1]));
-                case "name" -> new Named(parts[1]);
+                case "name" -> name(parts[1]);
+                case "secret" -> secret(parts[1]);
                 case "uid" -> new WithUid(parts[1]);
                 case "permanent-name" -> new WithPermanentName(parts[1]);
-                case "name-hex" -> new Named(new String(HexFormat.of().parseHex(parts[1]), StandardCharsets.UTF_8));
-                default -> new Named(text);
+                case "name-hex" -> name(textOfHex(parts[1]));
+                case "secret-hex" -> secret(textOfHex(parts[1]));
+                default -> name(text);
             };
         } catch (IllegalArgumentException e) {
             throw malformed(text);
         }
+    }
+
+    private static String textOfHex(String hex) {
+        return new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8);
     }
 
     private static KeySelector handle(ObjectHandle handle) {
@@ -69,10 +101,11 @@ public sealed interface KeySelector {
     /** The form that {@link #parse} reads. It avoids the characters that web servers refuse in a path segment. */
     default String text() {
         return switch (this) {
-            case Named(String name) ->
-                name.matches("[^/\\\\%;\\p{C}]*")
-                        ? "name:" + name
-                        : "name-hex:" + HexFormat.of().formatHex(name.getBytes(StandardCharsets.UTF_8));
+            case Named it ->
+                (it.kind() == NameKind.KEY ? "name" : "secret")
+                        + (it.name().matches("[^/\\\\%;\\p{C}]*")
+                                ? ":" + it.name()
+                                : "-hex:" + it.label().toHex());
             case WithId(Octets id) -> "id:" + id.toHex();
             case WithUid(String uid) -> "uid:" + uid;
             case WithPermanentName(String name) -> "permanent-name:" + name;

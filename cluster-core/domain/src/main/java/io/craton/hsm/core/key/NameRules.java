@@ -5,6 +5,7 @@ import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.object.VersionLabels;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Set;
 
 /** The names that the key service gives to new keys and secrets. PKCS#11 applications can choose any label. */
@@ -51,9 +52,10 @@ public final class NameRules {
                     + " bytes, and no control characters or invisible characters.");
         }
         if (name.endsWith("/") || !VersionLabels.stemOf(label).equals(label)) {
-            throw Refusal.malformed("A name must not end with a slash, or like the label of a version (.v1).");
+            throw Refusal.malformed(
+                    "A name must not end with a slash, or like the label of a version (.v1). Use an ending such as -v1.");
         }
-        if (isReserved(name)) {
+        if (isReserved(name.toLowerCase(Locale.ROOT))) {
             throw Refusal.malformed("The name " + name + " is reserved. Choose another name.");
         }
     }

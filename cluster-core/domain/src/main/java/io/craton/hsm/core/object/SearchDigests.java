@@ -29,7 +29,9 @@ public final class SearchDigests {
         SUBJECT,
         KEY_UID,
         PERMANENT_NAME,
-        PLACEHOLDER_SUBJECT
+        PLACEHOLDER_SUBJECT,
+        /** A label with capital letters, in lower case. */
+        LOWER_CASE
     }
 
     /** Of the terms of one object: one of each kind, and those of its metadata. */
@@ -45,11 +47,16 @@ public final class SearchDigests {
     public static Octets of(Attributes object, LongUnaryOperator blind) {
         Stream<Long> stem = value(object, AttributeType.LABEL)
                 .filter(label -> !VersionLabels.stemOf(label).equals(label))
-                .map(label -> term(Kind.STEM, 0, VersionLabels.stemOf(label)))
+                .map(label -> ofStem(NameKind.of(object), VersionLabels.stemOf(label)))
+                .stream();
+        Stream<Long> lowerCase = value(object, AttributeType.LABEL)
+                .filter(label -> !label.toLowerCase().equals(label))
+                .map(label -> term(Kind.LOWER_CASE, 0, label.toLowerCase()))
                 .stream();
         long[] terms = Stream.of(
                         choices(object, false).stream().flatMap(List::stream),
                         stem,
+                        lowerCase,
                         ObjectMetadata.of(object).terms().stream().map(SearchDigests::ofMetadata))
                 .flatMap(Function.identity())
                 .mapToLong(blind::applyAsLong)
@@ -79,7 +86,7 @@ public final class SearchDigests {
         value(wanted, AttributeType.LABEL)
                 .ifPresent(it -> choices.add(
                         anyVersion
-                                ? List.of(term(Kind.LABEL, 0, it), term(Kind.STEM, 0, it))
+                                ? List.of(term(Kind.LABEL, 0, it), ofStem(NameKind.KEY, it))
                                 : List.of(term(Kind.LABEL, 0, it))));
         value(wanted, AttributeType.PUBLIC_KEY_INFO)
                 .ifPresent(info -> choices.add(objectClass
@@ -107,8 +114,18 @@ public final class SearchDigests {
     }
 
     /** The terms of the objects that have a label, with or without the suffix of a version, or as their permanent name. */
-    public static List<Long> ofKeyName(Octets name) {
-        return List.of(term(Kind.LABEL, 0, name), term(Kind.STEM, 0, name), term(Kind.PERMANENT_NAME, 0, name));
+    public static List<Long> ofKeyName(NameKind kind, Octets name) {
+        return List.of(term(Kind.LABEL, 0, name), ofStem(kind, name), term(Kind.PERMANENT_NAME, 0, name));
+    }
+
+    /** The terms of the objects that have a label in any case. */
+    public static List<Long> ofAnyCase(Octets label) {
+        return List.of(term(Kind.LABEL, 0, label.toLowerCase()), term(Kind.LOWER_CASE, 0, label.toLowerCase()));
+    }
+
+    /** Includes the kind, so that the many versions of a secret do not hide a key with its name. */
+    private static long ofStem(NameKind kind, Octets stem) {
+        return term(Kind.STEM, kind.ordinal(), stem);
     }
 
     /** The terms of a value that may be a label, a unique ID or a name in the metadata. */

@@ -32,6 +32,7 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.object.rules.UnsignedIntegers;
@@ -109,8 +110,7 @@ public final class KeyViews {
             case KeySelector.WithId it -> keys.having(AttributeType.ID, it.id()).map(Part::handle);
             case KeySelector.WithUid it -> currentOf(keys.withUid(utf8(it.uid())));
             case KeySelector.WithPermanentName it -> permanentlyNamed(utf8(it.name()));
-            case KeySelector.Named it ->
-                keys.having(AttributeType.LABEL, utf8(it.name())).map(Part::handle);
+            case KeySelector.Named it -> labelled(it);
         };
         List<ObjectHandle> oldest = named.limit(TokenKeys.MAX_MATCHES + 1).toList();
         List<ObjectHandle> found =
@@ -154,10 +154,25 @@ public final class KeyViews {
         return Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** The exact spelling comes first, so that each of two keys whose names differ only in case can be selected. */
+    private Stream<ObjectHandle> labelled(KeySelector.Named name) {
+        List<ObjectHandle> exact = ofKind(name.kind(), keys.having(AttributeType.LABEL, name.label()))
+                .toList();
+        return name.ignoresCase() && exact.stream().noneMatch(access::sees)
+                ? ofKind(name.kind(), keys.labelledInAnyCase(name.label()))
+                : exact.stream();
+    }
+
+    private static Stream<ObjectHandle> ofKind(NameKind kind, Stream<Part> labelled) {
+        return labelled.limit(TokenKeys.MAX_MATCHES + 1)
+                .filter(it -> it.kind() == kind)
+                .map(Part::handle);
+    }
+
     private Stream<ObjectHandle> permanentlyNamed(Octets name) {
         List<ObjectHandle> holder = currentOf(keys.having(AttributeType.VENDOR_PERMANENT_NAME, name))
                 .toList();
-        return holder.isEmpty() ? keys.having(AttributeType.LABEL, name).map(Part::handle) : holder.stream();
+        return holder.isEmpty() ? ofKind(NameKind.KEY, keys.having(AttributeType.LABEL, name)) : holder.stream();
     }
 
     /** The current version of the key that these versions belong to. An imported key hides the data that stood for it. */

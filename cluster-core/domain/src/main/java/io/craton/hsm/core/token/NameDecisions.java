@@ -15,6 +15,7 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.SearchDigests;
@@ -62,7 +63,7 @@ record NameDecisions(TokenKeys keys) {
             return Optional.of(KeyRefusal.OTHER_IDENTITY);
         }
         return keys.state().hasDataKey()
-                ? namesakes(name)
+                ? namesakes(NameKind.KEY, name)
                         .filter(other ->
                                 predecessor.filter(it -> isOfSameKey(it, other)).isEmpty())
                         .findAny()
@@ -206,7 +207,7 @@ record NameDecisions(TokenKeys keys) {
     /** Public keys and certificates get the label of their key, before or after they are recorded as its parts. */
     private Optional<KeyRefusal> labelRefusal(Part object) {
         return holdsValue(object)
-                ? namesakes(object.label())
+                ? namesakes(object.kind(), object.label())
                         .filter(other -> !isOfSameKey(other, object) && !isCopyOf(other, object))
                         .filter(other -> keys.hasSeveralVersions(other.handle())
                                 || other.bytes(AttributeType.VENDOR_PERMANENT_NAME)
@@ -233,14 +234,24 @@ record NameDecisions(TokenKeys keys) {
                 .equals(keys.versionOf(other.handle()).series());
     }
 
-    /** The objects with this label or permanent name, and the versions of a key with this name. */
-    private Stream<Part> namesakes(Octets name) {
+    /**
+     * The objects that keep a key or secret from having their label: those of its kind. A crowd of the other kind does so
+     * too, because it would hide the new name from bounded searches.
+     */
+    static Stream<Part> rivals(Part claimant, Stream<Part> labelled) {
+        List<Part> some = labelled.limit(MAX_NAMESAKES / 2).toList();
+        return some.stream().filter(other -> other.kind() == claimant.kind() || some.size() == MAX_NAMESAKES / 2);
+    }
+
+    /** The objects of a kind with this label or permanent name, and the versions of a key with this name. */
+    private Stream<Part> namesakes(NameKind kind, Octets name) {
         return name.isEmpty()
                 ? Stream.empty()
                 : keys.reader()
-                        .candidates(SearchDigests.ofKeyName(name), new ObjectHandle(0))
+                        .candidates(SearchDigests.ofKeyName(kind, name), new ObjectHandle(0))
                         .limit(MAX_NAMESAKES)
                         .flatMap(handle -> keys.part(handle).stream())
+                        .filter(part -> part.kind() == kind)
                         .filter(part -> part.label().equals(name)
                                 || part.bytes(AttributeType.VENDOR_PERMANENT_NAME)
                                         .equals(name)
@@ -278,11 +289,11 @@ record NameDecisions(TokenKeys keys) {
         List<Part> renamed =
                 members.stream().flatMap(it -> it.renamed(former, name)).toList();
         return Stream.concat(
-                        keys.having(AttributeType.VENDOR_PERMANENT_NAME, name),
+                        keys.having(AttributeType.VENDOR_PERMANENT_NAME, name).filter(it -> it.kind() == main.kind()),
                         renamed.stream()
                                 .map(Part::label)
                                 .distinct()
-                                .flatMap(label -> keys.having(AttributeType.LABEL, label)))
+                                .flatMap(label -> rivals(main, keys.having(AttributeType.LABEL, label))))
                 .filter(other -> !isOfSameKey(other, main))
                 .findFirst()
                 .map(other -> taken(other, main, KeyRefusal.NAME_TAKEN))

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +57,7 @@ final class PartDecisions {
         Decision<TokenEvent> accepted = new Decision.Accepted<>(
                 Stream.concat(Stream.of(event), parts.event().stream()).toList(), result);
         return creation.creation()
-                .flatMap(_ -> parts.takenName())
+                .flatMap(parts::takenName)
                 .or(() -> parts.claimedName().map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> parts.constrained(creation.creation().orElse(KeyCreation.DEFAULT), accepted));
     }
@@ -266,16 +267,23 @@ final class PartDecisions {
     }
 
     /** Private objects have names too, so this needs the data key. */
-    private Optional<Decision<TokenEvent>> takenName() {
+    private Optional<Decision<TokenEvent>> takenName(KeyCreation key) {
         if (!keys.state().hasDataKey()) {
             return Optional.of(Decision.refused(KeyRefusal.NO_LOGIN));
         }
-        return taken(AttributeType.LABEL, KeyRefusal.NAME_TAKEN).or(() -> taken(AttributeType.ID, KeyRefusal.ID_TAKEN));
+        Function<Part, Stream<Part>> labelled = part -> NameDecisions.rivals(
+                part,
+                key.ignoresCase()
+                        ? keys.labelledInAnyCase(part.label())
+                        : keys.having(AttributeType.LABEL, part.label()));
+        return taken(labelled, KeyRefusal.NAME_TAKEN)
+                .or(() -> taken(
+                        part -> keys.having(AttributeType.ID, part.bytes(AttributeType.ID)), KeyRefusal.ID_TAKEN));
     }
 
-    private Optional<Decision<TokenEvent>> taken(AttributeType name, KeyRefusal refusal) {
+    private Optional<Decision<TokenEvent>> taken(Function<Part, Stream<Part>> holders, KeyRefusal refusal) {
         return created.stream()
-                .flatMap(part -> keys.having(name, part.bytes(name))
+                .flatMap(part -> holders.apply(part)
                         .filter(other -> !mainOf(other.handle()).equals(mainOf(part.handle())))
                         .map(other -> NameDecisions.taken(other, part, refusal)))
                 .findFirst();

@@ -66,6 +66,16 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
                         .filter(part -> part.bytes(type).equals(value));
     }
 
+    /** The readable objects that have this label with any capital letters. */
+    Stream<Part> labelledInAnyCase(Octets label) {
+        Octets lowerCase = label.toLowerCase();
+        return label.isEmpty()
+                ? Stream.empty()
+                : reader.candidates(SearchDigests.ofAnyCase(label), START)
+                        .flatMap(handle -> part(handle).stream())
+                        .filter(part -> part.label().toLowerCase().equals(lowerCase));
+    }
+
     /** Includes the readable objects after a handle that have these attributes, oldest first. */
     public Iterator<ObjectHandle> candidates(Attributes wanted, ObjectHandle after) {
         return candidates(wanted, after, false).iterator();

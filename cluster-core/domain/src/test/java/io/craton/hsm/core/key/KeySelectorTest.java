@@ -18,6 +18,7 @@ class KeySelectorTest {
 
         assertThat(text).doesNotContain("/", "%", "\n");
         assertThat(KeySelector.parse(text)).isEqualTo(KeySelector.name(name));
+        assertThat(KeySelector.parse(KeySelector.secret(name).text())).isEqualTo(KeySelector.secret(name));
     }
 
     @Test

@@ -243,11 +243,11 @@ final class KeyDecisionsTest {
                         .put(AttributeType.ID, text("id of www"))
                         .build()))
                 .isEqualTo(refused(KeyRefusal.ID_TAKEN));
-        assertThat(ask(new KeyQuestion.Find(new KeySelector.Named("www")))).isInstanceOf(KeyQuestion.Found.class);
+        assertThat(ask(new KeyQuestion.Find(KeySelector.name("www")))).isInstanceOf(KeyQuestion.Found.class);
 
         needsFreeName = false;
         create(part(ObjectClass.PRIVATE_KEY, "www", "new").build());
-        assertThat(ask(new KeyQuestion.Find(new KeySelector.Named("www"))))
+        assertThat(ask(new KeyQuestion.Find(KeySelector.name("www"))))
                 .isEqualTo(new KeyQuestion.Refused(KeyRefusal.AMBIGUOUS));
     }
 
@@ -743,7 +743,7 @@ final class KeyDecisionsTest {
                     return Stream.<KeyQuestion>of(
                             new KeyQuestion.Find(new KeySelector.WithHandle(part.handle())),
                             new KeyQuestion.Find(new KeySelector.WithId(part.bytes(AttributeType.ID))),
-                            new KeyQuestion.Find(new KeySelector.Named(name)),
+                            new KeyQuestion.Find(KeySelector.name(name)),
                             new KeyQuestion.Find(new KeySelector.WithPermanentName(name)),
                             new KeyQuestion.Search(part.label(), new ObjectHandle(0)));
                 })

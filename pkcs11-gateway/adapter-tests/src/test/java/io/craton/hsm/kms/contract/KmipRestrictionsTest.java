@@ -96,7 +96,7 @@ class KmipRestrictionsTest {
     }
 
     private TokenObject object() {
-        return keys.object(keys.find(KeySelector.name(label)).selected());
+        return keys.object(key().selected());
     }
 
     private void setByOperator(LimitedOperation operation, long total) {
@@ -240,7 +240,7 @@ class KmipRestrictionsTest {
     }
 
     private Key key() {
-        return keys.find(KeySelector.name(label));
+        return keys.lookUp(KeySelector.secret(label)).orElseGet(() -> keys.find(KeySelector.name(label)));
     }
 
     private static Instant inDays(int days) {

@@ -363,7 +363,7 @@ class OwnerContractTest {
     }
 
     private Key planted() {
-        return operator.find(KeySelector.name(name));
+        return operator.lookUp(KeySelector.secret(name)).orElseGet(() -> operator.find(KeySelector.name(name)));
     }
 
     private List<Ttlv> located(KmipClient by) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.kmip.management;
 
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.kmip.KmipAttributes;
 import io.craton.hsm.kmip.KmipCall;
@@ -87,12 +88,14 @@ public final class Locate {
         return found;
     }
 
-    /** Of several objects with a name, the one that has it as its label had it first. */
+    /** Of several objects with a name, the one that has it as its label had it first. A secret hides no key. */
     private static Stream<KmipObject> named(KmipCall call, String name, Predicate<KmipObject> isWanted) {
         List<KmipObject> namesakes = KmipObject.lookUp(call, name, isWanted).toList();
         return new ManagedObjects(call.keys())
                 .nearest(namesakes, KmipObject::stored)
-                .sorted(Comparator.comparing(it -> it.stored().object().label().equals(name)));
+                .sorted(Comparator.comparing(
+                                (KmipObject it) -> it.stored().object().label().equals(name))
+                        .thenComparing(it -> it.stored().objectClass() != ObjectClass.DATA));
     }
 
     /** @param wanted with the same tag; two dates are a range */

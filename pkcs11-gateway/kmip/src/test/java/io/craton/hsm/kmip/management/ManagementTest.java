@@ -270,7 +270,7 @@ class ManagementTest {
         client.call(Operation.REVOKE, secret, LEAKED);
         assertThat(stored().state()).isEqualTo(KeyState.COMPROMISED);
         client.call(Operation.DESTROY, secret);
-        assertThat(keys.lookUp(KeySelector.name(name))).isEmpty();
+        assertThat(keys.lookUp(KeySelector.secret(name))).isEmpty();
     }
 
     @Test
@@ -499,7 +499,7 @@ class ManagementTest {
     }
 
     private Key stored() {
-        return keys.find(KeySelector.name(name));
+        return keys.lookUp(KeySelector.secret(name)).orElseGet(() -> keys.find(KeySelector.name(name)));
     }
 
     private void encrypt() {

@@ -103,8 +103,7 @@ final class Aliases {
         String name = name(aliasName);
         Key named = call.object(name).orElseThrow(() -> call.missing(name));
         if (Placeholder.ALIAS.subject(named.main().attributes()).isEmpty()) {
-            throw AwsError.INVALID_STATE.because(
-                    "This is the name of a key or secret, so it cannot be reassigned or deleted.");
+            throw AwsError.INVALID_STATE.because("This is the name of a key, so it cannot be reassigned or deleted.");
         }
         return named;
     }

@@ -168,8 +168,7 @@ final class AwsCall implements AutoCloseable {
     /** The token checks this again. */
     void requireFree(String name) {
         if (object(name).isPresent()) {
-            throw AwsError.ALREADY_EXISTS.because(
-                    "A key, alias or secret is already named " + Wording.quote(name) + ".");
+            throw AwsError.ALREADY_EXISTS.because("A key or alias is already named " + Wording.quote(name) + ".");
         }
     }
 

@@ -5,6 +5,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.secret.SecretVersion;
 import io.craton.hsm.keys.use.VersionDetails;
@@ -39,12 +40,16 @@ record AzureCall(
 
     /** Asks the token. The item may be deleted. */
     Optional<Key> lookUp() {
-        return keys.lookUp(KeySelector.name(name)).filter(this::isNamed);
+        return keys.lookUp(selector()).filter(this::isNamed);
+    }
+
+    private KeySelector.Named selector() {
+        return keys.named(kind == ItemKind.SECRET ? NameKind.SECRET : NameKind.KEY, name);
     }
 
     /** The label of a single version, such as NAME.v1, names no item. */
     private boolean isNamed(Key key) {
-        return kind.includes(key) && key.name().equals(name);
+        return kind.includes(key) && selector().isNameOf(key);
     }
 
     Key live() {

@@ -6,7 +6,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.keys.secret.VersionedSecrets;
 
-/** The two collections of a vault. They share the names of one token. */
+/** The two collections of a vault. */
 enum ItemKind {
     KEY("Key", "keys"),
     SECRET("Secret", "secrets");

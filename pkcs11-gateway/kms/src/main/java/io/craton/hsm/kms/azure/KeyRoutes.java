@@ -103,7 +103,7 @@ final class KeyRoutes {
                 .collect(Collectors.toSet());
         List<KeyEdit> edits = change.edits(usages);
         if (change.disables()) {
-            call.keys().namedKeys().requireLifecycle(call.name(), spec, "disable a key");
+            call.keys().namedKeys().requireLifecycle(call.keys().spelling(call.name()), spec, "disable a key");
         }
         Key key = creation.apply(KeyProperties.DEFAULT
                 .withPurposes(purposes)

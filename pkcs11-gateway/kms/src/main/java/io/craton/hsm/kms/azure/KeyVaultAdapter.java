@@ -136,7 +136,7 @@ public final class KeyVaultAdapter implements KmsAdapter {
         return handler.apply(new AzureCall(
                 request,
                 address,
-                access.keysOrDefault(request, application, address.token()),
+                access.keysOrDefault(request, application, address.token()).ignoringCase(),
                 ItemKind.ofPath(request.path()),
                 path.size() > 1 ? KmsRequest.decodePath(path.get(1)) : "",
                 pattern.contains(VERSION) ? path.get(2) : ""));

@@ -98,7 +98,7 @@ final class KeyMethods {
     }
 
     private static Message describe(RpcCall call, GetKeyRequest request) {
-        return KeyMessages.of(call.keys(), call.find(request.getName()));
+        return KeyMessages.of(call.keys(), call.find(request.getName(), request.getSecret()));
     }
 
     private static Message list(RpcCall call, ListKeysRequest request) {
@@ -135,7 +135,7 @@ final class KeyMethods {
 
     private static Message destroy(RpcCall call, DestroyKeyRequest request) {
         Fields.require("uid", !request.getUid().isEmpty());
-        Key key = call.find(request.getName());
+        Key key = call.find(request.getName(), request.getSecret());
         if (!key.uid().equals(request.getUid())) {
             throw Refusal.conflict(KeyWording.capitalized(call.keys().inWords(key))
                     + " has another uid, so it is not the one that you have seen. Nothing was destroyed.");

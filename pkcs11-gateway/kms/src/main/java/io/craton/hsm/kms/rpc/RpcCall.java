@@ -28,9 +28,13 @@ record RpcCall(KeyService keys, SecretArrays arrays, long deadlineNanos) {
         return arrays.copy(field);
     }
 
-    /** Asks the token's leader. The label of an old version is refused, so that it never stands for the whole key. */
     Key find(String name) {
-        Key key = keys.find(KeySelector.name(name));
+        return find(name, false);
+    }
+
+    /** Asks the token's leader. The label of an old version is refused, so that it never stands for the whole key. */
+    Key find(String name, boolean isSecret) {
+        Key key = keys.find(isSecret ? KeySelector.secret(name) : KeySelector.name(name));
         if (Placeholder.standsForKey(key.main().attributes())) {
             throw new Refusal(
                     ProblemKind.NOT_FOUND,

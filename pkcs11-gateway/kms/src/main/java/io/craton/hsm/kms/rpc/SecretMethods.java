@@ -31,7 +31,7 @@ final class SecretMethods {
     }
 
     private static Message get(RpcCall call, GetSecretRequest request) {
-        Key secret = call.find(request.getName());
+        Key secret = call.find(request.getName(), true);
         Key.Version version = request.getVersion() == 0 ? secret.current() : call.version(secret, request.getVersion());
         return Secret.newBuilder()
                 .setValue(

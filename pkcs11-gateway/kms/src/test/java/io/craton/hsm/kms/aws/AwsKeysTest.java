@@ -216,12 +216,13 @@ class AwsKeysTest {
         secrets.create("password", Octets.copyOf(DATA));
         client.alias("CreateAlias", "a", "web").ok();
 
-        for (String name : List.of("web", "password")) {
-            client.alias("CreateAlias", name, "web").fails("AlreadyExists");
-            client.alias("UpdateAlias", name, "web").fails("KMSInvalidState");
-            client.call("DeleteAlias", "'AliasName':'alias/%s'", name).fails("KMSInvalidState");
-        }
+        client.alias("CreateAlias", "web", "web").fails("AlreadyExists");
+        client.alias("UpdateAlias", "web", "web").fails("KMSInvalidState");
+        client.call("DeleteAlias", "'AliasName':'alias/web'").fails("KMSInvalidState");
         client.on("password", "ScheduleKeyDeletion").fails("NotFound");
+        client.alias("CreateAlias", "password", "web").ok();
+        client.encrypt("alias/password").ok();
+        client.call("DeleteAlias", "'AliasName':'alias/password'").ok();
         assertThat(client.call("ListAliases", "").all("AliasName")).containsExactly("alias/web", "alias/a");
         List<String> names = new ArrayList<>();
         secrets.names("", names::add);

@@ -302,14 +302,14 @@ class NativeMethodsTest {
         assertThat(call("GetSecret", "").bytes("value")).isEqualTo(AES_KEY);
         assertThat(call("GetSecret", "'version':1").bytes("value")).isEqualTo(MESSAGE);
         assertThat(call("GetSecret", "'version':3").problem()).isEqualTo("not-found");
-        assertThat(call("GetKey", "").text("type")).isEqualTo("secret");
+        assertThat(call("GetKey", "'secret':true").text("type")).isEqualTo("secret");
     }
 
     @Test
     void doesNotReuseTheNumberOfASecretsDestroyedVersion() {
         String uid = call("PutSecret", "'value':'%s'", MESSAGE).text("uid");
         call("PutSecret", "'value':'%s','currentVersion':1", AES_KEY).at("");
-        call("DestroyKey", "'uid':'%s','version':2", uid).at("");
+        call("DestroyKey", "'uid':'%s','version':2,'secret':true", uid).at("");
 
         assertThat(call("GetSecret", "").problem()).isEqualTo("conflict");
         Result repeated = call("PutSecret", "'value':'%s','currentVersion':1", AES_KEY);

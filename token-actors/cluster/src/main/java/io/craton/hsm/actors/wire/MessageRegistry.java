@@ -97,6 +97,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyPolicy;
@@ -420,6 +421,7 @@ public final class MessageRegistry {
             new Entry(692, KeyQuestion.DueListed.class),
             new Entry(693, KeyQuestion.Refused.class),
             new Entry(695, KeySelector.Named.class),
+            new Entry(1270, NameKind.class),
             new Entry(696, KeySelector.WithId.class),
             new Entry(697, KeySelector.WithHandle.class),
             new Entry(698, Key.class),

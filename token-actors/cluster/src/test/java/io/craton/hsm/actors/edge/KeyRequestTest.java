@@ -283,7 +283,7 @@ class KeyRequestTest {
         KeyScope slot = KeyScope.of(keys.slot);
 
         assertThat(List.<KeyRequest<?>>of(
-                        new KeyRequest.Find(slot, new KeySelector.Named("www")),
+                        new KeyRequest.Find(slot, KeySelector.name("www")),
                         new KeyRequest.Change(
                                 slot, key.selected(), new KeyChange.SetState(KeyState.SUSPENDED, "test", 0)),
                         new KeyRequest.Change(KeyScope.of(session), key.selected(), new KeyChange.DestroyIfDue()),
@@ -352,7 +352,7 @@ class KeyRequestTest {
 
     private Key pair(String name) {
         done(generate(app.call(), name));
-        Key key = done(keys.ask(new KeyRequest.Find(KeyScope.of(session), new KeySelector.Named(name))));
+        Key key = done(keys.ask(new KeyRequest.Find(KeyScope.of(session), KeySelector.name(name))));
         assertThat(key.current().id().isEmpty()).isFalse();
         assertThat(key.current().parts())
                 .hasSize(2)

@@ -267,7 +267,7 @@ class TravellingMessagesTest {
     @Test
     void carriesEveryQuestionAboutKeysAndItsAnswer() {
         List<KeyQuestion> questions = List.of(
-                new KeyQuestion.Find(new KeySelector.Named("web")),
+                new KeyQuestion.Find(KeySelector.name("web")),
                 new KeyQuestion.Find(new KeySelector.WithId(BLOB)),
                 new KeyQuestion.Find(new KeySelector.WithUid("0a")),
                 new KeyQuestion.Find(new KeySelector.WithPermanentName("web")),

@@ -21,6 +21,7 @@ import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -68,8 +69,8 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
 
     /** The whole key with this name. Secrets, certificates and the labels of single versions do not count. */
     public Optional<Key> lookUp(String name) {
-        return keys.lookUp(KeySelector.name(name))
-                .filter(key -> key.main().isKey() && key.name().equals(name));
+        return keys.lookUpWhole(keys.token().named(NameKind.KEY, name))
+                .filter(key -> key.main().isKey());
     }
 
     /**
@@ -138,7 +139,7 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
      */
     public boolean allowsUpsert() {
         return keys.token().policy().selects(keys.token().scope().slot(), NO_UPSERT)
-                && keys.lookUp(KeySelector.name(NameRules.NO_UPSERT)).isEmpty();
+                && keys.lookUp(KeySelector.secret(NameRules.NO_UPSERT)).isEmpty();
     }
 
     /** Applies to all applications of the token, and needs the rights to create and destroy {@link NameRules#NO_UPSERT}. */
@@ -147,7 +148,7 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
             throw TokenRefusals.notGranted(
                     Fault.ACTION_PROHIBITED, "change the object " + NameRules.NO_UPSERT, "create,destroy");
         }
-        Optional<Key> marker = keys.lookUp(KeySelector.name(NameRules.NO_UPSERT));
+        Optional<Key> marker = keys.lookUp(KeySelector.secret(NameRules.NO_UPSERT));
         if (isAllowed) {
             marker.ifPresent(it -> keys.destroy(it, true));
         } else if (marker.isEmpty()) {

@@ -28,6 +28,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.Template;
@@ -394,7 +395,9 @@ public record ManagedObjects(KeyService keys) {
     public void replace(ManagedObject old, ManagedObject next) {
         destroy(old);
         String label = old.object().label();
-        if (NameRules.isValid(label) && keys.lookUp(KeySelector.name(label)).isEmpty()) {
+        if (NameRules.isValid(label)
+                && keys.lookUp(KeySelector.name(NameKind.of(next.attributes()), label))
+                        .isEmpty()) {
             Attributes named = Attributes.builder()
                     .put(AttributeType.LABEL, KeyWording.utf8(label))
                     .build();

@@ -1,6 +1,7 @@
 package io.craton.hsm.keys.secret;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -26,6 +27,7 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.Template;
@@ -41,6 +43,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Secrets such as passwords, which applications store and read back. A secret is a {@link Key} whose versions are private
@@ -68,27 +71,30 @@ public final class VersionedSecrets {
 
     private final TokenKeyAccess keys;
     private final TokenAccess token;
+    private final UnaryOperator<String> spelling;
 
-    public VersionedSecrets(TokenKeyAccess keys) {
+    /** @param spelling gives a new secret its label */
+    public VersionedSecrets(TokenKeyAccess keys, UnaryOperator<String> spelling) {
         this.keys = keys;
+        this.spelling = spelling;
         this.token = keys.token();
     }
 
-    /** Empty also for the name of a key, a placeholder or a setting, and for the label of a single version. */
+    /** Empty also for the name of a setting, and for the label of a single version. */
     public Optional<StoredSecret> lookUp(String name) {
-        return NameRules.isSetting(name) ? Optional.empty() : stored(name);
+        return stored(name).filter(it -> !NameRules.isSetting(it.key().name()));
     }
 
     private Optional<StoredSecret> stored(String name) {
-        return keys.lookUp(KeySelector.name(name))
-                .filter(key -> isSecret(key) && key.name().equals(name))
+        // Only the exact label of a setting needs the right to destroy.
+        return keys.lookUpWhole(
+                        NameRules.isSetting(name) ? KeySelector.secret(name) : token.named(NameKind.SECRET, name))
+                .filter(VersionedSecrets::isSecret)
                 .map(StoredSecret::new);
     }
 
     public static boolean isSecret(Key key) {
-        return key.main().is(ObjectClass.DATA)
-                && key.current().stage() == Key.Stage.CURRENT
-                && !Placeholder.standsForKey(key.main().attributes());
+        return key.main().kind() == NameKind.SECRET && key.current().stage() == Key.Stage.CURRENT;
     }
 
     /**
@@ -112,7 +118,7 @@ public final class VersionedSecrets {
     /**
      * Stores the first version.
      *
-     * @throws Refusal NAME_TAKEN if a key or secret has the name
+     * @throws Refusal NAME_TAKEN if another secret has the name
      */
     public Key create(String name, Octets value) {
         NameRules.check(name);
@@ -123,7 +129,7 @@ public final class VersionedSecrets {
     /**
      * Stores an object that stands for a key.
      *
-     * @throws Refusal NAME_TAKEN if a key, secret or placeholder has the name
+     * @throws Refusal NAME_TAKEN if a key or such a placeholder has the name
      */
     public Key createPlaceholder(String name, Attributes placeholder, List<KeyEdit> edits) {
         NameRules.check(name);
@@ -139,10 +145,20 @@ public final class VersionedSecrets {
     }
 
     private Key create(String name, Attributes content, List<KeyEdit> edits) {
-        Template first = template(name, KeyEdits.applied(edits, content));
-        ObjectHandle created = token.create(
-                name, KeyCreation.DEFAULT.with(edits), session -> new HsmRequest.CreateObject(session, first));
-        return keys.find(created);
+        Template first = template(spelling.apply(name), KeyEdits.applied(edits, content));
+        try {
+            ObjectHandle created = token.create(
+                    name, KeyCreation.DEFAULT.with(edits), session -> new HsmRequest.CreateObject(session, first));
+            return keys.find(created);
+        } catch (Refusal refusal) {
+            throw refusal.is(KeyRefusal.NAME_TAKEN) && !Placeholder.standsForKey(content)
+                    ? new Refusal(
+                                    ProblemKind.NAME_TAKEN,
+                                    "Token " + token.name() + " already has a secret named " + Wording.quote(name)
+                                            + ".")
+                            .because(KeyRefusal.NAME_TAKEN)
+                    : refusal;
+        }
     }
 
     /**
@@ -194,7 +210,8 @@ public final class VersionedSecrets {
     public Key putDescribed(String name, Octets value, List<KeyEdit> edits, boolean isEnabled) {
         if (!isEnabled
                 && !token.permits(
-                        Right.LIFECYCLE, template(name, Attributes.NONE).attributes())) {
+                        Right.LIFECYCLE,
+                        template(spelling.apply(name), Attributes.NONE).attributes())) {
             throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, "disable a secret", Right.LIFECYCLE.text());
         }
 
@@ -320,7 +337,7 @@ public final class VersionedSecrets {
     /** Destroys versions. An object without a value replaces the current one, so that its number is not used again. */
     public void destroy(String name, List<Integer> numbers) {
         retrying(name, present -> {
-            present.filter(_ -> !NameRules.isSetting(name)).ifPresent(secret -> destroy(secret, numbers));
+            present.filter(it -> !NameRules.isSetting(it.key().name())).ifPresent(secret -> destroy(secret, numbers));
             return present;
         });
     }
@@ -384,8 +401,7 @@ public final class VersionedSecrets {
 
     /** @throws Refusal if this is the version of a key, a certificate or a placeholder */
     public static Key.Version requireSecret(Key.Version version) {
-        if (!version.main().is(ObjectClass.DATA)
-                || Placeholder.standsForKey(version.main().attributes())) {
+        if (version.main().kind() != NameKind.SECRET) {
             throw Refusal.conflict(KeyWording.capitalized(KeyWording.of(version)) + " is not a secret.");
         }
         return version;

@@ -6,6 +6,7 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -52,9 +53,14 @@ public final class KeyWording {
         return Octets.wrap(label.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** What a selector asks for: "key" or "secret". */
+    static String noun(KeySelector selector) {
+        return word(selector instanceof KeySelector.Named it ? it.kind() : NameKind.KEY);
+    }
+
     static String selection(KeySelector selector) {
         return switch (selector) {
-            case KeySelector.Named(String name) -> "named " + Wording.quote(Printable.shortened(name));
+            case KeySelector.Named it -> "named " + Wording.quote(Printable.shortened(it.name()));
             case KeySelector.WithUid(String uid) -> "with the UID " + Printable.shortened(uid);
             case KeySelector.WithPermanentName(String name) ->
                 "with the permanent name " + Wording.quote(Printable.shortened(name));

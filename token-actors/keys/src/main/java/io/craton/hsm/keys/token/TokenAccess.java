@@ -30,6 +30,7 @@ import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.TokenPage;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.ModeRefusal;
 import io.craton.hsm.core.secret.SecretStore;
@@ -59,12 +60,32 @@ public final class TokenAccess {
 
     private final HsmService hsm;
     private final KeyCaller caller;
+    private final boolean ignoresCase;
     private final Map<DeviceBinding, DeviceHealth> devices = new HashMap<>();
     private @Nullable TokenView view;
 
     public TokenAccess(HsmService hsm, KeyCaller caller) {
+        this(hsm, caller, false);
+    }
+
+    private TokenAccess(HsmService hsm, KeyCaller caller, boolean ignoresCase) {
         this.hsm = hsm;
         this.caller = caller;
+        this.ignoresCase = ignoresCase;
+    }
+
+    /** See {@code KeyService.ignoringCase}. */
+    public TokenAccess ignoringCase() {
+        return new TokenAccess(hsm, caller, true);
+    }
+
+    public boolean ignoresCase() {
+        return ignoresCase;
+    }
+
+    /** Selects what a name means in the caller's protocol. */
+    public KeySelector.Named named(NameKind kind, String name) {
+        return new KeySelector.Named(name, kind, ignoresCase);
     }
 
     public KeyScope scope() {
@@ -169,8 +190,10 @@ public final class TokenAccess {
             Explanation explanation) {
         SessionHandle session = session();
         try {
-            return caller.call(
-                    call -> valueOf(hsm.ask(call, request.apply(session).asKey(creation)), call, explanation));
+            return caller.call(call -> valueOf(
+                    hsm.ask(call, request.apply(session).asKey(creation.ignoringCase(ignoresCase))),
+                    call,
+                    explanation));
         } catch (Refusal refusal) {
             if (refusal.reason().orElse(null) instanceof Owner owner) {
                 throw taken("with the name " + Wording.quote(name) + " or its ID", owner);

@@ -45,7 +45,8 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
         return lookUp(selector)
                 .orElseThrow(() -> Refusal.of(
                         Fault.OBJECT_HANDLE_INVALID,
-                        "Token " + token.name() + " has no key " + KeyWording.selection(selector) + "."));
+                        "Token " + token.name() + " has no " + KeyWording.noun(selector) + " "
+                                + KeyWording.selection(selector) + "."));
     }
 
     public Key find(ObjectHandle part) {
@@ -54,6 +55,11 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
 
     public Optional<Key> lookUp(KeySelector selector) {
         return token.noted(selector, askFor(selector, false));
+    }
+
+    /** The whole key or secret with this name. The label of a single version, such as NAME.v1, is no name. */
+    public Optional<Key> lookUpWhole(KeySelector.Named name) {
+        return lookUp(name).filter(name::isNameOf);
     }
 
     /** Uses the caller's cache if it has one. See also {@link KeyRequest.Find}. */
@@ -79,7 +85,7 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
     /** The refusal of a name or ID that several keys have, with the first of them. */
     private Refusal ambiguous(KeySelector selector) {
         Attributes.Builder wanted = switch (selector) {
-            case KeySelector.Named(String name) -> Attributes.builder().put(AttributeType.LABEL, KeyWording.utf8(name));
+            case KeySelector.Named it -> Attributes.builder().put(AttributeType.LABEL, it.label());
             case KeySelector.WithId(Octets id) -> Attributes.builder().put(AttributeType.ID, id);
             case KeySelector.WithUid(String uid) ->
                 Attributes.builder().put(AttributeType.VENDOR_KEY_UID, KeyWording.utf8(uid));
@@ -89,6 +95,7 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
         };
         List<String> matches =
                 objects(new ObjectQuery(wanted.build(), "", FoundObjects.START, KEYS_PER_READ)).objects().stream()
+                        .filter(part -> !(selector instanceof KeySelector.Named it) || part.kind() == it.kind())
                         .flatMap(part -> lookUp(new KeySelector.WithHandle(part.handle())).stream())
                         .map(Key::selectedVersion)
                         .map(it -> KeyWording.handle(it.handle()) + " for "
@@ -98,8 +105,10 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
                         .toList();
         return new Refusal(
                 ProblemKind.AMBIGUOUS_NAME,
-                "Token " + token.name() + " has several keys " + KeyWording.selection(selector)
-                        + ". Select one by its handle" + (matches.isEmpty() ? "" : ": " + String.join(", ", matches))
+                "Token " + token.name() + " has several " + KeyWording.noun(selector) + "s "
+                        + KeyWording.selection(selector)
+                        + ". Select one by its " + (token.ignoresCase() ? "exact spelling or its " : "") + "handle"
+                        + (matches.isEmpty() ? "" : ": " + String.join(", ", matches))
                         + ".");
     }
 

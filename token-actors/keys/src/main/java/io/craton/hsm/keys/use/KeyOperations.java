@@ -17,6 +17,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.KeyDerivation;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.crypto.random.ModuleRandom;
@@ -139,7 +140,7 @@ public final class KeyOperations {
      * every acknowledged change. Its counts, schedules and the states that follow from dates can be out of date.
      */
     public Key key(String name) {
-        Optional<Key> found = bound == null ? lookUp(KeySelector.name(name)) : Optional.of(bound);
+        Optional<Key> found = bound == null ? lookUp(keys.token().named(NameKind.KEY, name)) : Optional.of(bound);
         return found.filter(it -> !Placeholder.standsForKey(it.main().attributes()))
                 .orElseThrow(() -> Refusal.of(
                         Fault.OBJECT_HANDLE_INVALID,

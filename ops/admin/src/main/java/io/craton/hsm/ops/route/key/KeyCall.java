@@ -2,10 +2,12 @@ package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.usage.KeyStatistics;
 import io.craton.hsm.core.usage.RecentKeyUse;
 import io.craton.hsm.keys.KeyService;
@@ -30,9 +32,23 @@ record KeyCall<Q>(ApiCall<Q> api, NodeAccess node, KeyService keys) {
         return KeySelector.parse(api.parameter("key"));
     }
 
-    /** The key that the path names. */
+    /** The key or secret that the path names. */
     Key key() {
-        return keys.find(selector());
+        KeySelector selector = selector();
+        try {
+            return keys.find(selector);
+        } catch (Refusal refusal) {
+            if (refusal.is(Fault.OBJECT_HANDLE_INVALID)
+                    && selector instanceof KeySelector.Named it
+                    && it.kind() == NameKind.KEY
+                    && keys.secrets().lookUp(it.name()).isPresent()) {
+                throw Refusal.of(
+                        Fault.OBJECT_HANDLE_INVALID,
+                        refusal.getMessage()
+                                + " To select the secret with this name, add --secret, or write secret:NAME in the API.");
+            }
+            throw refusal;
+        }
     }
 
     AdminService admin() {

@@ -258,10 +258,13 @@ class KeyCommandsTest {
         assertThat(run(ExitCode.OK, "secret get db.v1 --out " + read)).doesNotContain("one\n");
         assertThat(read).hasContent("one\n");
         assertThat(run(ExitCode.OK, "secret get db -o json")).contains("dHdv");
-        assertThat(key("list --kind data") + key("versions db") + key("show db"))
+        assertThat(key("list --kind data") + key("versions --secret db") + key("show --secret db"))
                 .contains("db.v1", "current");
-        assertThat(key("destroy db --all-versions --yes")).contains("the secret \"db\"");
+        assertThat(key(ExitCode.FAILED, "destroy db --all-versions --yes")).contains("add --secret");
+        keys.generate("aes", "db");
+        assertThat(key("destroy --secret db --all-versions --yes")).contains("the secret \"db\"");
         run(ExitCode.FAILED, "secret get db");
+        assertThat(key("show db")).contains("AES");
     }
 
     @Test

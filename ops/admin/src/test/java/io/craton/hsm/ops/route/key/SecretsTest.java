@@ -40,8 +40,8 @@ class SecretsTest {
 
         assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", version(first, VALUE))))
                 .contains("not the current version");
-        assertThat(read("name:db")).isEqualTo(largest);
-        assertThat(read("name:db.v1")).isEqualTo(VALUE);
+        assertThat(read("secret:db")).isEqualTo(largest);
+        assertThat(read("secret:db.v1")).isEqualTo(VALUE);
     }
 
     @Test
@@ -53,8 +53,8 @@ class SecretsTest {
             assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", version(secret, new byte[bytes]))))
                     .contains("between 1 and 32768 bytes");
         }
-        assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", first("aes", VALUE))))
-                .contains("already has");
+        assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", first("db", VALUE))))
+                .contains("already has a secret");
         assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", version(key, VALUE))))
                 .contains("is not a secret");
         assertThat(refusal(keys.call(AdminOperation.KEY_EXPORT, key, RAW))).contains("is not a secret");
@@ -64,7 +64,7 @@ class SecretsTest {
     void showsTheValueNowhereElse() {
         String secret = create("db", VALUE);
 
-        assertThat(keys.show("db").toString() + keys.list(Map.of()))
+        assertThat(keys.show("secret:db").toString() + keys.list(Map.of()))
                 .contains("\"attributes\"")
                 .doesNotContain(HexFormat.of().formatHex(VALUE));
         assertThat(refusal(keys.call(AdminOperation.KEY_EXPORT, secret, Map.of("format", "pem"))))

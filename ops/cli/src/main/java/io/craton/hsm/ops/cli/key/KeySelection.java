@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.TokenTarget;
 import io.craton.hsm.ops.program.CliException;
@@ -21,6 +22,9 @@ final class KeySelection {
             description = "Name of the key, or NAME.vN for an earlier or staged version.")
     private @Nullable String label;
 
+    @Option(names = "--secret", description = "NAME is that of a secret, and not of a key.")
+    private boolean isSecret;
+
     @Option(names = "--id", paramLabel = "HEX", description = "Select the key by its ID (CKA_ID).")
     private @Nullable String id;
 
@@ -35,6 +39,9 @@ final class KeySelection {
         if (Stream.of(label, id, handle).filter(Objects::nonNull).count() != 1) {
             throw new CliException(ExitCode.USAGE, "specify exactly one of NAME, --id and --handle");
         }
+        if (isSecret && label == null) {
+            throw new CliException(ExitCode.USAGE, "--secret needs a NAME");
+        }
         if (handle != null && !handle.matches("\\d{1,20}")) {
             throw new CliException(ExitCode.USAGE, "--handle must be a number");
         }
@@ -48,13 +55,21 @@ final class KeySelection {
         return Optional.ofNullable(handle);
     }
 
-    /** Looks the key up. If several keys match, the failure lists them. */
     SelectedKey find(AdminClient client, TokenTarget token) throws CliException {
+        return find(client, token, NameKind.KEY);
+    }
+
+    /**
+     * Looks the key up. If several keys match, the failure lists them.
+     *
+     * @param usual what a name means without {@code --secret}
+     */
+    SelectedKey find(AdminClient client, TokenTarget token, NameKind usual) throws CliException {
         String selector = handle != null
                 ? handle
                 : (id != null
                                 ? new KeySelector.WithId(Octets.ofHex(id))
-                                : KeySelector.name(Objects.requireNonNull(label)))
+                                : KeySelector.name(isSecret ? NameKind.SECRET : usual, Objects.requireNonNull(label)))
                         .text();
         SelectedKey key = SelectedKey.find(client, token, selector);
         return handle == null ? key : new SelectedKey(client, token, handle, key.found());

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyFiles;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Store and read versioned secrets, such as passwords.",
             "To list them, use 'key list --kind data'. 'key versions', 'key destroy' and 'key deletion' work as for"
-                    + " keys."
+                    + " keys if you add --secret."
         },
         subcommands = {SecretCommands.Put.class, SecretCommands.Get.class})
 public final class SecretCommands {
@@ -65,7 +66,7 @@ public final class SecretCommands {
         /** The handle of the current version, so that of two concurrent commands only one succeeds. */
         private @Nullable String current(AdminClient client, TokenTarget token) throws CliException {
             try {
-                return SelectedKey.find(client, token, KeySelector.name(name).text())
+                return SelectedKey.find(client, token, KeySelector.secret(name).text())
                         .handle();
             } catch (CliException e) {
                 if (e.isMissingKey()) {
@@ -87,6 +88,11 @@ public final class SecretCommands {
     static final class Get extends SelectedKeyCommand.WithPin {
         @Option(names = "--out", paramLabel = "FILE", description = "File to create. It must not exist.")
         private @Nullable Path file;
+
+        @Override
+        NameKind kind() {
+            return NameKind.SECRET;
+        }
 
         @Override
         void check() throws CliException {

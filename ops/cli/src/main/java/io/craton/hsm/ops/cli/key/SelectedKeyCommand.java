@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.key;
 
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.program.CliException;
@@ -34,6 +35,11 @@ abstract class SelectedKeyCommand extends AdminCommand {
 
     abstract TokenLogin login();
 
+    /** What the name means. */
+    NameKind kind() {
+        return NameKind.KEY;
+    }
+
     /** Checks the options before the PIN is asked for. */
     void check() throws CliException {}
 
@@ -43,6 +49,6 @@ abstract class SelectedKeyCommand extends AdminCommand {
     public final Integer call() throws CliException {
         key.check();
         check();
-        return login().within(client(), (client, token) -> run(key.find(client, token)));
+        return login().within(client(), (client, token) -> run(key.find(client, token, kind())));
     }
 }

@@ -4,6 +4,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyDetails;
@@ -170,7 +171,8 @@ public record KeyPages(RouteCaller api, PageWriter writer) implements Area {
     private Page key(SignedInRequest request, PageParameters parameters, ConsoleSession.OpenToken token) {
         KeyReader keys = KeyReader.of(api, request, token);
         String key = parameters.pathParam("key");
-        if (!(selector(key).orElse(null) instanceof KeySelector.Named(String name))) {
+        if (!(selector(key).orElse(null) instanceof KeySelector.Named(String name, NameKind kind, boolean _))
+                || kind == NameKind.SECRET) {
             return key(request, parameters, token, keys.ofKey(KeyApi.SHOW, key));
         }
         Reply<KeyList> search = keys.search(name);

@@ -42,7 +42,8 @@ public record ShownKey(KeyDetails details, boolean isNamed) {
 
     /** The arguments that select it on the command line. Starts with a space. */
     public String selection() {
-        return token() + CommandLines.key(isNamed ? entry().label() : "", entry().key());
+        String key = CommandLines.key(isNamed ? entry().label() : "", entry().key());
+        return token() + (isData() && !key.startsWith(" --handle") ? " --secret" : "") + key;
     }
 
     /** Whether it has a private or secret key. */

@@ -378,7 +378,8 @@ class KeyPagesTest {
         assertThat(post("/slots/{slot}/keys/{key}/export", "0", first, "format=raw"))
                 .isInstanceOfSatisfying(
                         FormResult.Shown.class,
-                        shown -> assertThat(shown.page().html()).contains("\"b25l\"", "secret get --token demo db.v1"));
+                        shown -> assertThat(shown.page().html())
+                                .contains("\"b25l\"", "secret get --token demo --secret db.v1"));
         assertThat(post("/slots/{slot}/keys/{key}/destroy", "0", first, "")).isInstanceOf(FormResult.Done.class);
         assertThat(keys.list(Map.of()).findValuesAsText("label")).containsExactly("db");
     }

@@ -262,7 +262,7 @@ class PendingRevocationsTest {
     }
 
     private Key find(String name) {
-        KeyRequest.Find find = new KeyRequest.Find(KeyScope.of(SLOT), new KeySelector.Named(name));
+        KeyRequest.Find find = new KeyRequest.Find(KeyScope.of(SLOT), KeySelector.name(name));
         return ((Outcome.Done<Key>) node.hsm.ask(call(), find)).value();
     }
 

@@ -42,7 +42,7 @@ class KvTest {
     }
 
     private Key stored(String name) {
-        return fixture.keys().find(KeySelector.name(name));
+        return fixture.keys().find(KeySelector.secret(name));
     }
 
     private List<Integer> storedVersions(String name) {
@@ -249,10 +249,10 @@ class KvTest {
         assertThat(vault.get("secret/metadata/a?list=true").data().get("keys")).isEqualTo(parse("['b','c/']"));
         vault.list("secret/metadata/none/").isNotFound();
         vault.get("secret/data/key").isNotFound();
-        assertThat(vault.post("secret/data/key", "{'data':{}}").error(400)).contains("already has a key");
+        put("key", "{}");
         vault.delete("secret/metadata/key").isEmpty();
         vault.post("secret/destroy/key", "{'versions':[1]}").isEmpty();
-        assertThat(stored("key").main().isKey()).isTrue();
+        assertThat(fixture.keys().find(KeySelector.name("key")).main().isKey()).isTrue();
     }
 
     @Test

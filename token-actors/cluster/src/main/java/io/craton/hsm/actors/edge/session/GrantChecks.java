@@ -274,7 +274,10 @@ public final class GrantChecks {
                 && applications.get().entrySet().stream()
                         .filter(it -> !it.getKey().equals(name))
                         .flatMap(it -> it.getValue().grants().stream())
-                        .anyMatch(grant -> own.plantsOn(grant, slot, after) && !grant.selects(slot, before));
+                        .anyMatch(grant -> own.plantsOn(grant, slot, after)
+                                && !(grant.selects(slot, after)
+                                        ? grant.selects(slot, before)
+                                        : grant.selectsInAnyCase(slot, before)));
     }
 
     /** Without the attributes that a caller could choose to match a grant. */
