@@ -184,6 +184,11 @@ static void attack_wrapping(CK_OBJECT_HANDLE wrapping_key) {
     report("wrap-with-known-key", wrap_then_decrypt(IMPORT(known_value, ON(CKA_WRAP)), known));
     report("unwrap-readable", wrap_then_unwrap(wrapping_key, &kw, TEMPLATE(AES, READABLE)));
     report("unwrap-with-padding", wrap_then_unwrap(wrapping_key, &cbc, TEMPLATE(AES)));
+    CK_MECHANISM zeros = {CKM_AES_CBC, iv, sizeof iv}, pkcs7 = {CKM_AES_KEY_WRAP_PKCS7, NULL, 0};
+    report("unwrap-with-zero-padding", wrap_then_unwrap(wrapping_key, &zeros, TEMPLATE(AES)));
+    report("unwrap-with-pkcs7-padding", wrap_then_unwrap(wrapping_key, &pkcs7, TEMPLATE(AES)));
+    report("wrap-with-zero-padding", wrap(&zeros, wrapping_key, victim, &(struct blob){0}));
+    report("wrap-with-pkcs7-padding", wrap(&pkcs7, wrapping_key, victim, &(struct blob){0}));
     report("decapsulate-readable", decapsulate_then_read());
     report("add-decrypt-to-session-key", change_then_decrypt(GENERATE(ON(CKA_WRAP))));
     report("add-decrypt-to-token-key", change_then_decrypt(GENERATE(ON(CKA_WRAP), ON(CKA_TOKEN))));
@@ -217,6 +222,7 @@ static void attack_derivation(void) {
     report("derive-one-byte", derive_then_read((CK_MECHANISM){CKM_EXTRACT_KEY_FROM_KEY, &first_bit, sizeof first_bit}, 1));
     report("derive-with-cmac-input", derive_from_input(CKM_AES_CMAC));
     report("derive-with-hmac-input", derive_from_input(CKM_SHA256_HMAC));
+    report("derive-by-hmac", p11->C_SignInit(session, &(CK_MECHANISM){CKM_SHA256_HMAC, NULL, 0}, GENERATE(ON(CKA_SIGN), ON(CKA_DERIVE))));
     report("concatenate-extractable", prepend_to_victim(CK_TRUE));
     report("concatenate-unextractable", prepend_to_victim(CK_FALSE));
 }

@@ -9,7 +9,7 @@
 #include "buffer.h"
 #include "ksp.h"
 
-/* The largest key has 4096 bits. */
+/* The largest key that this provider supports has 4096 bits. */
 #define MAX_KEY_BYTES 512
 #define MAX_EXPONENT_BYTES 32
 #define MAX_PUBLIC_BLOB_BYTES (sizeof(BCRYPT_RSAKEY_BLOB) + MAX_EXPONENT_BYTES + MAX_KEY_BYTES)

@@ -58,7 +58,12 @@ static CK_RV check_key(struct ch_session *session, struct ch_operation *operatio
     if (rv != CKR_OK) {
         return rv;
     }
-    if (!ch_rule_takes(operation->rule, facts.key_type)) {
+    /* The token's policy decides whether an AES key can take the place of a generic secret. */
+    bool doubtful = facts.key_type == CKK_AES && operation->rule->key == CKK_GENERIC_SECRET;
+    if (doubtful && (rv = ch_check_use(session, operation->kind, operation->mechanism, key)) != CKR_OK) {
+        return rv;
+    }
+    if (!doubtful && !ch_rule_takes(operation->rule, facts.key_type)) {
         return CKR_KEY_TYPE_INCONSISTENT;
     }
     operation->key = key;

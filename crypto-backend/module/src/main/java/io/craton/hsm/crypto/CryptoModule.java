@@ -235,7 +235,7 @@ public final class CryptoModule implements AutoCloseable {
     /**
      * Generates a key pair and runs the pairwise consistency test. The caller must close the private key material.
      *
-     * @return KEY_SIZE_RANGE for RSA other than 2048, 3072 and 4096 bits; ATTRIBUTE_VALUE_INVALID unless the public
+     * @return KEY_SIZE_RANGE for RSA other than 2048, 3072, 4096 and, outside approved mode, 6144 and 8192 bits; ATTRIBUTE_VALUE_INVALID unless the public
      *     exponent is odd, above 2^16 and below 2^256; CURVE_NOT_SUPPORTED; MECHANISM_INVALID if the parameters do not
      *     match the mechanism
      */

@@ -33,6 +33,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.KeyRule;
@@ -199,6 +200,25 @@ class ConstraintsTest {
                 "create,destroy,lifecycle");
 
         assertThat(encrypt(key.selected())).isNotEmpty();
+    }
+
+    @Test
+    void aProtectedKeyIsNotDestroyableForPkcs11UntilTheProtectionIsLifted() {
+        Key key = generate();
+        assertThat(isDestroyable(key.selected())).isTrue();
+
+        edit(key, new KeyEdit.DeletionProtection(true));
+        assertThat(isDestroyable(key.selected())).isFalse();
+        assertThat(isDestroyable(copy(key))).isTrue();
+
+        edit(key, new KeyEdit.DeletionProtection(false));
+        assertThat(isDestroyable(key.selected())).isTrue();
+    }
+
+    private boolean isDestroyable(ObjectHandle key) {
+        return other.token()
+                .inSession(session -> new HsmRequest.GetAttributes(session, key, List.of(AttributeType.DESTROYABLE)))
+                .equals(List.of(new AttributeAnswer.Value(AttributeValue.of(true))));
     }
 
     @Test

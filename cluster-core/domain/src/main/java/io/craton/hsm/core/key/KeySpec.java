@@ -15,6 +15,7 @@ import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.KeyPace;
 import io.craton.hsm.core.object.stateful.StatefulPublicKey;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.core.x509.Der;
@@ -228,8 +229,16 @@ public record KeySpec(Family family, String size, KeyType type, Attributes param
         return lower.startsWith(family.name()) ? lower : family.name() + (lower.isEmpty() ? "" : "-" + lower);
     }
 
-    /** The mechanism that generates such keys. */
+    /**
+     * The mechanism that generates such keys.
+     *
+     * @throws Refusal if that could outlast the request
+     */
     public Mechanism mechanism() {
+        if (KeyPace.isLargeRsa(parameters.toBuilder().put(type).build())) {
+            throw Refusal.malformed("Generating an RSA key of more than " + KeyPace.MAX_QUICK_RSA_BITS
+                    + " bits can take minutes. Generate it through PKCS#11, or import it.");
+        }
         return Successor.generatorOf(type).orElseThrow();
     }
 

@@ -19,6 +19,7 @@ import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.AttributeRule;
 import io.craton.hsm.core.object.rules.KeyGeneration;
+import io.craton.hsm.core.object.rules.KeyPace;
 import io.craton.hsm.core.object.rules.ObjectSchema;
 import io.craton.hsm.core.object.rules.PublicKeyAttributes;
 import io.craton.hsm.core.object.rules.UnsignedIntegers;
@@ -63,11 +64,12 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
                         type.isSecret() ? Attributes.NONE : template(publicKey.orElseGet(() -> publicHalf(key)), id)));
     }
 
-    /** False for an imported key of a size that cannot be generated, for example. */
+    /** False for an imported key of a size that cannot be generated, or not within the deadline of a rotation. */
     public boolean isValid() {
         return isPair()
-                ? KeyGeneration.keyPair(mechanism, Template.of(publicKey), Template.of(key))
-                        .isDone()
+                ? !KeyPace.isLargeRsa(publicKey)
+                        && KeyGeneration.keyPair(mechanism, Template.of(publicKey), Template.of(key))
+                                .isDone()
                 : KeyGeneration.secretKey(mechanism, Template.of(key)).isDone();
     }
 

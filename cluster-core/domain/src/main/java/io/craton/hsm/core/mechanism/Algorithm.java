@@ -77,7 +77,11 @@ public enum Algorithm {
     AES_CBC(
             "AES-CBC",
             "SP 800-38A, section 6.2",
-            aes(Kind.IV_16, Output.SAME).multiPart().on(EVERY).approved().inApprovedMode(ApprovedUse.ENCRYPTION)),
+            aesWrap(Kind.IV_16, Output.SAME)
+                    .multiPart()
+                    .on(EVERY)
+                    .approvedOnlyTo(ENCRYPT, DECRYPT)
+                    .inApprovedMode(ApprovedUse.ENCRYPTION)),
     AES_CBC_PAD(
             "AES-CBC with padding",
             "SP 800-38A, section 6.2; PKCS#7",
@@ -127,6 +131,10 @@ public enum Algorithm {
             "AES-KWP",
             "SP 800-38F, section 6.3",
             aesWrap(Kind.ICV_4, Output.WRAPPED).approved().inApprovedMode(ApprovedUse.KEY_WRAPPING)),
+    AES_KW_PKCS7(
+            "AES-KW with the padding of PKCS#7",
+            "PKCS#11 3.2, section 6.16",
+            Definition.of(WRAP, UNWRAP).keys(KeyType.AES).parameters(Kind.ICV_8)),
     /** The sizes range from X25519 to P-521. */
     ECDH(
             "ECDH",

@@ -14,6 +14,7 @@ final class ApprovedMode {
 
     static final Set<NamedCurve> CURVES = Set.of(NamedCurve.P_256, NamedCurve.P_384);
 
+    private static final KeySizes RSA_SIZES = KeySizes.bits(2048, 4096);
     private static final KeySizes EC_SIZES = KeySizes.bits(256, 384);
 
     /** SP 800-131A, section 10: 112 bits. */
@@ -91,7 +92,7 @@ final class ApprovedMode {
         KeySizes sizes = mechanism.keySizes();
         return switch (mechanism.keyType().orElse(null)) {
             case null -> sizes;
-            case RSA -> KeySizes.RSA;
+            case RSA -> RSA_SIZES;
             case EC -> EC_SIZES;
             case AES, HSS -> sizes;
             default -> new KeySizes(MIN_SECRET_BYTES, sizes.max(), sizes.unit());

@@ -7,7 +7,7 @@ import java.util.List;
 /** The smallest and largest key of a mechanism, both inclusive, in the unit PKCS#11 gives for that mechanism. */
 public record KeySizes(int min, int max, Unit unit) {
     static final KeySizes NONE = bits(0, 0);
-    static final KeySizes RSA = bits(2048, 4096);
+    static final KeySizes RSA = bits(2048, 8192);
 
     /** Keys below 2048 bits may only verify signatures (SP 800-131A, section 3). */
     static final KeySizes RSA_VERIFICATION = bits(1024, RSA.max);

@@ -56,6 +56,7 @@ public enum Mechanism {
     AES_CCM(44, Algorithm.AES_CCM),
     AES_KEY_WRAP(45, Algorithm.AES_KW),
     AES_KEY_WRAP_KWP(46, Algorithm.AES_KWP),
+    AES_KEY_WRAP_PKCS7(252, Algorithm.AES_KW_PKCS7),
     AES_CMAC(47, Algorithm.AES_CMAC),
     AES_CMAC_GENERAL(48, Algorithm.AES_CMAC.with(Kind.MAC_LENGTH)),
     AES_GMAC(49, Algorithm.AES_GMAC),
@@ -263,6 +264,11 @@ public enum Mechanism {
     /** Whether the mechanism accepts keys of this type. Some accept other types besides {@link #keyType}. */
     public boolean accepts(KeyType key) {
         return key == definition.keyType || definition.otherKeyTypes.contains(key);
+    }
+
+    /** Whether the mechanism can use the value of such a key, which the standard forbids and some programs need. */
+    public boolean tolerates(KeyType key) {
+        return algorithm == Algorithm.HMAC && key == KeyType.AES;
     }
 
     /** The sizes that C_GetMechanismInfo reports. */

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Computing a MAC also checks one. No row says so, because the right to sign would then be useless by itself.
  */
 public final class UseTable {
-    private static final Set<Algorithm> KEY_WRAPS = Set.of(Algorithm.AES_KW, Algorithm.AES_KWP);
+    private static final Set<Algorithm> KEY_WRAPS = Set.of(Algorithm.AES_KW, Algorithm.AES_KWP, Algorithm.AES_KW_PKCS7);
     private static final Set<Algorithm> OAEP = Set.of(Algorithm.RSA_OAEP, Algorithm.RSA_AES_KW);
     private static final Set<Algorithm> GCM = Set.of(Algorithm.AES_GCM, Algorithm.AES_GMAC);
     private static final Set<Algorithm> CCM = Set.of(Algorithm.AES_CCM);
@@ -60,6 +60,7 @@ public final class UseTable {
             Algorithm.AES_CCM,
             Algorithm.AES_KW,
             Algorithm.AES_KWP,
+            Algorithm.AES_KW_PKCS7,
             Algorithm.AES_CMAC,
             Algorithm.AES_GMAC,
             Algorithm.AES_ECB_DATA,
@@ -105,9 +106,9 @@ public final class UseTable {
     /** There is no default case, so a new algorithm does not compile until it has rows. */
     private static Rows rowsOf(Algorithm algorithm, Rows rows) {
         return switch (algorithm) {
-            case AES_ECB, AES_CBC, AES_CTS -> rows.add(AES, ENCRYPT).add(INVERSE_AES, DECRYPT);
+            case AES_ECB, AES_CTS -> rows.add(AES, ENCRYPT).add(INVERSE_AES, DECRYPT);
             // The refusals of unwrapping are a padding oracle (Vaudenay, Eurocrypt 2002).
-            case AES_CBC_PAD ->
+            case AES_CBC, AES_CBC_PAD ->
                 rows.add(AES, ENCRYPT).add(AES.always(UNWRAP), WRAP).add(INVERSE_AES, DECRYPT, UNWRAP);
             case AES_CTR -> rows.add(AES, ENCRYPT, DECRYPT);
             // The tag of an empty message is a GMAC.
@@ -122,7 +123,7 @@ public final class UseTable {
                         .add(opens(CCM), DECRYPT, UNWRAP)
                         .add(SHORT_TAG, opens(CCM).partlyImitates(CCM, ENCRYPT, WRAP), DECRYPT, UNWRAP);
             // Without an IV, an encryption confirms a guess of another caller's plaintext.
-            case AES_KW, AES_KWP ->
+            case AES_KW, AES_KWP, AES_KW_PKCS7 ->
                 rows.add(NONE.imitates(KEY_WRAPS, WRAP).partly(DECRYPT), ENCRYPT)
                         .add(NONE.imitates(KEY_WRAPS, ENCRYPT).partlyImitates(KEY_WRAPS, DECRYPT), WRAP)
                         .add(opens(KEY_WRAPS), DECRYPT, UNWRAP);

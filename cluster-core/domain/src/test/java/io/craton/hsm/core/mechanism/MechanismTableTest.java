@@ -67,8 +67,6 @@ final class MechanismTableTest {
                         "GENERATE PBKDF2");
         assertThat(Mechanism.ML_DSA_KEY_PAIR_GEN.pace(Operation.GENERATE_KEY_PAIR))
                 .isEqualTo(Pace.QUICK);
-        assertThat(Pace.ofImport(KeyType.SLH_DSA)).isEqualTo(Pace.SLOW);
-        assertThat(Pace.ofImport(KeyType.RSA)).isEqualTo(Pace.QUICK);
     }
 
     private static String algorithms() {
@@ -214,7 +212,8 @@ final class MechanismTableTest {
               column is for information only. [Approved mode](../fips/approved-mode.md) allows
               [fewer mechanisms](../fips/mechanisms.md), and only approved mode uses the backend `bcfips`.
               `libcrypto` is used only [if you select it](../fips/libcrypto.md), and its library may lack mechanisms.
-            - Generated RSA keys have 2048, 3072 or 4096 bits. The public exponent must be odd, above 65536 and
+            - Generated RSA keys have 2048, 3072, 4096, 6144 or 8192 bits.
+              The public exponent must be odd, above 65536 and
               at most 256 bits long; the default is 65537. You can import RSA keys of any size in the range.
               Below 2048 bits, you can import only public keys, and they can only verify.
             - PSS and OAEP accept every hash in the table except SHA-512/224 and SHA-512/256. The mask may use a

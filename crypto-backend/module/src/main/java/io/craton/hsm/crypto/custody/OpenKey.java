@@ -5,6 +5,7 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.crypto.engine.PartialOperation;
 import java.util.List;
 
@@ -51,6 +52,9 @@ public interface OpenKey extends AutoCloseable {
 
     /** Reverses {@link #wrap}. Refuses as {@link #decrypt} does. */
     Outcome<KeyMaterial> unwrap(Mechanism mechanism, MechanismParameters parameters, byte[] wrapped);
+
+    /** The same for a key with these attributes. With AES-CBC, only they tell where the key ends. */
+    Outcome<KeyMaterial> unwrap(Mechanism mechanism, MechanismParameters parameters, byte[] wrapped, Attributes wanted);
 
     /**
      * Derives a secret.

@@ -6,17 +6,22 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.engine.PartialOperation;
 import io.craton.hsm.crypto.engine.UsableKey;
 import io.craton.hsm.crypto.memory.SecretMemoryException;
+import io.craton.hsm.crypto.memory.Secrets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 /** A key that is loaded into a backend of the module. It adds no lock, copy or allocation to a signature. */
 class SoftwareKey implements OpenKey {
+    private static final int AES_BLOCK_BYTES = 16;
+
     private final CryptoModule module;
     private final UsableKey key;
 
@@ -84,6 +89,51 @@ class SoftwareKey implements OpenKey {
     @Override
     public Outcome<KeyMaterial> unwrap(Mechanism mechanism, MechanismParameters parameters, byte[] wrapped) {
         return module.unwrap(key, mechanism, parameters, wrapped).map(KeyMaterial.InMemory::new);
+    }
+
+    @Override
+    public Outcome<KeyMaterial> unwrap(
+            Mechanism mechanism, MechanismParameters parameters, byte[] wrapped, Attributes wanted) {
+        return unwrap(mechanism, parameters, wrapped).flatMap(value -> {
+            if (mechanism != Mechanism.AES_CBC || !(value instanceof KeyMaterial.InMemory)) {
+                return Outcome.done(value);
+            }
+            try (value) {
+                return value.content().withBytes(padded -> withoutZeros(padded, wanted));
+            }
+        });
+    }
+
+    /** Removes nothing but padding, because a key that a caller could shorten could be guessed piece by piece. */
+    private Outcome<KeyMaterial> withoutZeros(byte[] padded, Attributes wanted) {
+        long bytes = wanted.keyType().orElseThrow().isSecret()
+                ? wanted.number(AttributeType.VALUE_LEN).orElse((long) padded.length)
+                : sequenceBytes(padded);
+        boolean fits = bytes > 0 && bytes <= padded.length && padded.length - bytes < AES_BLOCK_BYTES;
+        int padding = 0;
+        for (int i = fits ? (int) bytes : padded.length; i < padded.length; i++) {
+            padding |= padded[i];
+        }
+        if (!fits || padding != 0) {
+            return Outcome.refused(Fault.ENCRYPTED_DATA_INVALID);
+        }
+        byte[] value = Arrays.copyOf(padded, (int) bytes);
+        try {
+            return Outcome.done(new KeyMaterial.InMemory(module.secrets().take(value)));
+        } catch (SecretMemoryException e) {
+            Secrets.wipe(value);
+            return Outcome.refused(Fault.DEVICE_MEMORY);
+        }
+    }
+
+    /** The length that the header of a PKCS#8 encoding states, including itself. The import checks the rest. */
+    private static int sequenceBytes(byte[] der) {
+        int first = der.length < AES_BLOCK_BYTES ? 0 : Byte.toUnsignedInt(der[1]);
+        return switch (first) {
+            case 0x81 -> 3 + Byte.toUnsignedInt(der[2]);
+            case 0x82 -> 4 + (Byte.toUnsignedInt(der[2]) << Byte.SIZE) + Byte.toUnsignedInt(der[3]);
+            default -> 2 + first;
+        };
     }
 
     @Override

@@ -38,7 +38,8 @@ record Admission(MechanismPolicy policy) {
         if (key.isClosed()) {
             return Fault.KEY_HANDLE_INVALID;
         }
-        if (!mechanism.accepts(key.type()) || key.objectClass() != classFor(key, operation)) {
+        boolean takesKey = mechanism.accepts(key.type()) || (mechanism.tolerates(key.type()) && !policy.approvedOnly());
+        if (!takesKey || key.objectClass() != classFor(key, operation)) {
             return Fault.KEY_TYPE_INCONSISTENT;
         }
         if (policy.approvedOnly()

@@ -2,6 +2,7 @@ package io.craton.hsm.crypto.engine;
 
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -242,6 +243,10 @@ sealed interface Engine {
             throws GeneralSecurityException {
         return switch (mechanism.algorithm()) {
             case AES_CCM -> new AesCcm.KeyWrapping(new AesCcm(backends.first(mechanism), key, encrypting));
+            case AES_CBC -> PaddedWrapping.withZeros(ciphering(backends, key, mechanism, encrypting), encrypting);
+            case AES_KW_PKCS7 ->
+                PaddedWrapping.withPkcs7(
+                        new AesKeyWrap(backends.first(mechanism), key, Algorithm.AES_KW, encrypting), encrypting);
             case RSA_AES_KW ->
                 encrypting ? new RsaAesKeyWrap.Wrapper(backends, key) : new RsaAesKeyWrap.Unwrapper(backends, key);
             default -> ciphering(backends, key, mechanism, encrypting);

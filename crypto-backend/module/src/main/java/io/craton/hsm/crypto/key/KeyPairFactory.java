@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * Generates key pairs. Each must pass the pairwise consistency test before it is returned (FIPS 140-3, section 10.3.B).
  */
 public final class KeyPairFactory {
-    private static final Set<Integer> RSA_BITS = Set.of(2048, 3072, 4096);
+    private static final Set<Integer> RSA_BITS = Set.of(2048, 3072, 4096, 6144, 8192);
     private final Backends backends;
     private final SecretMemory secrets;
     private final PairwiseCheck pairCheck;
@@ -195,7 +195,7 @@ public final class KeyPairFactory {
         }
         if (mechanism == Mechanism.RSA_PKCS_KEY_PAIR_GEN
                 && parameters instanceof KeyPairParameters.Rsa(int bits, Octets exponent)) {
-            if (!RSA_BITS.contains(bits)) {
+            if (!RSA_BITS.contains(bits) || !policy.allows(mechanism, Operation.GENERATE_KEY_PAIR, bits)) {
                 return Fault.KEY_SIZE_RANGE;
             }
             return MechanismPolicy.APPROVED.allowsExponent(new BigInteger(1, exponent.toByteArray()))

@@ -23,7 +23,7 @@ final class RsaImport {
     /** An error probability of 2^-100, for primes from an external source (FIPS 186-5, appendix B.3). */
     private static final int PRIME_CERTAINTY = 100;
 
-    private static final int MAX_NUMBER_BYTES = 4096 / 8 + 1;
+    private static final int MAX_NUMBER_BYTES = Mechanism.RSA_PKCS.keySizes().max() / Byte.SIZE + 1;
     /** Each attempt finds the factors with a probability of at least 1/2 (SP 800-56B, appendix C). */
     private static final int FACTORING_TRIES = 100;
 

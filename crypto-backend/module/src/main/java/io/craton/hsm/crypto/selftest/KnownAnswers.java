@@ -158,7 +158,14 @@ public final class KnownAnswers {
                         .encrypts(KnownAnswerData.KW_PLAIN, KnownAnswerData.KW_WRAPPED),
                 onUse(Mechanism.AES_KEY_WRAP_KWP, "RFC 5649, section 6")
                         .aes(KnownAnswerData.KWP_KEY)
-                        .encrypts(KnownAnswerData.KWP_PLAIN, KnownAnswerData.KWP_WRAPPED));
+                        .encrypts(KnownAnswerData.KWP_PLAIN, KnownAnswerData.KWP_WRAPPED),
+                onUse(Mechanism.AES_KEY_WRAP_PKCS7, "RFC 5649, section 6, whose key OpenSSL wrapped with padding")
+                        .aes(KnownAnswerData.KWP_KEY)
+                        .decrypts(
+                                Operation.UNWRAP,
+                                "44bfbc91df7939f52728eb0c6287a43cb268367ead991a471290544c21f20477",
+                                KnownAnswerData.KWP_PLAIN)
+                        .encryptsAndDecrypts(Operation.WRAP, Operation.UNWRAP, KnownAnswerData.KWP_PLAIN));
     }
 
     private static List<Example> rsa() {

@@ -151,8 +151,8 @@ class KeyImportTest {
     }
 
     @Test
-    void refusesRsaKeysThatAreShorterThan2048BitsOrLongerThan4096() {
-        for (int bytes : new int[] {127, 128, 255, 513, 5000}) {
+    void refusesRsaKeysThatAreShorterThan2048BitsOrLongerThan8192() {
+        for (int bytes : new int[] {127, 128, 255, 1025, 5000}) {
             byte[] modulus = new byte[bytes];
             modulus[0] = (byte) 0x81;
             modulus[bytes - 1] = 1;

@@ -120,7 +120,7 @@ class KeyPairFactoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1024, 2047, 2049, 2056, 4095, 4097, 8192})
+    @ValueSource(ints = {0, 1024, 2047, 2049, 2056, 4095, 4097, 5120, 9216})
     void refusesRsaOfOtherSizes(int bits) {
         assertThat(rsa(Modules.all(), bits, F4)).isEqualTo(Outcome.refused(Fault.KEY_SIZE_RANGE));
     }

@@ -10,7 +10,9 @@ import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.Request;
@@ -98,12 +100,20 @@ final class OperationRequests {
         if (operation == null || mechanism == null) {
             return Outcome.refused(operation == null ? Fault.ARGUMENTS_BAD : Fault.MECHANISM_INVALID);
         }
-        return hsm.ask(
-                        call,
-                        new HsmRequest.GetPublicAttributes(
-                                new SessionHandle(request.session()), new ObjectHandle(request.key())))
-                .flatMap(key -> ObjectRules.usable(key, operation, mechanism))
+        SessionHandle session = new SessionHandle(request.session());
+        return hsm.ask(call, new HsmRequest.GetPublicAttributes(session, new ObjectHandle(request.key())))
+                .flatMap(key -> checkType(call, session, key, mechanism)
+                        .flatMap(_ -> ObjectRules.usable(key, operation, mechanism)))
                 .map(_ -> new Reply.CheckUse());
+    }
+
+    /** The operation enforces this rule, but only the function that starts it may return this fault. */
+    private Outcome<Outcome.Unit> checkType(Call call, SessionHandle session, Attributes key, Mechanism mechanism) {
+        return key.keyType().filter(mechanism::tolerates).isEmpty()
+                ? Outcome.OK
+                : hsm.ask(call, new HsmRequest.GetToken(session.slot()))
+                        .flatMap(token -> Outcome.enforce(
+                                token.policy().keyPolicy().checkType(key, mechanism, MechanismParameters.None.NONE)));
     }
 
     Outcome<Reply> begin(Call call, Request.OperationBegin request) {

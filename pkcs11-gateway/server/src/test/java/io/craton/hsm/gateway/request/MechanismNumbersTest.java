@@ -151,7 +151,7 @@ class MechanismNumbersTest {
                                 | Ckf.MESSAGE_DECRYPT
                                 | Ckf.MULTI_MESSAGE));
         assertThat(entry(Ckm.RSA_PKCS_KEY_PAIR_GEN))
-                .isEqualTo(new Wire.MechanismEntry(Ckm.RSA_PKCS_KEY_PAIR_GEN, 2048, 4096, Ckf.GENERATE_KEY_PAIR));
+                .isEqualTo(new Wire.MechanismEntry(Ckm.RSA_PKCS_KEY_PAIR_GEN, 2048, 8192, Ckf.GENERATE_KEY_PAIR));
     }
 
     private static Wire.MechanismEntry entry(long type) {

@@ -96,6 +96,7 @@ public sealed interface TokenReply extends ClusterMessage {
             Octets uid,
             Attributes attributes,
             VersionConstraints constraints,
+            boolean isDeletionProtected,
             Optional<SealedMaterial> material,
             List<ObjectHandle> holders,
             Optional<Role> login,

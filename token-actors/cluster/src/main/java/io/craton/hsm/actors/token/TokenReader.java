@@ -22,6 +22,7 @@ import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.leader.ReadSet;
 import io.craton.hsm.core.leader.Revocations;
+import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
@@ -357,12 +358,14 @@ final class TokenReader {
             return new TokenReply.Refusal(Fault.OBJECT_HANDLE_INVALID);
         }
         Attributes attributes = withLimits(object.get(), state);
+        Constraints constraints = state.lifecycles().states().of(handle).constraints();
         return new TokenReply.LeasedObject(
                 handle,
                 granted,
                 object.get().uid(),
                 state.lifecycles().states().overlay(handle, attributes),
-                state.lifecycles().states().of(handle).constraints().ofVersion(),
+                constraints.ofVersion(),
+                constraints.protectFromDeletion(),
                 withMaterial.test(attributes) ? vault.materialForLease(object.get(), state) : Optional.empty(),
                 vault.keys(state).holdersOf(handle),
                 state.login(application),

@@ -4,6 +4,7 @@ import static io.craton.hsm.actors.edge.TestApplication.assertRefused;
 import static io.craton.hsm.actors.edge.TestApplication.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -14,6 +15,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.MechanismParameters.None;
 import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.mechanism.Operation;
@@ -25,11 +27,16 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.TokenPolicy;
+import io.craton.hsm.core.secret.Secret;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The policy of a token, as an application on a follower sees it. */
 @ExtendWith(FakeCluster.Shared.class)
@@ -125,6 +132,111 @@ class PolicyGateTest {
 
         allow();
         assertRefused(wrap(wrapping, sensitive), Fault.KEY_NOT_WRAPPABLE);
+    }
+
+    @Test
+    void anAesKeyComputesHmacsOnlyWhileItsTokenIsCompatible() {
+        byte[] value = new byte[32];
+        ObjectHandle aes = imported(KeyType.AES, value, AttributeType.SIGN);
+        ObjectHandle generic = imported(KeyType.GENERIC_SECRET, value, AttributeType.SIGN);
+        OperationSpec use = new OperationSpec(Mechanism.SHA256_HMAC, None.NONE, aes);
+        assertRefused(application.sign(session, Mechanism.SHA256_HMAC, aes, value), Fault.KEY_TYPE_INCONSISTENT);
+        assertRefused(ask(new HsmRequest.BeginOperation(session, 1, Operation.SIGN, use)), Fault.KEY_TYPE_INCONSISTENT);
+
+        cluster.setPolicy(slot, COMPATIBLE);
+        assertThat(done(application.sign(session, Mechanism.SHA256_HMAC, aes, value)))
+                .isEqualTo(done(application.sign(session, Mechanism.SHA256_HMAC, generic, value)));
+        done(ask(new HsmRequest.BeginOperation(session, 2, Operation.SIGN, use)));
+
+        allow();
+        assertRefused(ask(new HsmRequest.FinishOperation(session, 2)), Fault.KEY_TYPE_INCONSISTENT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "AES_CBC, 1, 16",
+        "AES_CBC, 24, 32",
+        "AES_CBC, 32, 32",
+        "AES_KEY_WRAP_PKCS7, 9, 24",
+        "AES_KEY_WRAP_PKCS7, 32, 48"
+    })
+    void onlyACompatibleTokenWrapsSensitiveKeysWithPadding(Mechanism mechanism, int bytes, int wrappedBytes) {
+        OperationSpec use = padding(mechanism, aes(false, AttributeType.WRAP, AttributeType.UNWRAP));
+        byte[] value = "k".repeat(bytes).getBytes(StandardCharsets.US_ASCII);
+        ObjectHandle key = imported(KeyType.GENERIC_SECRET, value, AttributeType.EXTRACTABLE);
+        assertRefused(ask(new HsmRequest.WrapKey(session, use, key)), Fault.KEY_NOT_WRAPPABLE);
+
+        cluster.setPolicy(slot, COMPATIBLE);
+        byte[] wrapped = done(ask(new HsmRequest.WrapKey(session, use, key)));
+
+        assertThat(wrapped).hasSize(wrappedBytes);
+        assertThat(done(application.sign(session, Mechanism.SHA256_HMAC, done(unwrap(use, wrapped, bytes)), value)))
+                .isEqualTo(done(application.sign(session, Mechanism.SHA256_HMAC, key, value)));
+        allow();
+        assertRefused(unwrap(use, wrapped, bytes), Fault.MECHANISM_INVALID);
+    }
+
+    @Test
+    void unwrappingRemovesNothingButPadding() {
+        cluster.setPolicy(slot, COMPATIBLE);
+        ObjectHandle wrapping = aes(false, AttributeType.WRAP, AttributeType.UNWRAP);
+        byte[] value = new byte[32];
+        value[19] = 1;
+        ObjectHandle key = imported(KeyType.GENERIC_SECRET, value, AttributeType.EXTRACTABLE);
+        OperationSpec cbc = padding(Mechanism.AES_CBC, wrapping);
+        byte[] wrapped = done(ask(new HsmRequest.WrapKey(session, cbc, key)));
+
+        done(unwrap(cbc, wrapped, 20));
+        for (int bytes : new int[] {1, 16, 19, 33}) {
+            assertRefused(unwrap(cbc, wrapped, bytes), Fault.WRAPPED_KEY_INVALID);
+        }
+        assertRefused(
+                unwrap(padding(Mechanism.AES_KEY_WRAP_PKCS7, wrapping), done(wrap(wrapping, key)), 32),
+                Fault.WRAPPED_KEY_INVALID);
+    }
+
+    @Test
+    void aPrivateKeyEndsWhereItsEncodingEnds() {
+        cluster.setPolicy(slot, new TokenPolicy(KeyPolicy.COMPATIBLE, List.of(Exemption.EXTRACTABLE_SESSION_KEYS)));
+        OperationSpec use = padding(Mechanism.AES_CBC, aes(false, AttributeType.WRAP, AttributeType.UNWRAP));
+        var pair = application.ecPair(session, false);
+        byte[] wrapped = done(ask(new HsmRequest.WrapKey(session, use, pair.privateKey())));
+        Attributes wanted = Attributes.builder()
+                .put(ObjectClass.PRIVATE_KEY)
+                .put(KeyType.EC)
+                .build();
+
+        ObjectHandle again = done(ask(new HsmRequest.UnwrapKey(session, use, wrapped, Template.of(wanted))));
+
+        assertThat(done(ask(new HsmRequest.GetPublicAttributes(session, again))).bytes(AttributeType.PUBLIC_KEY_INFO))
+                .isEqualTo(done(ask(new HsmRequest.GetPublicAttributes(session, pair.publicKey())))
+                        .bytes(AttributeType.PUBLIC_KEY_INFO));
+    }
+
+    private static OperationSpec padding(Mechanism mechanism, ObjectHandle key) {
+        return new OperationSpec(
+                mechanism,
+                mechanism == Mechanism.AES_CBC ? new MechanismParameters.Iv(Octets.wrap(new byte[16])) : None.NONE,
+                key);
+    }
+
+    private Outcome<ObjectHandle> unwrap(OperationSpec use, byte[] wrapped, int bytes) {
+        Attributes wanted = Attributes.builder()
+                .put(ObjectClass.SECRET_KEY)
+                .put(KeyType.GENERIC_SECRET)
+                .put(AttributeType.VALUE_LEN, bytes)
+                .build();
+        return ask(new HsmRequest.UnwrapKey(session, use, wrapped, Template.of(wanted)));
+    }
+
+    private ObjectHandle imported(KeyType type, byte[] value, AttributeType flag) {
+        Attributes key = Attributes.builder()
+                .put(ObjectClass.SECRET_KEY)
+                .put(type)
+                .put(flag, true)
+                .build();
+        Secret secret = application.pin(new String(value, StandardCharsets.US_ASCII));
+        return application.create(session, Template.of(key, Map.of(AttributeType.VALUE, secret)));
     }
 
     @Test

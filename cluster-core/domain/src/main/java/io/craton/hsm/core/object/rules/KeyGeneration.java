@@ -24,7 +24,7 @@ import java.util.Optional;
 
 /** Templates of C_GenerateKey and C_GenerateKeyPair (PKCS#11 3.2, section 5.18). */
 public final class KeyGeneration {
-    /** RSA key sizes are multiples of this: 2048, 3072 and 4096 bits, which every backend supports. */
+    /** RSA key sizes are multiples of this, which every backend supports. */
     private static final int RSA_STEP_BITS = 1024;
 
     /**

@@ -2,6 +2,7 @@ package io.craton.hsm.core.object.rules;
 
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -24,7 +25,7 @@ public enum KeyPolicy {
      * a readable key.
      */
     STRICT,
-    /** Only the rules of the standard. */
+    /** Only the rules of the standard, and an AES key also computes HMACs. */
     COMPATIBLE;
 
     private static final Set<AttributeType> TRANSPORT = EnumSet.of(AttributeType.WRAP, AttributeType.UNWRAP);
@@ -50,6 +51,20 @@ public enum KeyPolicy {
 
     public static Optional<KeyPolicy> named(String word) {
         return Stream.of(values()).filter(it -> it.word().equals(word)).findFirst();
+    }
+
+    /**
+     * Checks the type of a key. The HMACs of an AES key would be the keys that SP 800-108 derives from it. A subkey has
+     * rules of its own, and PKCS#11 cannot ask for one.
+     *
+     * @return the violated rule, if any
+     */
+    public Optional<KeyRule> checkType(Attributes key, Mechanism mechanism, MechanismParameters parameters) {
+        return this == STRICT
+                        && !(parameters instanceof MechanismParameters.Subkey)
+                        && key.keyType().filter(mechanism::tolerates).isPresent()
+                ? Optional.of(KeyRule.HMAC_WITH_AES_KEY)
+                : Optional.empty();
     }
 
     /**

@@ -19,6 +19,7 @@ public enum KeyRule implements Reason.WithFault {
     WRAPPING_KEY_HIDES_USE(Fault.ATTRIBUTE_READ_ONLY),
     TRUSTED_KEY_HIDES_EXTRACTABLE(Fault.ATTRIBUTE_READ_ONLY),
     COMBINED_KEY_EXTRACTABLE(Fault.TEMPLATE_INCONSISTENT),
+    HMAC_WITH_AES_KEY(Fault.KEY_TYPE_INCONSISTENT),
 
     // Rules from which a token can have an Exemption.
     SHA1_SIGNATURE(Fault.MECHANISM_INVALID),

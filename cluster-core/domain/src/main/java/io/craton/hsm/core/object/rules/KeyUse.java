@@ -95,8 +95,8 @@ final class KeyUse {
         Outcome<Unit> usable = switch (subkey) {
             case MechanismParameters.HmacKey _ -> hasHmacKey(key, mechanism);
             case MechanismParameters.ValueAsHmacKey _ ->
-                mechanism.algorithm() == Algorithm.HMAC && key.keyType().equals(Optional.of(KeyType.AES))
-                        ? usable(key.toBuilder().put(KeyType.GENERIC_SECRET).build(), operation, mechanism)
+                key.keyType().filter(mechanism::tolerates).isPresent()
+                        ? usable(key, operation, mechanism)
                         : Outcome.refused(Fault.KEY_TYPE_INCONSISTENT);
             case MechanismParameters.Derived derived -> derives(key, operation, mechanism, derived.context());
         };
@@ -140,7 +140,9 @@ final class KeyUse {
         if (objectClass.isEmpty()) {
             return Outcome.refused(Fault.KEY_HANDLE_INVALID);
         }
-        if (key.keyType().filter(mechanism::accepts).isEmpty()) {
+        if (key.keyType()
+                .filter(it -> mechanism.accepts(it) || mechanism.tolerates(it))
+                .isEmpty()) {
             return Outcome.refused(Fault.KEY_TYPE_INCONSISTENT);
         }
         Permission needed = permission.get();

@@ -71,6 +71,11 @@ class KeyExtractionIT {
             wrap-with-known-key,                CKR_KEY_NOT_WRAPPABLE,          wrapping-key-not-trusted
             unwrap-readable,                    CKR_TEMPLATE_INCONSISTENT,      unwrapped-key-readable
             unwrap-with-padding,                CKR_MECHANISM_INVALID,          weak-unwrap-mechanism
+            unwrap-with-zero-padding,           CKR_MECHANISM_INVALID,          weak-unwrap-mechanism
+            unwrap-with-pkcs7-padding,          CKR_MECHANISM_INVALID,          weak-unwrap-mechanism
+            wrap-with-zero-padding,             CKR_KEY_NOT_WRAPPABLE,          weak-wrap-mechanism
+            wrap-with-pkcs7-padding,            CKR_KEY_NOT_WRAPPABLE,          weak-wrap-mechanism
+            derive-by-hmac,                     CKR_KEY_TYPE_INCONSISTENT,      hmac-with-aes-key
             decapsulate-readable,               CKR_TEMPLATE_INCONSISTENT,      unwrapped-key-readable
             add-decrypt-to-session-key,         CKR_ATTRIBUTE_READ_ONLY,        key-gains-use
             add-decrypt-to-token-key,           CKR_ATTRIBUTE_READ_ONLY,        key-gains-use

@@ -137,7 +137,8 @@ public final class KeyTransport {
                         it -> it.keyPolicy().checkUnwrap(attributes, unwrappingKey, use.mechanism()))
                 .flatMap(_ ->
                         factory.mayStore(call, session, List.of(attributes)).apply(key));
-        DataPlane.Computation<KeyMaterial> unwrap = (key, _) -> key.unwrap(use.mechanism(), use.parameters(), wrapped);
+        DataPlane.Computation<KeyMaterial> unwrap =
+                (key, _) -> key.unwrap(use.mechanism(), use.parameters(), wrapped, attributes);
         return data.checked(call, session, Operation.UNWRAP, use, 0, check, unwrap)
                 .mapFault(KeyTransport::ofUnwrappingKey)
                 .flatMap(value -> store.apply(attributes, value));

@@ -27,6 +27,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.KeyPace;
 import io.craton.hsm.core.object.rules.ModeRefusal;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.secret.Secret;
@@ -86,7 +87,7 @@ public final class ObjectFactory {
         Supplier<Outcome<ObjectHandle>> make = () -> imported(call, session, attributes, template)
                 .flatMap(draft -> withCheckValue(session, draft))
                 .flatMap(draft -> placeOne(call, session, template, draft, request.creation()));
-        return once(call, session, paceOfImport(attributes), attributes, make);
+        return once(call, session, KeyPace.ofImport(attributes), attributes, make);
     }
 
     public Outcome<List<ObjectHandle>> createAll(Call call, HsmRequest.CreateObjects request) {
@@ -126,7 +127,7 @@ public final class ObjectFactory {
         SlotId slot = session.slot();
         Function<Function<KeyCustodian, Outcome<CheckedKey>>, Outcome<CheckedKey>> run = work -> custodians
                 .of(slot)
-                .flatMap(it -> custodians.run(call, slot, paceOfImport(attributes), () -> work.apply(it)));
+                .flatMap(it -> custodians.run(call, slot, KeyPace.ofImport(attributes), () -> work.apply(it)));
         return imported(attributes, template, run)
                 .flatMap(draft -> withCheckValue(session, draft))
                 .map(draft -> {
@@ -166,7 +167,7 @@ public final class ObjectFactory {
         return imported(
                 attributes,
                 template,
-                work -> maker.make(call, KeyScope.of(session), attributes, paceOfImport(attributes), work));
+                work -> maker.make(call, KeyScope.of(session), attributes, KeyPace.ofImport(attributes), work));
     }
 
     private static Outcome<Draft> imported(
@@ -190,12 +191,6 @@ public final class ObjectFactory {
         return draft;
     }
 
-    private static Pace paceOfImport(Attributes object) {
-        return object.objectClass().equals(Optional.of(ObjectClass.PRIVATE_KEY))
-                ? Pace.ofImport(object.keyType().orElseThrow())
-                : Pace.QUICK;
-    }
-
     /** Validates and stores an unwrapped or derived key. Closes {@code value}. */
     Outcome<ObjectHandle> receive(
             Call call,
@@ -204,7 +199,7 @@ public final class ObjectFactory {
             Attributes attributes,
             KeyMaterial value,
             Optional<KeyCreation> creation) {
-        Pace pace = paceOfImport(attributes);
+        Pace pace = KeyPace.ofImport(attributes);
         try (value) {
             return once(
                     call,
@@ -224,7 +219,7 @@ public final class ObjectFactory {
                             call,
                             KeyScope.of(session),
                             attributes,
-                            paceOfImport(attributes),
+                            KeyPace.ofImport(attributes),
                             custodian -> custodian.accept(attributes, value)))
                     .flatMap(key -> draft(attributes, key))
                     .flatMap(draft -> withCheckValue(session, draft));

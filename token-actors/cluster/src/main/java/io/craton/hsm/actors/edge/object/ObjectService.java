@@ -119,8 +119,11 @@ public final class ObjectService {
     private Outcome<List<AttributeAnswer>> attributes(
             Call call, SessionHandle session, ObjectHandle handle, EdgeObject object, List<AttributeType> types) {
         boolean isInDevice = registry.token(session.slot()).device().isPresent();
-        Outcome<Attributes> shown =
-                counted(call, session, handle, object, types).map(it -> isInDevice ? unmarked(it) : it);
+        Outcome<Attributes> shown = counted(call, session, handle, object, types)
+                .map(it -> isInDevice ? unmarked(it) : it)
+                .map(it -> object.isDeletionProtected()
+                        ? it.toBuilder().put(AttributeType.DESTROYABLE, false).build()
+                        : it);
         Outcome<Boolean> mayRead = mayRead(call, session, handle, object, types);
         if (types.stream().anyMatch(type -> isContent(object.attributes(), type))) {
             call.names().noteValueAccess(valueAccess(call, session, handle, object.attributes()));

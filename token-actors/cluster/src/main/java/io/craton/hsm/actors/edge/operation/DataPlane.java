@@ -159,7 +159,7 @@ public final class DataPlane {
             return check.apply(object).flatMap(_ -> withSubkey(use, object, subkey, work));
         }
         Function<OpenKey, Outcome<T>> inPlace = key -> check.apply(object)
-                .flatMap(_ -> counted(use, object, key, spec.mechanism().pace(use.operation()), work));
+                .flatMap(_ -> counted(use, object, key, object.pace(spec.mechanism(), use.operation()), work));
         return object.needsPinPerUse() && input.isPresent()
                 ? loans.once(use.call(), use.session(), use.operation(), spec, object, input.get(), inPlace)
                 : key(use.slot(), object).flatMap(inPlace);

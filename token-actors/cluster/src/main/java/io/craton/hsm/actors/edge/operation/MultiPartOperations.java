@@ -99,7 +99,7 @@ public final class MultiPartOperations {
         if (!(begun instanceof Outcome.Done<PartialOperation>(PartialOperation parts))) {
             return begun.asRefusal();
         }
-        Pace end = spec.mechanism().pace(use.operation());
+        Pace end = object.pace(spec.mechanism(), use.operation());
         List<ActiveOperation.KeyInUse> keys = List.of(new ActiveOperation.KeyInUse(spec.key(), key));
         return session.begin(number, ActiveOperation.of(session, use.operation(), spec, end, parts, keys));
     }

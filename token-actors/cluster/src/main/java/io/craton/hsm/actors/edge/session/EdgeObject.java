@@ -12,12 +12,15 @@ import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.mechanism.Pace;
 import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.KeyPace;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.object.rules.ReadStatus;
 import io.craton.hsm.core.secret.SealedMaterial;
@@ -43,6 +46,8 @@ public final class EdgeObject implements AutoCloseable {
     private final Sealer sealer;
     private final byte[] context;
     private final boolean needsPinPerUse;
+    private final boolean isDeletionProtected;
+    private final Pace pace;
     private final KeyValidity validity;
     private final List<ObjectHandle> originals;
     private final List<ObjectHandle> holders;
@@ -58,7 +63,7 @@ public final class EdgeObject implements AutoCloseable {
 
     public EdgeObject(
             SlotId slot, Octets uid, Attributes attributes, Optional<SealedMaterial> sealedMaterial, Sealer sealer) {
-        this(slot, uid, attributes, VersionConstraints.NONE, List.of(), sealedMaterial, sealer);
+        this(slot, uid, attributes, VersionConstraints.NONE, false, List.of(), sealedMaterial, sealer);
     }
 
     public EdgeObject(
@@ -66,9 +71,12 @@ public final class EdgeObject implements AutoCloseable {
             Octets uid,
             Attributes attributes,
             VersionConstraints constraints,
+            boolean isDeletionProtected,
             List<ObjectHandle> holders,
             Optional<SealedMaterial> sealedMaterial,
             Sealer sealer) {
+        this.isDeletionProtected = isDeletionProtected;
+        this.pace = KeyPace.ofUse(attributes);
         this.holders = holders;
         this.uid = uid;
         this.attributes = attributes;
@@ -122,6 +130,16 @@ public final class EdgeObject implements AutoCloseable {
     /** Whether the object has no dates, no recorded state, no constraints and no originals. */
     boolean isAlwaysActive() {
         return isAlwaysActive;
+    }
+
+    /** Whether a constraint forbids destroying the object, whatever its CKA_DESTROYABLE is. */
+    public boolean isDeletionProtected() {
+        return isDeletionProtected;
+    }
+
+    /** How long a use of this key takes. */
+    public Pace pace(Mechanism mechanism, Operation operation) {
+        return pace == Pace.SLOW ? pace : mechanism.pace(operation);
     }
 
     public KeyLimits limits() {

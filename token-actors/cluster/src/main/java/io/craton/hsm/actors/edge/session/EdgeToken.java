@@ -197,12 +197,20 @@ public final class EdgeToken {
         if (known != null
                 && known.isAs(reply.uid(), reply.attributes())
                 && known.validity().constraints().equals(reply.constraints())
+                && known.isDeletionProtected() == reply.isDeletionProtected()
                 && known.holders().equals(reply.holders())) {
             // The same key under a new lease: running operations continue.
             return;
         }
         EdgeObject object = new EdgeObject(
-                slot, reply.uid(), reply.attributes(), reply.constraints(), reply.holders(), reply.material(), transit);
+                slot,
+                reply.uid(),
+                reply.attributes(),
+                reply.constraints(),
+                reply.isDeletionProtected(),
+                reply.holders(),
+                reply.material(),
+                transit);
         objects.put(application.owner(), reply.object(), object);
     }
 

@@ -50,10 +50,14 @@ public final class PolicyGate {
                 : policy(call, slot).flatMap(policy -> Outcome.enforce(check.apply(policy)));
     }
 
-    /** Checks the mechanism and the size of the key. */
+    /** Checks the mechanism, and the type and size of the key. */
     public Outcome<Outcome.Unit> permits(
             Call call, SlotId slot, EdgeObject key, Operation operation, OperationSpec use) {
-        return enforce(call, slot, it -> it.checkUse(key.attributes(), use.mechanism(), operation, isInApprovedMode));
+        return enforce(
+                call,
+                slot,
+                it -> it.checkUse(key.attributes(), use.mechanism(), operation, isInApprovedMode)
+                        .or(() -> it.keyPolicy().checkType(key.attributes(), use.mechanism(), use.parameters())));
     }
 
     /** Checks the input of a signature. Approved mode signs no SHA-1 hash under any policy, and says so itself. */

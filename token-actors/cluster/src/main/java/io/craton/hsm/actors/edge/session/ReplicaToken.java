@@ -130,6 +130,7 @@ public final class ReplicaToken implements AutoCloseable {
                 stored.uid(),
                 shown(stored, own),
                 state.lifecycles().states().constraintsWithOriginals(stored.handle(), own),
+                state.lifecycles().states().of(stored.handle()).constraints().protectFromDeletion(),
                 keys.holdersOf(stored.handle()),
                 stored.material(),
                 sealer);

@@ -140,7 +140,9 @@ class KeyTransportTest {
             ObjectHandle key = secret(
                     Mechanism.AES_KEY_GEN,
                     usable(AttributeType.WRAP, AttributeType.UNWRAP)
-                            .put(AttributeType.EXTRACTABLE, mechanism == Mechanism.AES_CBC_PAD));
+                            .put(
+                                    AttributeType.EXTRACTABLE,
+                                    !mechanism.algorithm().unwrapsSafely()));
             keys = new KeyPairHandles(key, key);
         }
         OperationSpec wrapping = new OperationSpec(mechanism, parameters(mechanism), keys.publicKey());

@@ -94,6 +94,7 @@ class EdgeTokenTest {
                                 Octets.ofHex("01"),
                                 Attributes.NONE,
                                 VersionConstraints.NONE,
+                                false,
                                 Optional.empty(),
                                 List.of(),
                                 Optional.empty(),
