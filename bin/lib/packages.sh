@@ -88,6 +88,16 @@ missing_packages() {
             slapd) [ -x /usr/sbin/slapd ] || echo "slapd slapd" ;;
             nodejs) command -v node >/dev/null || echo "nodejs node" ;;
             libengine-pkcs11-openssl) ls /usr/lib/*/engines-3/pkcs11.so >/dev/null 2>&1 || echo "libengine-pkcs11-openssl the OpenSSL engine for PKCS#11" ;;
+            pkcs11-provider) ls /usr/lib/*/ossl-modules/pkcs11.so >/dev/null 2>&1 || echo "pkcs11-provider the OpenSSL provider for PKCS#11" ;;
+            libjss-java) [ -e /usr/share/java/jss.jar ] || echo "libjss-java JSS" ;;
+            libslf4j-java) [ -e /usr/share/java/slf4j-nop.jar ] || echo "libslf4j-java SLF4J" ;;
+            python3-barbican) [ -d /usr/lib/python3/dist-packages/barbican ] || echo "python3-barbican Barbican" ;;
+            rauc) command -v rauc >/dev/null || echo "rauc rauc" ;;
+            squashfs-tools) command -v mksquashfs >/dev/null || echo "squashfs-tools mksquashfs" ;;
+            u-boot-tools) command -v mkimage >/dev/null || echo "u-boot-tools mkimage" ;;
+            device-tree-compiler) command -v dtc >/dev/null || echo "device-tree-compiler dtc" ;;
+            apksigner) command -v apksigner >/dev/null || echo "apksigner apksigner" ;;
+            pesign) command -v pesign >/dev/null || echo "pesign pesign" ;;
             openjdk-17-jdk-headless) ls -d /usr/lib/jvm/*17*/bin/javac >/dev/null 2>&1 || echo "openjdk-17-jdk-headless a JDK 17" ;;
             *) echo "unknown package $name in missing_packages" >&2; return 1 ;;
         esac
@@ -130,11 +140,28 @@ install_missing() {
     # shellcheck disable=SC2086 # word splitting is intended
     { update_package_lists $apt; $apt install -y --no-install-recommends $packages; } >"$log" 2>&1 || tail -n 5 "$log" >&2
     # These packages start a server, which the tests do not use.
-    for server in prometheus haproxy mariadb-server; do
+    for server in prometheus haproxy mariadb-server pesign; do
         [[ " $packages" == *" $server "* ]] || continue
         { $root systemctl disable --now "${server%-server}" || $root service "${server%-server}" stop; } >/dev/null 2>&1 || true
     done
     rm -f "$log"
+}
+
+# Installs a package from the backports of this release, if it has permission. The system's sources stay as they are.
+install_backport() { # PACKAGE
+    local root release mirror lists apt
+    [ -n "$(missing_packages "$1")" ] && command -v apt-get >/dev/null && root=$(as_root) || return 0
+    release=$(. /etc/os-release && echo "${VERSION_CODENAME:-}")
+    # shellcheck disable=SC2016 # apt expands this
+    mirror=$(apt-get indextargets --format '$(REPO_URI)' "Codename: $release" | sed -n 1p)
+    lists=$(mktemp -d)
+    chmod 755 "$lists"
+    mkdir "$lists/partial"
+    echo "deb $mirror $release-backports main" >"$lists.list"
+    apt="$root env DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=$APT_LOCK_TIMEOUT
+        -o Dir::Etc::sourcelist=$lists.list -o Dir::Etc::sourceparts=- -o Dir::State::lists=$lists"
+    { $apt update && $apt install -y --no-install-recommends "$1"; } >/dev/null 2>&1 || true
+    $root rm -rf "$lists" "$lists.list"
 }
 
 # Installs the given packages if necessary. Fails with a list of those that are still missing.

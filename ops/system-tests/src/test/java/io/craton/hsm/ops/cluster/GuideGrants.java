@@ -33,7 +33,9 @@ public final class GuideGrants {
     }
 
     public void keepOnlyUse(Guide guide) {
-        commands(guide, HEADING).forEach(grant -> admin.doneWhenAvailable(ungrant(grant) + " --allow create"));
+        commands(guide, HEADING).stream()
+                .filter(command -> command.startsWith("application grant "))
+                .forEach(grant -> admin.doneWhenAvailable(ungrant(grant) + " --allow create"));
     }
 
     /** Keeps the next guide from relying on the grants of earlier ones. */

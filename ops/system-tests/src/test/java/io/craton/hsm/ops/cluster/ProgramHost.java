@@ -135,6 +135,10 @@ public final class ProgramHost {
             grants.add(command);
             return "";
         }
+        if (command.startsWith("token policy ")) {
+            AdminProgram.demo(cluster, root).doneApproved(cluster, command);
+            return "";
+        }
         if (command.startsWith("application set ")) {
             return AdminProgram.demo(cluster, root).done(grants.named(command));
         }
@@ -213,7 +217,7 @@ public final class ProgramHost {
     }
 
     /** Starts a server with the environment variables that a systemd drop-in file sets. */
-    Process startService(String dropIn, String... command) throws IOException {
+    public Process startService(String dropIn, String... command) throws IOException {
         Map<String, String> added = new HashMap<>();
         for (String line : Files.readAllLines(root.resolve(dropIn))) {
             if (line.startsWith("Environment=")) {

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests Debian's packages of third-party programs with the token, set up as in {@code docs/integrate} and run under
@@ -90,6 +92,19 @@ class GuidesIT {
                 echo 'log = stderr' >>etc/craton-hsm/logging.conf
                 ! CRATON_HSM_CONFIG=$PWD/etc/craton-hsm/logging.conf %s --delete-object --type privkey --id 04 2>&1
                 """.formatted(tool))).contains("access denied: destroy-not-granted");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {6144, 8192})
+    @Tag("long")
+    void opensslSignsWithALargeKey(int bits) throws IOException {
+        Guide guide = host.granted(Guide.read(host, "openssl.md").with("signer", "large" + bits))
+                .with("rsa:2048", "rsa:" + bits)
+                .with("--id 04", "--id " + bits);
+        guide.follow(SET_UP, Duration.ofMinutes(10));
+        guide.follow("Use a key");
+        assertThat(guide.follow(CHECK)).contains("verify OK", "Verified OK");
+        assertThat(host.root().resolve("document.sig")).hasSize(bits / Byte.SIZE);
     }
 
     @Test
@@ -328,5 +343,7 @@ class GuidesIT {
         Guide guide = guide("pykcs11.md");
         guide.follow("Write a program");
         assertThat(guide.follow(CHECK)).contains("verified: True", "decrypted: b'text'", "keys: 2");
+        guide.follow("List the mechanisms");
+        assertThat(host.run("/usr/bin/python3 mechanisms.py")).contains("CKM_AES_GCM", "CKM_0x1D");
     }
 }
