@@ -69,9 +69,7 @@ print_kms_env() { # vault|aws|azure|kmip
         aws)
             require_demo_credential access-key demo.access-key
             mapfile -t access_key <"$home/demo.access-key"
-            print_exports AWS_ENDPOINT_URL_{KMS,STS}="$url" AWS_CA_BUNDLE="$ca" AWS_{,DEFAULT_}REGION="$token" "${access_key[@]}"
-            # It would belong to another access key.
-            echo "unset AWS_SESSION_TOKEN"
+            print_exports AWS_ENDPOINT_URL_{KMS,STS}="$url" AWS_CA_BUNDLE="$ca" AWS_{,DEFAULT_}REGION=us-east-1 "${access_key[@]}"
             ;;
         azure)
             require_demo_credential api-token demo.token

@@ -66,6 +66,7 @@ missing_packages() {
             pdns-server) [ -x /usr/sbin/pdns_server ] || echo "pdns-server pdns_server" ;;
             pdns-backend-bind) ls /usr/lib/*/pdns/libbindbackend.so >/dev/null 2>&1 || echo "pdns-backend-bind PowerDNS's backend for zone files" ;;
             haproxy) [ -x /usr/sbin/haproxy ] || echo "haproxy haproxy" ;;
+            ansible) [ -d /usr/lib/python3/dist-packages/ansible_collections/amazon/aws ] || echo "ansible Ansible with its collection for AWS" ;;
             python3-boto3) [ -d /usr/lib/python3/dist-packages/boto3 ] || echo "python3-boto3 boto3" ;;
             python3-pykmip) [ -d /usr/lib/python3/dist-packages/kmip ] || echo "python3-pykmip PyKMIP" ;;
             python3-pytest) [ -d /usr/lib/python3/dist-packages/pytest ] || echo "python3-pytest pytest" ;;

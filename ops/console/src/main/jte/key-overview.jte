@@ -64,6 +64,11 @@
   @endif
   @template.ui.fact(name = "Kept in", value = shown.details().keptIn())
   @template.ui.fact(name = "Protection", value = String.join(" ", shown.details().protection()))
+  @if(shown.details().hasUnenforcedAwsPolicy())
+    @template.ui.fact(name = "AWS key policy", content = @`
+      @template.ui.badge(text = "Not enforced", tone = "warn") The policy is only stored. Grants decide who can use this key.
+    `)
+  @endif
   @if(shown.details().owner() != null)
     @template.ui.fact(name = "Owner", value = shown.details().owner())
   @endif

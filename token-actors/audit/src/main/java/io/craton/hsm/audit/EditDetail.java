@@ -29,7 +29,8 @@ public enum EditDetail {
     TAGS_SET,
     TAGS_REMOVED,
     DESCRIPTION_CHANGED,
-    CONTENT_TYPE_CHANGED;
+    CONTENT_TYPE_CHANGED,
+    AWS_POLICY;
 
     /** Free text is not recorded, because an application may have put anything into it. */
     static AuditAction.Detail of(KeyEdit edit) {
@@ -54,6 +55,7 @@ public enum EditDetail {
             case KeyEdit.RemoveTags it -> TAGS_REMOVED.with(it.names().size());
             case KeyEdit.Description _ -> DESCRIPTION_CHANGED.with(true);
             case KeyEdit.ContentType _ -> CONTENT_TYPE_CHANGED.with(true);
+            case KeyEdit.SetAwsPolicy it -> AWS_POLICY.with(it.policy().word());
         };
     }
 

@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectLimits;
 import java.nio.charset.StandardCharsets;
@@ -137,14 +138,21 @@ public sealed interface KeyEdit {
     /** @param text empty to remove it */
     record Description(String text) implements OfText {
         public Description {
-            checkLength("description", text);
+            checkLength("description", text, ObjectLimits.MAX_DESCRIPTION_BYTES);
         }
     }
 
     /** @param text empty to remove it; only a secret has one, and later versions do not inherit it */
     record ContentType(String text) implements OfText {
         public ContentType {
-            checkLength("content type", text);
+            checkLength("content type", text, ObjectLimits.MAX_CONTENT_TYPE_BYTES);
+        }
+    }
+
+    /** The policy of the token decides whether it stores one that does more than delegate. */
+    record SetAwsPolicy(AwsPolicy policy) implements OfText {
+        public SetAwsPolicy {
+            checkLength("key policy", policy.text(), AwsPolicy.MAX_BYTES);
         }
     }
 
@@ -154,10 +162,9 @@ public sealed interface KeyEdit {
         }
     }
 
-    private static void checkLength(String what, String text) {
-        if (text.getBytes(StandardCharsets.UTF_8).length > ObjectLimits.MAX_DESCRIPTION_BYTES) {
-            throw Refusal.malformed(
-                    "A " + what + " must not be longer than " + ObjectLimits.MAX_DESCRIPTION_BYTES + " bytes.");
+    private static void checkLength(String what, String text, int maxBytes) {
+        if (text.getBytes(StandardCharsets.UTF_8).length > maxBytes) {
+            throw Refusal.malformed("A " + what + " must not be longer than " + maxBytes + " bytes.");
         }
     }
 }

@@ -104,15 +104,18 @@ public final class KeyEdits {
                 case KeyEdit.RemoveTags it -> it.names().forEach(tags::remove);
                 case KeyEdit.Description it -> after.putText(AttributeType.VENDOR_DESCRIPTION, it.text());
                 case KeyEdit.ContentType it -> after.putText(AttributeType.VENDOR_CONTENT_TYPE, it.text());
+                case KeyEdit.SetAwsPolicy it ->
+                    after.put(AttributeType.VENDOR_AWS_POLICY, it.policy().encoded());
             }
         }
         return (tags.isEmpty() ? after : after.put(AttributeType.VENDOR_TAGS, KeyTags.encoded(tags))).build();
     }
 
-    /** The attributes with the tags and the description of another object, such as the previous version. */
+    /** The attributes with the tags, the description and the AWS policy of another object, such as the previous version. */
     public static Attributes describedLike(Attributes other, Attributes object) {
         Attributes.Builder described = object.toBuilder();
-        for (AttributeType type : List.of(AttributeType.VENDOR_TAGS, AttributeType.VENDOR_DESCRIPTION)) {
+        for (AttributeType type :
+                List.of(AttributeType.VENDOR_TAGS, AttributeType.VENDOR_DESCRIPTION, AttributeType.VENDOR_AWS_POLICY)) {
             described.remove(type);
             other.get(type).ifPresent(value -> described.put(type, value));
         }

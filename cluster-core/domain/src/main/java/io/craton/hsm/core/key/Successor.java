@@ -153,6 +153,7 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
                         .remove(AttributeType.VENDOR_END_TIME)
                         .remove(AttributeType.VENDOR_TAGS)
                         .remove(AttributeType.VENDOR_DESCRIPTION)
+                        .remove(AttributeType.VENDOR_AWS_POLICY)
                         .put(AttributeType.ID, id)
                         .build());
     }

@@ -152,6 +152,8 @@ public enum AttributeType {
     VENDOR_SUBJECT(156, Kind.BYTES),
     /** Vendor-defined: a digest that recognises the value of a key when it is imported again. */
     VENDOR_IMPORT_CHECK(157, Kind.BYTES),
+    /** Vendor-defined: the key's {@link AwsPolicy}. */
+    VENDOR_AWS_POLICY(170, Kind.BYTES),
 
     /** Vendor-defined: the number of the key's {@link KeyDerivation}, if it has one. */
     VENDOR_DERIVATION(180, Kind.NUMBER),
@@ -238,6 +240,7 @@ public enum AttributeType {
         return this == VENDOR_TAGS
                 || this == VENDOR_METADATA
                 || this == VENDOR_DESCRIPTION
+                || this == VENDOR_AWS_POLICY
                 || this == VENDOR_CONTENT_TYPE;
     }
 }

@@ -15,8 +15,8 @@ public final class KeyTags {
     /** Vault's limit, which is the highest among the protocols. */
     public static final int MAX_TAGS = 64;
 
-    /** Of the attribute. A list of keys carries it, and leaves out attributes that are longer. */
-    public static final int MAX_BYTES = 4_096;
+    /** Of the attribute, which a list of keys carries. It holds the 50 longest tags of AWS, if they are in ASCII. */
+    public static final int MAX_BYTES = 20 * 1_024;
 
     /** The limits, for a caller that has exceeded one. */
     public static final String LIMITS =

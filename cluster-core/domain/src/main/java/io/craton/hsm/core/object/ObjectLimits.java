@@ -17,8 +17,10 @@ public final class ObjectLimits {
     /** The framing overhead counted for each attribute in a nested template. */
     public static final int NESTED_ATTRIBUTE_BYTES = 16;
 
-    /** Of a description or a content type. A list of keys carries them. */
-    public static final int MAX_DESCRIPTION_BYTES = 1_024;
+    /** As at AWS. A list of keys carries it. */
+    public static final int MAX_DESCRIPTION_BYTES = 8_192;
+
+    public static final int MAX_CONTENT_TYPE_BYTES = 1_024;
 
     private ObjectLimits() {}
 }

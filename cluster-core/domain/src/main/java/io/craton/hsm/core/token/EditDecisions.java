@@ -42,7 +42,11 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
                 .distinct()
                 .toList();
         Right[] rights = KeyEdits.rightsFor(edits).toArray(Right[]::new);
-        Optional<Decision<TokenEvent>> denied = access.refusal(mains, rights);
+        Optional<Decision<TokenEvent>> denied = access.refusal(mains, rights)
+                .or(() -> keys.state()
+                        .policy()
+                        .checkStored(KeyEdits.applied(edits, Attributes.NONE))
+                        .map(Decision::refused));
         if (denied.isPresent()) {
             return denied.get();
         }

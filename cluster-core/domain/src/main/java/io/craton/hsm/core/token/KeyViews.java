@@ -47,12 +47,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Shows the keys of a token to one requester. Every answer fits in one message between nodes. Pure. */
 public final class KeyViews {
-    /** The longest value of the main part of the current or selected version. It holds every public key. */
+    /** The longest value of the main part of the current or selected version, except its texts. It holds every public key. */
     private static final int LONG_VALUE_BYTES = 4_096;
 
     /** The longest label or ID, and the longest value of the other parts of those versions. */
@@ -60,6 +61,9 @@ public final class KeyViews {
 
     /** The longest value of the main part of any other version. */
     private static final int SHORT_VALUE_BYTES = 64;
+
+    private static final Set<AttributeType> NEVER_SHOWN =
+            Set.of(AttributeType.VALUE, AttributeType.VENDOR_METADATA, AttributeType.VENDOR_AWS_POLICY);
 
     /** What one page may scan and contain, while lease renewals wait. A single key may be larger. */
     private static final int MAX_SCANNED = 512;
@@ -313,7 +317,7 @@ public final class KeyViews {
                     : longest == LONG_VALUE_BYTES
                             || (type.kind() != AttributeType.Kind.TEMPLATE
                                     && type.kind() != AttributeType.Kind.MECHANISMS);
-            if (isShort && type != AttributeType.VALUE && type != AttributeType.VENDOR_METADATA) {
+            if ((isShort || (longest == LONG_VALUE_BYTES && type.isDescriptive())) && !NEVER_SHOWN.contains(type)) {
                 shown.put(type, value);
             }
         });

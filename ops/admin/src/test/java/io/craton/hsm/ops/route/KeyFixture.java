@@ -30,11 +30,19 @@ import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.AwsPolicy;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.Exemption;
+import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.ops.http.JsonCaller;
 import io.craton.hsm.ops.http.JsonCaller.Reply;
@@ -150,6 +158,18 @@ public final class KeyFixture implements AutoCloseable {
 
     public void allowStatefulSigning() {
         done(asSecurityOfficer(AdminOperation.TOKEN_STATEFUL_SIGNING_SET, Map.of("enabled", true, "acceptRisk", true)));
+    }
+
+    /** Generates a key under an exemption, which the token no longer has afterwards. Returns its handle. */
+    public String generateWithUnenforcedAwsPolicy(String label) {
+        SlotId token = new SlotId(slot);
+        fixture.node.setPolicy(token, new TokenPolicy(KeyPolicy.STRICT, List.of(Exemption.UNENFORCED_AWS_POLICIES)));
+        KeyProperties properties =
+                KeyProperties.DEFAULT.with(List.of(new KeyEdit.SetAwsPolicy(new AwsPolicy("{}", false))));
+        Template key = Template.of(KeySpec.named("aes").template(label, properties, ObjectClass.SECRET_KEY));
+        Refusal.valueOf(once(session -> new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, key)));
+        fixture.node.setPolicy(token, TokenPolicy.DEFAULT);
+        return labelled(label);
     }
 
     public String labelled(String label) {

@@ -71,6 +71,7 @@ final class DevServer {
                 Credential kmipCertificate = files.writeKmipClient(configuration);
                 DevToken token = new DevToken(await(assembly, node, files, stop), options);
                 String label = token.create();
+                token.allowAwsPolicies();
                 token.admitApplications(directory.group(), kmipCertificate);
                 if (options.apply != null) {
                     apply(options.apply, configuration, files, files.writePins(appliedTokens));

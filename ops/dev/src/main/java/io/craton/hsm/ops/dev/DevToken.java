@@ -14,8 +14,11 @@ import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.rules.Exemption;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.route.ServingServices;
 import io.craton.hsm.ops.setup.files.SetupException;
@@ -54,13 +57,25 @@ final class DevToken {
         if (present.initialized()) {
             return present.label();
         }
-        RequestId request =
-                new RequestId(node.hsm().admit(new Peer.Operator(AUTHOR)).application(), 1);
         try (NewToken token = new NewToken(
                 "", options.tokenLabel, 0, secret(options.soPin), secret(options.pin), true, Optional.empty())) {
-            Refusal.valueOf(node.admin().tokenManager().create(SLOT, token, request, deadline));
+            Refusal.valueOf(node.admin().tokenManager().create(SLOT, token, request(), deadline));
         }
         return options.tokenLabel;
+    }
+
+    /** Tests bring the key policies of their production accounts. */
+    void allowAwsPolicies() {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        String serial =
+                Refusal.valueOf(node.admin().token(SLOT, deadline)).view().serial();
+        var change = new TokenPolicy.Change(Optional.empty(), List.of(Exemption.UNENFORCED_AWS_POLICIES), List.of());
+        var command = new TokenCommand.ConfigureToken(serial, change, request());
+        Refusal.valueOf(node.admin().tokenManager().configure(SLOT, command, deadline));
+    }
+
+    private RequestId request() {
+        return new RequestId(node.hsm().admit(new Peer.Operator(AUTHOR)).application(), 1);
     }
 
     private Secret secret(String pin) {

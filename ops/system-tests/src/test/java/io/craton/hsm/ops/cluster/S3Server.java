@@ -106,6 +106,15 @@ public final class S3Server implements AutoCloseable {
                         .getBytes(StandardCharsets.US_ASCII));
     }
 
+    /** Shell commands that send AWS's SDKs here, with the profile {@code storage}, and add the CA to a trust store. */
+    public String clientSettings(String trustStore) {
+        return """
+                keytool -importcert -noprompt -alias storage -file %s -keystore %s -storepass changeit
+                sed s/default/storage/ %s >storage.credentials
+                echo "export AWS_SHARED_CREDENTIALS_FILE=$PWD/storage.credentials AWS_ENDPOINT_URL_S3=https://127.0.0.1:%d" >>etc/craton-hsm/aws.env
+                """.formatted(authority.certificate(), trustStore, directory.resolve("credentials"), port);
+    }
+
     /** For the configuration of a node. */
     public String section() {
         return "backup.s3 { url = \"https://127.0.0.1:%d\", bucket = vault, prefix = hsm, credentials-file = \"%s\", authorities = \"%s\" }\n"

@@ -141,6 +141,7 @@ class DevIT {
             export AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test AWS_DEFAULT_REGION=eu-central-1
             curl -fsS "$VAULT_ADDR/_localstack/health"
             arn=$(aws kms create-key --tags TagKey=_custom_id_,TagValue=fixed --query KeyMetadata.Arn)
+            aws kms put-key-policy --key-id "$arn" --policy '{"Statement": {"Effect": "Deny"}}'
             aws kms create-alias --alias-name alias/orders --target-key-id "$arn"
             aws kms encrypt --key-id alias/orders --plaintext aGVsbG8= --query CiphertextBlob | base64 -d >blob
             echo "result: $arn $(aws kms decrypt --ciphertext-blob fileb://blob --query Plaintext)"

@@ -18,7 +18,8 @@ final class Aliases {
             + " letters, digits, slashes, hyphens and underscores, and does not begin with aws/.";
 
     private static final Pattern NAME = Pattern.compile("(?!aws/)[\\w/-]{1," + DeferredImport.MAX_NAME_BYTES + "}");
-    private static final Pattern RANDOM_NAME = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}$");
+    private static final Pattern RANDOM_NAME =
+            Pattern.compile("(\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|mrk-\\p{XDigit}{32})$");
 
     record Assign(@Required String aliasName, @Required String targetKeyId) implements AwsMessage {}
 

@@ -1,9 +1,13 @@
 package io.craton.hsm.kms.aws;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.craton.hsm.auth.application.ApplicationAuthenticator;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.audit.RequestTrace;
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.keys.FaultText;
+import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.KmsAdapter;
@@ -13,10 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 
-/** The AWS KMS API, and GetCallerIdentity of STS, at {@code POST /} (docs/reference/aws-api.md). */
+/** The AWS KMS API, and GetCallerIdentity of STS, at {@code POST /} and {@code POST /aws/TOKEN} (docs/reference/aws-api.md). */
 public final class AwsAdapter implements KmsAdapter {
     private static final String TARGET = "x-amz-target";
+
+    /** A label that needs no percent-encoding, which clients sign in different ways. */
+    private static final Pattern PATH = Pattern.compile("/(?:aws/(?<token>[\\w.-]+)/?)?");
 
     private record ErrorBody(@JsonProperty("__type") String type, String message) {}
 
@@ -38,7 +46,7 @@ public final class AwsAdapter implements KmsAdapter {
 
     @Override
     public boolean serves(KmsRequest request) {
-        return request.path().equals("/") && request.method().equals("POST");
+        return request.method().equals("POST") && PATH.matcher(request.path()).matches();
     }
 
     @Override
@@ -48,17 +56,33 @@ public final class AwsAdapter implements KmsAdapter {
             SignatureV4 signature = SignatureV4.of(request, target.isPresent() ? "kms" : "sts", access.now());
             var application = access.authenticate(served(), request, signature.proof());
             if (target.isEmpty()) {
-                return CallerIdentity.answer(request, application.peer().name());
+                return CallerIdentity.answer(request, application.peer().name(), ArnScope.ofRegion(signature.region()));
             }
             AwsOperation<?> operation = AwsOperation.named(target.get());
             RequestTrace.noteCall(operation.name());
-            try (AwsCall call =
-                    new AwsCall(access.keysOrDefault(request, application, signature.region()), signature.region())) {
+            try (AwsCall call = new AwsCall(keys(request, application, signature.region()), signature.region())) {
                 return response(200, operation.call(call, request.body()));
             }
         } catch (AwsError.Raised raised) {
             RequestTrace.noteFailure(raised.error.name());
             return error(request, raised);
+        }
+    }
+
+    /** The token is the one in the path, or the application's only one, or the one that is labelled like the region. */
+    private KeyService keys(KmsRequest request, ApplicationAuthenticator.Authenticated application, String region) {
+        String inPath = PATH.matcher(request.path()).replaceFirst("${token}");
+        try {
+            return inPath.isEmpty()
+                    ? access.keysOrDefault(request, application, region)
+                    : access.keys(request, application, inPath);
+        } catch (Refusal refusal) {
+            if (refusal.kind() != ProblemKind.NOT_FOUND) {
+                throw refusal;
+            }
+            // Terraform would conclude from NotFoundException that its keys are gone.
+            throw AwsError.ACCESS_DENIED.because(FaultText.of(refusal)
+                    + " An application with several tokens chooses one by ending its endpoint URL with /aws/TOKEN.");
         }
     }
 

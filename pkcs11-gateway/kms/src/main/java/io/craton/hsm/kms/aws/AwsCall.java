@@ -1,7 +1,6 @@
 package io.craton.hsm.kms.aws;
 
 import io.craton.hsm.core.Printable;
-import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
@@ -11,31 +10,29 @@ import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.keys.use.KeyOperations;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** One request to a token: finds keys by their IDs, aliases and ARNs, and wipes plaintexts at its end. Not thread-safe. */
 final class AwsCall implements AutoCloseable {
-    /** The same in every cluster, so that ARNs stay valid when a token is restored elsewhere. */
-    static final String ACCOUNT = "000000000000";
-
     static final String ALIAS = "alias/";
 
     private static final String KEY = "key/";
     private static final int MAX_REFERENCE_CHARS = 2_048;
-    private static final Pattern REGION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9-]*+(?<!-)");
-    private static final Pattern REGION_OF_AWS = Pattern.compile("[a-z]{2,4}(-[a-z]+){1,2}-[0-9]{1,2}");
-    private static final Pattern ARN = Pattern.compile("arn:[^:]+:kms:[^:]+:[^:]+:(key|alias)/.+");
+    private static final Pattern ARN = Pattern.compile(
+            "arn:(?<partition>[^:]+):kms:(?<region>[^:]+):(?<account>[^:]+):(?<resource>(?:key|alias)/.+)");
 
     private final KeyService keys;
-    private final String arnPrefix;
+    private final ArnScope scope;
 
-    /** The start of the ARNs that have the label of the token as their region. */
-    private final String tokenArnPrefix;
+    /** By key ID. Clients compare the ARN in an answer with the one that they have sent. */
+    private final Map<String, ArnScope> askedScopes = new HashMap<>();
 
     private final List<byte[]> secrets = new ArrayList<>(2);
 
@@ -46,19 +43,8 @@ final class AwsCall implements AutoCloseable {
     /** @param region that of the request. If it is one of AWS, ARNs have it too, because clients check that */
     AwsCall(KeyService keys, String region) {
         this.keys = keys;
-        this.tokenArnPrefix = arnPrefix(region(keys.tokenLabel()));
-        this.arnPrefix = REGION_OF_AWS.matcher(region).matches() ? arnPrefix(region) : tokenArnPrefix;
-    }
-
-    private static String arnPrefix(String region) {
-        return "arn:aws:kms:" + region + ":" + ACCOUNT + ":";
-    }
-
-    /** Clients accept only a region that could be part of a host name. */
-    private static String region(String label) {
-        return REGION.matcher(label).matches()
-                ? label
-                : "token-" + Sha256.hex(label.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+        this.scope =
+                ArnScope.ofRegion(ArnScope.isRegionOfAws(region) ? region : ArnScope.regionOfToken(keys.tokenLabel()));
     }
 
     KeyService keys() {
@@ -70,6 +56,10 @@ final class AwsCall implements AutoCloseable {
     }
 
     KeyOperations using(AwsKey key, AwsAlgorithm algorithm) {
+        // The token would refuse this too, but as the use of a disabled key.
+        if (key.validToMillis() <= keys.time().millis()) {
+            throw AwsError.INVALID_STATE.because("The key material has expired. Import it again.");
+        }
         return using(key.key(), algorithm).withVersion(key.version());
     }
 
@@ -78,23 +68,43 @@ final class AwsCall implements AutoCloseable {
     }
 
     String arn(AwsKey key, int version) {
-        return arnPrefix
-                + KEY
-                + (key.hasArnPerVersion() && version > 1 ? VersionLabels.labelOf(key.id(), version) : key.id());
+        return scopeOf(key)
+                .arn(KEY
+                        + (key.hasArnPerVersion() && version > 1
+                                ? VersionLabels.labelOf(key.id(), version)
+                                : key.id()));
+    }
+
+    ArnScope scopeOf(AwsKey key) {
+        return askedScopes.getOrDefault(key.id(), scope);
     }
 
     String aliasArn(String name) {
-        return arnPrefix + ALIAS + name;
+        return scope.arn(ALIAS + name);
     }
 
     /** By its ID, an alias, or the ARN of either. It usually comes from the cache; see {@link KeyOperations#key}. */
     AwsKey key(String reference) {
-        String resource = resource(reference);
-        if (resource.startsWith(KEY)) {
-            String id = resource.substring(KEY.length());
-            return reference.startsWith("arn:") ? withArn(id) : withId(id);
+        AwsMessage.inRange("The length of a key ID", reference.length(), 1, MAX_REFERENCE_CHARS);
+        if (!reference.startsWith("arn:") && !reference.equals(ALIAS)) {
+            return reference.startsWith(ALIAS) ? withAlias(reference) : withId(reference);
         }
-        String name = resource.substring(ALIAS.length());
+        Matcher arn = ARN.matcher(reference);
+        if (!arn.matches()) {
+            throw AwsError.INVALID_ARN.because("The ARN or alias is malformed.");
+        }
+        String region = arn.group("region");
+        if (!region.equals(scope.region()) && !region.equals(ArnScope.regionOfToken(keys.tokenLabel()))) {
+            throw AwsError.NOT_FOUND.because("The ARN is of another region than this request, " + scope.region() + ".");
+        }
+        String resource = arn.group("resource");
+        AwsKey key = resource.startsWith(KEY) ? withArn(resource.substring(KEY.length())) : withAlias(resource);
+        askedScopes.put(key.id(), new ArnScope(arn.group("partition"), region, arn.group("account")));
+        return key;
+    }
+
+    private AwsKey withAlias(String alias) {
+        String name = alias.substring(ALIAS.length());
         Key named = object(name).orElseThrow(() -> missing(name));
         Optional<String> target = Placeholder.ALIAS.subject(named.main().attributes());
         if (target.isPresent() && named.state() == KeyState.DISABLED) {
@@ -106,7 +116,8 @@ final class AwsCall implements AutoCloseable {
 
     /** With its present state and schedules. As at AWS, an alias cannot direct a change to another key. */
     AwsKey managed(String reference) {
-        if (resource(reference).startsWith(ALIAS)) {
+        Matcher arn = ARN.matcher(reference);
+        if ((arn.matches() ? arn.group("resource") : reference).startsWith(ALIAS)) {
             throw AwsError.INVALID_ARN.because("This operation takes the ID or the ARN of a key, and no alias.");
         }
         return refreshed(key(reference));
@@ -182,25 +193,6 @@ final class AwsCall implements AutoCloseable {
     AwsError.Raised missing(String name) {
         return AwsError.NOT_FOUND.because("Token " + Wording.quote(keys.tokenLabel()) + " has no key or alias named "
                 + Wording.quote(Printable.shortened(name)) + ", or the application has no grant for it.");
-    }
-
-    /** {@code key/ID} or {@code alias/NAME}. */
-    private String resource(String reference) {
-        AwsMessage.inRange("The length of a key ID", reference.length(), 1, MAX_REFERENCE_CHARS);
-        if (reference.equals(ALIAS)
-                || (reference.startsWith("arn:") && !ARN.matcher(reference).matches())) {
-            throw AwsError.INVALID_ARN.because("The ARN or alias is malformed.");
-        }
-        if (!reference.startsWith("arn:")) {
-            return reference.startsWith(ALIAS) ? reference : KEY + reference;
-        }
-        for (String prefix : List.of(arnPrefix, tokenArnPrefix)) {
-            if (reference.startsWith(prefix)) {
-                return reference.substring(prefix.length());
-            }
-        }
-        throw AwsError.NOT_FOUND.because(
-                "The ARN is of another region or account. Those of this request begin with " + arnPrefix);
     }
 
     /** Has the array wiped after the response is written. */

@@ -2,6 +2,8 @@ package io.craton.hsm.kms.aws;
 
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.object.rules.Exemption;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.keys.FaultText;
 
 /** The errors of the KMS API. Clients choose their exception by the name, and repeat only throttling and 5xx. */
@@ -10,6 +12,7 @@ enum AwsError {
     ALREADY_EXISTS("AlreadyExists"),
     DEPENDENCY_TIMEOUT("DependencyTimeout", XksError.DEPENDENCY_TIMEOUT),
     DISABLED("Disabled", XksError.INVALID_STATE),
+    DRY_RUN("DryRunOperation"),
     EXPIRED_IMPORT_TOKEN("ExpiredImportToken"),
     INCOMPLETE_SIGNATURE("IncompleteSignature", XksError.AUTHENTICATION_FAILED),
     INCORRECT_KEY("IncorrectKey"),
@@ -101,6 +104,11 @@ enum AwsError {
     }
 
     static Raised of(Refusal refusal) {
+        if (refusal.is(KeyRule.UNENFORCED_AWS_POLICY)) {
+            return UNSUPPORTED_OPERATION.because(
+                    "Key policies are not enforced here, and this one does more than" + " delegate to the account."
+                            + KeyPolicies.ADVICE + " " + Exemption.UNENFORCED_AWS_POLICIES.advice());
+        }
         AwsError error = switch (refusal.kind()) {
             case MALFORMED_REQUEST, REFUSED -> ofInput(refusal);
             case TOO_LARGE, WRONG_CONTENT_TYPE, METHOD_NOT_ALLOWED, KEY_REUSED -> VALIDATION;

@@ -5,6 +5,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -13,9 +14,11 @@ import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +34,8 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages, int versi
         AWS_KMS,
         EXTERNAL
     }
+
+    private static final Pattern MULTI_REGION_ID = Pattern.compile("mrk-\\p{XDigit}{32}$");
 
     AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages) {
         this(id, key, spec, usages, KeyOperations.CURRENT);
@@ -60,6 +65,24 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages, int versi
     /** Signatures, MACs and RSA ciphertexts name no version, so each version of their key has an ARN of its own. */
     boolean hasArnPerVersion() {
         return spec != AwsKeySpec.SYMMETRIC_DEFAULT;
+    }
+
+    /** Every key works in all regions. As at AWS, the ID shows whether it was created as such a key. */
+    static boolean isMultiRegion(String id) {
+        return MULTI_REGION_ID.matcher(id).find();
+    }
+
+    /** 64 hexadecimal digits. Null, which responses omit, unless it is a symmetric encryption key. */
+    @Nullable
+    String materialId(int number) {
+        return hasArnPerVersion()
+                ? null
+                : key.uid() + "0".repeat(24) + HexFormat.of().toHexDigits(number);
+    }
+
+    /** The ValidTo of an import. The version then counts as deleted, until it is imported again. */
+    long validToMillis() {
+        return origin() == Origin.EXTERNAL ? chosen().constraints().deletionMillis() : VersionConstraints.NEVER;
     }
 
     /** Empty if the key has no such version, or if that is staged. */
@@ -99,7 +122,7 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages, int versi
         if (now.has(Obstacle.PENDING_DELETION)) {
             return "PendingDeletion";
         }
-        if (isPendingImport()) {
+        if (isPendingImport() || (now.has(Obstacle.SOFT_DELETED) && DeferredImport.manages(key))) {
             return "PendingImport";
         }
         if (now.isEnabled()) {

@@ -16,6 +16,7 @@ record AwsOperation<R extends AwsMessage>(String name, Class<R> type, BiFunction
             row("CreateKey", KeyManagement.Create.class, KeyManagement::create),
             row("DescribeKey", KeyManagement.Describe.class, KeyManagement::describe),
             row("GetPublicKey", KeyManagement.Describe.class, KeyManagement::publicKey),
+            row("GetKeyLastUsage", AwsMessage.OfKey.class, KeyManagement::lastUsage),
             row("ListKeys", Page.OfToken.class, KeyManagement::list),
             change("EnableKey", AwsMessage.OfKey.class, (call, it) -> KeyManagement.setEnabled(call, it, true)),
             change("DisableKey", AwsMessage.OfKey.class, (call, it) -> KeyManagement.setEnabled(call, it, false)),
@@ -33,14 +34,15 @@ record AwsOperation<R extends AwsMessage>(String name, Class<R> type, BiFunction
             change("DisableKeyRotation", AwsMessage.OfKey.class, Rotations::disable),
             row("GetKeyRotationStatus", AwsMessage.OfKey.class, Rotations::status),
             row("RotateKeyOnDemand", AwsMessage.OfKey.class, Rotations::rotate),
-            row("ListKeyRotations", Page.OfKey.class, Rotations::list),
+            row("ListKeyRotations", Rotations.Query.class, Rotations::list),
             row("GetParametersForImport", Imports.Prepare.class, Imports::prepare),
             row("ImportKeyMaterial", Imports.Import.class, Imports::complete),
-            row("DeleteImportedKeyMaterial", AwsMessage.OfKey.class, Imports::withdraw),
-            row("GetKeyPolicy", DefaultPolicy.Get.class, DefaultPolicy::get),
-            change("PutKeyPolicy", DefaultPolicy.Put.class, DefaultPolicy::put),
-            row("ListKeyPolicies", Page.OfKey.class, DefaultPolicy::list),
-            row("ListGrants", Page.OfKey.class, DefaultPolicy::listGrants),
+            row("DeleteImportedKeyMaterial", Imports.Material.class, Imports::withdraw),
+            row("GetKeyPolicy", KeyPolicies.Get.class, KeyPolicies::get),
+            change("PutKeyPolicy", KeyPolicies.Put.class, KeyPolicies::put),
+            row("ListKeyPolicies", Page.OfKey.class, KeyPolicies::list),
+            row("ListGrants", KeyPolicies.GrantsOfKey.class, KeyPolicies::listGrants),
+            row("ListRetirableGrants", KeyPolicies.RetirableGrants.class, (_, _) -> new KeyPolicies.NoGrants()),
             row("Encrypt", Ciphers.Encrypt.class, Ciphers::encrypt),
             row("Decrypt", Ciphers.Decrypt.class, Ciphers::decrypt),
             row("ReEncrypt", Ciphers.ReEncrypt.class, Ciphers::reEncrypt),
@@ -85,12 +87,17 @@ record AwsOperation<R extends AwsMessage>(String name, Class<R> type, BiFunction
         }
         AwsError error = target.startsWith(PREFIX) ? AwsError.UNSUPPORTED_OPERATION : AwsError.UNKNOWN_OPERATION;
         throw error.because("The operation " + Printable.shortened(target.replace(PREFIX, "")) + " is not supported."
-                + (target.contains("Grant") || target.contains("Policy") ? DefaultPolicy.ADVICE : ""));
+                + (target.contains("Grant") ? KeyPolicies.ADVICE : "")
+                + (target.endsWith("ReplicateKey") ? " Every key can already be used in every region." : ""));
     }
 
     AwsMessage call(AwsCall call, byte[] body) {
         R request = Json.read(body, type);
-        AwsError.unsupportedIf(request.dryRun(), "DryRun");
-        return handler.apply(call, request);
+        AwsMessage answer = handler.apply(call, request);
+        // Only the token knows whether it allows an operation, so a dry run is made and its result withheld.
+        if (request.dryRun()) {
+            throw AwsError.DRY_RUN.because("The request would have succeeded, but the DryRun option is set.");
+        }
+        return answer;
     }
 }

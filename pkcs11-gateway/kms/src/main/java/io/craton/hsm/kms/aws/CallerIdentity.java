@@ -22,7 +22,7 @@ final class CallerIdentity {
 
     private CallerIdentity() {}
 
-    static KmsResponse answer(KmsRequest request, String application) {
+    static KmsResponse answer(KmsRequest request, String application, ArnScope scope) {
         if (!FORMS.contains(new String(request.body(), StandardCharsets.ISO_8859_1))) {
             throw AwsError.UNKNOWN_OPERATION.because(
                     "Of STS, only GetCallerIdentity is supported. Do not assume a role.");
@@ -31,9 +31,9 @@ final class CallerIdentity {
                 200,
                 "GetCallerIdentityResponse",
                 "GetCallerIdentityResult",
-                element("Arn", "arn:aws:iam::" + AwsCall.ACCOUNT + ":user/" + application)
+                element("Arn", "arn:" + scope.partition() + ":iam::" + scope.account() + ":user/" + application)
                         + element("UserId", application)
-                        + element("Account", AwsCall.ACCOUNT));
+                        + element("Account", scope.account()));
     }
 
     static KmsResponse error(AwsError.Raised raised) {

@@ -50,16 +50,26 @@ final class Ciphers {
             boolean dryRun)
             implements AwsMessage {}
 
-    record Encrypted(String keyId, byte[] ciphertextBlob, AwsAlgorithm encryptionAlgorithm) implements AwsMessage {}
+    record Encrypted(
+            String keyId,
+            byte[] ciphertextBlob,
+            AwsAlgorithm encryptionAlgorithm,
+            @Nullable String keyMaterialId) implements AwsMessage {}
 
-    record Decrypted(String keyId, byte[] plaintext, AwsAlgorithm encryptionAlgorithm) implements AwsMessage {}
+    record Decrypted(
+            String keyId,
+            byte[] plaintext,
+            AwsAlgorithm encryptionAlgorithm,
+            @Nullable String keyMaterialId) implements AwsMessage {}
 
     private record ReEncrypted(
             String keyId,
             byte[] ciphertextBlob,
             AwsAlgorithm destinationEncryptionAlgorithm,
             String sourceKeyId,
-            AwsAlgorithm sourceEncryptionAlgorithm)
+            AwsAlgorithm sourceEncryptionAlgorithm,
+            @Nullable String sourceKeyMaterialId,
+            @Nullable String destinationKeyMaterialId)
             implements AwsMessage {}
 
     /** A key, an algorithm and an encoded context that fit together. */
@@ -82,7 +92,8 @@ final class Ciphers {
             return new Encrypted(
                     call.arn(key, result.version()),
                     headed(uid, result.version(), result.value().toByteArray()),
-                    algorithm);
+                    algorithm,
+                    key.materialId(result.version()));
         }
 
         /** Empty if no version decrypts it. */
@@ -91,7 +102,8 @@ final class Ciphers {
                 try {
                     byte[] plaintext = call.using(key, algorithm)
                             .decrypt(key.id(), version, ciphertext, headed(uid, version, context));
-                    return Optional.of(new Decrypted(call.arn(key, version), call.secret(plaintext), algorithm));
+                    return Optional.of(new Decrypted(
+                            call.arn(key, version), call.secret(plaintext), algorithm, key.materialId(version)));
                 } catch (Refusal refusal) {
                     if (!refusal.is(Fault.ENCRYPTED_DATA_INVALID)) {
                         throw refusal;
@@ -179,6 +191,8 @@ final class Ciphers {
                 result.ciphertextBlob(),
                 target.algorithm(),
                 source.keyId(),
-                source.encryptionAlgorithm());
+                source.encryptionAlgorithm(),
+                source.keyMaterialId(),
+                result.keyMaterialId());
     }
 }

@@ -52,14 +52,19 @@ final class DataKeys {
             boolean dryRun)
             implements AwsMessage {}
 
-    private record Generated(String keyId, byte[] ciphertextBlob, byte @Nullable [] plaintext) implements AwsMessage {}
+    private record Generated(
+            String keyId,
+            byte[] ciphertextBlob,
+            byte @Nullable [] plaintext,
+            @Nullable String keyMaterialId) implements AwsMessage {}
 
     private record GeneratedPair(
             String keyId,
             AwsKeySpec keyPairSpec,
             byte[] publicKey,
             byte[] privateKeyCiphertextBlob,
-            byte @Nullable [] privateKeyPlaintext)
+            byte @Nullable [] privateKeyPlaintext,
+            @Nullable String keyMaterialId)
             implements AwsMessage {}
 
     private record RandomBytes(byte[] plaintext) implements AwsMessage {}
@@ -79,7 +84,8 @@ final class DataKeys {
         byte[] key = call.secret(new byte[checked(bytes)]);
         ModuleRandom.fill(key);
         Ciphers.Encrypted encrypted = cipher.encrypt(key);
-        return new Generated(encrypted.keyId(), encrypted.ciphertextBlob(), withPlaintext ? key : null);
+        return new Generated(
+                encrypted.keyId(), encrypted.ciphertextBlob(), withPlaintext ? key : null, encrypted.keyMaterialId());
     }
 
     static AwsMessage pair(AwsCall call, GeneratePair request, boolean withPlaintext) {
@@ -100,7 +106,8 @@ final class DataKeys {
                 request.keyPairSpec(),
                 pair.publicKey().toByteArray(),
                 encrypted.ciphertextBlob(),
-                withPlaintext ? key : null);
+                withPlaintext ? key : null,
+                encrypted.keyMaterialId());
     }
 
     static AwsMessage random(AwsCall call, GenerateRandom request) {

@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -18,9 +19,17 @@ import org.jspecify.annotations.Nullable;
 /** The operations on keys with the origin EXTERNAL. */
 @SuppressWarnings("ArrayRecordComponent") // Base64 in JSON.
 final class Imports {
-    static final String NO_EXPIRY = "KEY_MATERIAL_DOES_NOT_EXPIRE";
-
     private static final int MAX_BYTES = 6_144;
+
+    enum Expiration {
+        KEY_MATERIAL_EXPIRES,
+        KEY_MATERIAL_DOES_NOT_EXPIRE
+    }
+
+    enum ImportType {
+        NEW_KEY_MATERIAL,
+        EXISTING_KEY_MATERIAL
+    }
 
     enum Wrapping {
         RSAES_OAEP_SHA_1(Mechanism.RSA_PKCS_OAEP, Hash.SHA_1),
@@ -46,8 +55,13 @@ final class Imports {
             @Required String keyId,
             @Required byte[] importToken,
             @Required byte[] encryptedKeyMaterial,
-            @Nullable String expirationModel)
+            @Nullable Expiration expirationModel,
+            @Nullable Double validTo,
+            @Nullable ImportType importType,
+            @Nullable String keyMaterialId)
             implements AwsMessage {}
+
+    record Material(@Required String keyId, @Nullable String keyMaterialId) implements AwsMessage {}
 
     private record Prepared(
             String keyId,
@@ -83,11 +97,14 @@ final class Imports {
     }
 
     static AwsMessage complete(AwsCall call, Import request) {
-        AwsError.unsupportedIf(
-                !NO_EXPIRY.equals(request.expirationModel()), "An ExpirationModel other than " + NO_EXPIRY);
+        long validTo = validToMillis(request, call.keys().time().millis());
         Octets material =
                 Octets.wrap(AwsMessage.sized("EncryptedKeyMaterial", request.encryptedKeyMaterial(), MAX_BYTES));
         AwsKey key = external(call, request.keyId());
+        Material imported = material(call, key, request.keyMaterialId());
+        AwsError.unsupportedIf(
+                request.importType() == ImportType.NEW_KEY_MATERIAL && DeferredImport.hasHadValue(key.key()),
+                "The rotation of an imported key");
         ImportToken token = token(AwsMessage.sized("ImportToken", request.importToken(), MAX_BYTES), key);
         DeferredImport steps = new DeferredImport(call.keys(), key.id());
         TokenObject wrappingKey = steps.findWrappingKey(token.wrapping.mechanism, token.bits)
@@ -95,19 +112,40 @@ final class Imports {
                 .orElseThrow(() -> AwsError.EXPIRED_IMPORT_TOKEN.because(
                         "The wrapping key no longer exists. Call GetParametersForImport again."));
         var wrapped = new WrappedImport.Wrapped(token.wrapping.mechanism, token.wrapping.hash, material);
-        if (!steps.complete(key.key(), key.spec().spec, wrappingKey, wrapped)) {
+        if (!steps.complete(key.key(), key.spec().spec, wrappingKey, wrapped, validTo)) {
             throw AwsError.INCORRECT_KEY_MATERIAL.because("The key material is not of the type " + key.spec()
                     + ", or differs from that of the first import.");
         }
-        return new AwsMessage.OfKey(call.arn(key));
+        return imported;
     }
 
-    static AwsMessage withdraw(AwsCall call, AwsMessage.OfKey request) {
+    private static long validToMillis(Import request, long nowMillis) {
+        Double seconds = request.validTo();
+        if ((seconds == null) != (request.expirationModel() == Expiration.KEY_MATERIAL_DOES_NOT_EXPIRE)) {
+            throw Refusal.malformed("Give either ValidTo, or the ExpirationModel KEY_MATERIAL_DOES_NOT_EXPIRE.");
+        }
+        long millis = seconds == null ? VersionConstraints.NEVER : Math.round(seconds * 1_000);
+        if (millis <= nowMillis) {
+            throw Refusal.malformed("ValidTo must be in the future.");
+        }
+        return millis;
+    }
+
+    /** An imported key has only one version. */
+    private static Material material(AwsCall call, AwsKey key, @Nullable String wantedId) {
+        if (wantedId != null && !wantedId.equals(key.materialId(1))) {
+            throw AwsError.NOT_FOUND.because("The key has no material with this KeyMaterialId.");
+        }
+        return new Material(call.arn(key), key.materialId(1));
+    }
+
+    static AwsMessage withdraw(AwsCall call, Material request) {
         AwsKey key = external(call, request.keyId());
+        Material withdrawn = material(call, key, request.keyMaterialId());
         if (!key.isPendingImport()) {
             new DeferredImport(call.keys(), key.id()).withdraw(key.key(), key.spec().spec, key.usage().purpose);
         }
-        return new AwsMessage.OfKey(call.arn(key));
+        return withdrawn;
     }
 
     private static ImportToken token(byte[] encoded, AwsKey key) {

@@ -10,11 +10,13 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +32,7 @@ final class KeyManagement {
     /** LocalStack's name for that tag. */
     private static final String LOCALSTACK_NAME_TAG = "_custom_id_";
 
+    private static final int UUID_CHARS = 36;
     private static final int MIN_WINDOW_DAYS = 7;
     private static final int MAX_WINDOW_DAYS = 30;
 
@@ -61,10 +64,21 @@ final class KeyManagement {
             String keyState,
             @Nullable Long deletionDate,
             AwsKey.Origin origin,
-            @Nullable String expirationModel,
+            Imports.@Nullable Expiration expirationModel,
+            @Nullable Long validTo,
+            @Nullable String currentKeyMaterialId,
             String keyManager,
             boolean multiRegion,
+            @Nullable Regions multiRegionConfiguration,
             @JsonUnwrapped Abilities abilities)
+            implements AwsMessage {}
+
+    private record Regions(String multiRegionKeyType, InRegion primaryKey, List<InRegion> replicaKeys)
+            implements AwsMessage {}
+
+    private record InRegion(String arn, String region) implements AwsMessage {}
+
+    private record LastUsage(String keyId, long keyCreationDate, long trackingStartDate, Map<String, Long> keyLastUsage)
             implements AwsMessage {}
 
     private record Abilities(
@@ -102,10 +116,6 @@ final class KeyManagement {
     private KeyManagement() {}
 
     static AwsMessage create(AwsCall call, Create request) {
-        if (request.policy() != null) {
-            DefaultPolicy.require(request.policy());
-        }
-        AwsError.unsupportedIf(request.multiRegion(), "MultiRegion");
         AwsKeySpec spec = spec(request);
         Usage usage = Objects.requireNonNullElse(request.keyUsage(), Usage.ENCRYPT_DECRYPT);
         if (!spec.usages.contains(usage)) {
@@ -115,10 +125,12 @@ final class KeyManagement {
         // LocalStack takes the key from this tag. Here, everyone who lists the tags would read it.
         AwsError.unsupportedIf(chosen.containsKey("_custom_key_material_"), "The tag _custom_key_material_");
         Optional.ofNullable(chosen.remove(LOCALSTACK_NAME_TAG)).ifPresent(id -> chosen.putIfAbsent(NAME_TAG, id));
-        String name = name(call, chosen.remove(NAME_TAG));
-        List<KeyEdit> texts = Tags.checked(() -> List.of(
-                new KeyEdit.SetTags(chosen, false),
+        String name = name(call, chosen.remove(NAME_TAG), request.multiRegion());
+        List<KeyEdit> texts = new ArrayList<>(List.of(
+                Tags.checked(() -> new KeyEdit.SetTags(chosen, false)),
                 new KeyEdit.Description(Objects.requireNonNullElse(request.description(), ""))));
+        // The key is created with all of them in one change, so a refusal leaves nothing.
+        Optional.ofNullable(request.policy()).map(KeyPolicies::edit).ifPresent(texts::add);
         Key key = request.origin() == AwsKey.Origin.EXTERNAL
                 ? new DeferredImport(call.keys(), name).announce(spec.spec, usage.purpose, texts)
                 : call.keys()
@@ -147,9 +159,16 @@ final class KeyManagement {
         return request.keySpec();
     }
 
-    private static String name(AwsCall call, @Nullable String chosen) {
+    private static String name(AwsCall call, @Nullable String chosen, boolean isMultiRegion) {
         if (chosen == null) {
-            return call.keys().namedKeys().randomName();
+            String name = call.keys().namedKeys().randomName();
+            int uuid = name.length() - UUID_CHARS;
+            return isMultiRegion
+                    ? name.substring(0, uuid) + "mrk-" + name.substring(uuid).replace("-", "")
+                    : name;
+        }
+        if (isMultiRegion && !AwsKey.isMultiRegion(chosen)) {
+            throw AwsError.TAG.because("The name of a multi-Region key must end with mrk- and 32 hexadecimal digits.");
         }
         if (!Aliases.isName(chosen) || chosen.startsWith(AwsCall.ALIAS)) {
             throw AwsError.TAG.because("The tag " + NAME_TAG + " must not begin with alias/. " + Aliases.NAME_RULE);
@@ -164,8 +183,14 @@ final class KeyManagement {
 
     private static Described described(AwsCall call, AwsKey key) {
         String state = key.state(key.availability(call.keys()));
+        ArnScope scope = call.scopeOf(key);
+        boolean hasMaterial = !state.equals("PendingImport") && !key.isPendingImport();
+        boolean expires = hasMaterial && key.validToMillis() != VersionConstraints.NEVER;
+        Imports.Expiration expiration =
+                expires ? Imports.Expiration.KEY_MATERIAL_EXPIRES : Imports.Expiration.KEY_MATERIAL_DOES_NOT_EXPIRE;
+        boolean isMultiRegion = AwsKey.isMultiRegion(key.id());
         return new Described(new Metadata(
-                AwsCall.ACCOUNT,
+                scope.account(),
                 key.id(),
                 call.arn(key),
                 AwsKey.createdSeconds(key.key().versions().getFirst()),
@@ -174,10 +199,28 @@ final class KeyManagement {
                 state,
                 AwsKey.deletionSeconds(key.key()),
                 key.origin(),
-                key.origin() == AwsKey.Origin.EXTERNAL && !key.isPendingImport() ? Imports.NO_EXPIRY : null,
+                key.origin() == AwsKey.Origin.EXTERNAL && hasMaterial ? expiration : null,
+                expires ? AwsMessage.seconds(key.validToMillis()) : null,
+                hasMaterial ? key.materialId(key.chosen().number()) : null,
                 "CUSTOMER",
-                false,
+                isMultiRegion,
+                isMultiRegion ? new Regions("PRIMARY", new InRegion(call.arn(key), scope.region()), List.of()) : null,
                 Abilities.of(key)));
+    }
+
+    /** The token records when a key was used, but not with which operation of this API. */
+    static AwsMessage lastUsage(AwsCall call, AwsMessage.OfKey request) {
+        AwsKey key = call.managed(request.keyId());
+        long created = AwsKey.createdSeconds(key.key().versions().getFirst());
+        Optional<Long> last = key.key().versions().stream()
+                .flatMap(it -> it.totals().used().stream())
+                .map(it -> AwsMessage.seconds(it.last().atMillis()))
+                .max(Long::compare);
+        return new LastUsage(
+                key.id(),
+                created,
+                created,
+                last.map(it -> Map.of("Timestamp", it)).orElseGet(Map::of));
     }
 
     static AwsMessage publicKey(AwsCall call, Describe request) {

@@ -6,6 +6,7 @@ import io.craton.hsm.core.usage.KeyUser;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that rotate symmetric encryption keys. Only their ciphertexts name a version. */
@@ -16,6 +17,18 @@ final class Rotations {
 
     record Enable(@Required String keyId, @Nullable Integer rotationPeriodInDays) implements AwsMessage {}
 
+    enum Included {
+        ALL_KEY_MATERIAL,
+        ROTATIONS_ONLY
+    }
+
+    record Query(
+            @Required String keyId,
+            @Nullable Included includeKeyMaterial,
+            @Nullable Integer limit,
+            @Nullable String marker)
+            implements Page.Wanted {}
+
     private record Status(
             String keyId,
             boolean keyRotationEnabled,
@@ -23,7 +36,13 @@ final class Rotations {
             @Nullable Long nextRotationDate)
             implements AwsMessage {}
 
-    private record Entry(String keyId, long rotationDate, String rotationType) implements AwsMessage {}
+    private record Entry(
+            String keyId,
+            @Nullable String keyMaterialId,
+            String keyMaterialState,
+            @Nullable Long rotationDate,
+            @Nullable String rotationType)
+            implements AwsMessage {}
 
     private record Listed(List<Entry> rotations, @Nullable String nextMarker, boolean truncated)
             implements AwsMessage {}
@@ -33,16 +52,16 @@ final class Rotations {
     static void enable(AwsCall call, Enable request) {
         int days = Objects.requireNonNullElse(request.rotationPeriodInDays(), DEFAULT_DAYS);
         Duration period = Duration.ofDays(AwsMessage.inRange("RotationPeriodInDays", days, MIN_DAYS, MAX_DAYS));
-        schedule(call, request.keyId(), period);
+        Key key = rotatable(call, request.keyId()).key();
+        if (key.schedule().isEmpty()) {
+            call.keys().namedKeys().scheduleFromNow(key, period);
+        } else {
+            call.keys().namedKeys().change(key, List.of(), period);
+        }
     }
 
     static void disable(AwsCall call, AwsMessage.OfKey request) {
-        schedule(call, request.keyId(), Duration.ZERO);
-    }
-
-    private static void schedule(AwsCall call, String keyId, Duration period) {
-        Key key = rotatable(call, keyId).key();
-        call.keys().namedKeys().change(key, List.of(), period);
+        call.keys().namedKeys().change(rotatable(call, request.keyId()).key(), List.of(), Duration.ZERO);
     }
 
     static AwsMessage rotate(AwsCall call, AwsMessage.OfKey request) {
@@ -64,17 +83,26 @@ final class Rotations {
                 .orElseGet(() -> new Status(call.arn(key), false, null, null));
     }
 
-    static AwsMessage list(AwsCall call, Page.OfKey request) {
+    static AwsMessage list(AwsCall call, Query request) {
         AwsKey key = call.managed(request.keyId());
         List<Entry> rotations = key.key().versions().stream()
-                .filter(it -> it.number() > 1 && it.stage() != Key.Stage.STAGED)
-                .map(it -> new Entry(
-                        call.arn(key),
-                        AwsKey.createdSeconds(it),
-                        it.creator().filter(KeyUser.of(Caller.NODE)::equals).isPresent() ? "AUTOMATIC" : "ON_DEMAND"))
+                .filter(it -> it.number() > 1 || request.includeKeyMaterial() == Included.ALL_KEY_MATERIAL)
+                .filter(it -> it.stage() != Key.Stage.STAGED)
+                .map(it -> entry(call, key, it))
                 .toList();
         Page<Entry> page = Page.of(rotations, request);
         return new Listed(page.items(), page.next(), page.isTruncated());
+    }
+
+    private static Entry entry(AwsCall call, AwsKey key, Key.Version version) {
+        boolean isRotation = version.number() > 1;
+        boolean isAutomatic = version.creator().equals(Optional.of(KeyUser.of(Caller.NODE)));
+        return new Entry(
+                call.arn(key),
+                key.materialId(version.number()),
+                version.stage() == Key.Stage.CURRENT ? "CURRENT" : "NON_CURRENT",
+                isRotation ? AwsKey.createdSeconds(version) : null,
+                isRotation ? (isAutomatic ? "AUTOMATIC" : "ON_DEMAND") : null);
     }
 
     private static AwsKey rotatable(AwsCall call, String keyId) {

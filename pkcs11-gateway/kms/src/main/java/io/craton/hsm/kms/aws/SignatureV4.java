@@ -34,9 +34,6 @@ record SignatureV4(String region, ApplicationAuthenticator.Proof.SignedRequest p
             throw AwsError.INCOMPLETE_SIGNATURE.because(
                     "The Authorization header must have the form of AWS4-HMAC-SHA256, and the URL must have no query.");
         }
-        if (request.headers().containsKey("x-amz-security-token")) {
-            throw AwsError.UNRECOGNIZED_CLIENT.because("Session tokens are not supported. Unset AWS_SESSION_TOKEN.");
-        }
         String time = request.header("x-amz-date").orElse("");
         checkSkew(parse(time), now);
         if (!time.startsWith(header.group("day")) || !header.group("service").equals(service)) {

@@ -40,7 +40,8 @@ final class Tags {
     }
 
     static void setDescription(AwsCall call, SetDescription request) {
-        change(call, request.keyId(), () -> new KeyEdit.Description(request.description()));
+        Key key = call.managed(request.keyId()).notDeleted().key();
+        call.keys().edit(key, List.of(new KeyEdit.Description(request.description())));
     }
 
     private static void change(AwsCall call, String keyId, Supplier<KeyEdit> edit) {

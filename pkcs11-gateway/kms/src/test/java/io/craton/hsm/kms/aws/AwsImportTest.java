@@ -204,6 +204,63 @@ class AwsImportTest {
     }
 
     @Test
+    void leavesNothingBehindAStepThatLacksARight() throws GeneralSecurityException {
+        AwsClient weak = client.as("weak", "slot=0 label=k* allow=use,create");
+        weak.named("k", "'Origin':'EXTERNAL',").ok();
+
+        prepare(weak, "k", OAEP).fails("AccessDenied");
+        assertThat(fixture.keys().list("").keys()).extracting(Key::name).containsExactly("k.import");
+
+        Reply parameters = prepare(client, "k", OAEP);
+        send(weak, parameters, AwsCryptographyTest.oaep(parameters, VALUE)).fails("AccessDenied");
+        assertThat(client.state("k")).isEqualTo("PendingImport");
+    }
+
+    @Test
+    void leavesNoPlaceholderBesideAKeyThatCannotBeDestroyed() throws GeneralSecurityException {
+        importValue(announce(client, "k", "", OAEP), VALUE).ok();
+        fixture.keys().edit(client.stored("k"), List.of(new KeyEdit.DeletionProtection(true)));
+
+        client.on("k", "DeleteImportedKeyMaterial").fails("KMSInvalidState");
+
+        assertThat(new DeferredImport(fixture.keys(), "k").placeholder()).isEmpty();
+    }
+
+    @Test
+    void stopsUsingExpiredMaterialUntilItIsImportedAgain() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "", OAEP);
+        String fields = "'KeyId':'k','ImportToken':'%s','EncryptedKeyMaterial':'%s',%s";
+        String token = parameters.text("ImportToken");
+        byte[] wrapped = AwsCryptographyTest.oaep(parameters, VALUE);
+        long end = fixture.keys().time().millis() / 1_000 + 3_600;
+        client.call(
+                        "ImportKeyMaterial",
+                        fields,
+                        token,
+                        wrapped,
+                        "'ImportType':'NEW_KEY_MATERIAL','ValidTo':" + end + ".5")
+                .ok();
+        byte[] blob = client.encrypt("k").bytes("CiphertextBlob");
+        assertThat(client.on("k", "DescribeKey").body()).contains("KEY_MATERIAL_EXPIRES", "\"ValidTo\":" + end);
+
+        fixture.keys().edit(client.stored("k"), List.of(new KeyEdit.SoftDeletionAt(1)));
+        client.decrypt(blob).fails("KMSInvalidState");
+        assertThat(client.state("k")).isEqualTo("PendingImport");
+        client.call("ImportKeyMaterial", fields, token, wrapped, "'ImportType':'NEW_KEY_MATERIAL','ValidTo':" + end)
+                .fails("UnsupportedOperation", "rotation");
+
+        importValue(parameters, VALUE).ok();
+        assertThat(client.decrypt(blob).bytes("Plaintext")).isEqualTo(DATA);
+        client.call("DeleteImportedKeyMaterial", "'KeyId':'k','KeyMaterialId':'other'")
+                .fails("NotFound");
+        client.call(
+                        "DeleteImportedKeyMaterial",
+                        "'KeyId':'k','KeyMaterialId':'%s'",
+                        client.decrypt(blob).text("KeyMaterialId"))
+                .ok();
+    }
+
+    @Test
     void refusesImportsThatDoNotFit() throws GeneralSecurityException {
         Reply parameters = announce(client, "k", "", OAEP);
         String fields = "'KeyId':'k','ImportToken':'AAAA','EncryptedKeyMaterial':'AAAA'";
@@ -211,8 +268,11 @@ class AwsImportTest {
 
         client.on(client.create(), "DeleteImportedKeyMaterial").fails("UnsupportedOperation");
         client.call("ImportKeyMaterial", fields + ",'ValidTo':1").fails("Validation", "ValidTo");
-        client.call("ImportKeyMaterial", fields).fails("UnsupportedOperation", "ExpirationModel");
-        client.call("ImportKeyMaterial", fields + ",'ExpirationModel':'%s'", Imports.NO_EXPIRY)
+        client.call("ImportKeyMaterial", fields).fails("Validation", "ExpirationModel");
+        client.call(
+                        "ImportKeyMaterial",
+                        fields + ",'ExpirationModel':'%s'",
+                        Imports.Expiration.KEY_MATERIAL_DOES_NOT_EXPIRE)
                 .fails("InvalidImportToken");
         client.on("k", "ScheduleKeyDeletion").ok();
         importValue(parameters, VALUE).fails("KMSInvalidState");
@@ -247,7 +307,7 @@ class AwsImportTest {
                 parameters.text("KeyId"),
                 parameters.text("ImportToken"),
                 wrapped,
-                Imports.NO_EXPIRY);
+                Imports.Expiration.KEY_MATERIAL_DOES_NOT_EXPIRE);
     }
 
     private Reply importValue(Reply parameters, byte[] value) throws GeneralSecurityException {

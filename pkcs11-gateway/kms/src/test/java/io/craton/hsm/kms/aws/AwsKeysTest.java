@@ -40,7 +40,57 @@ class AwsKeysTest {
                         .map(key::text))
                 .containsExactly("000000000000", "ECC_NIST_P256", "Enabled", "AWS_KMS", "a, b");
         assertThat(client.on(key.text("Arn"), "DescribeKey").ok()).isEqualTo(key.ok());
+        Reply unused = client.on(key.text("Arn"), "GetKeyLastUsage");
+        assertThat(unused.text("KeyCreationDate")).isEqualTo(key.text("CreationDate"));
+        assertThat(unused.ok().get("KeyLastUsage")).isEmpty();
         client.call("CreateKey", "'KeySpec':'HMAC_256'").fails("Validation", "KeyUsage");
+    }
+
+    @Test
+    void leavesNothingBehindARefusedKeyOrAlias() {
+        String tags = "'Tags':[{'TagKey':'%s','TagValue':''}]";
+        for (String origin : List.of("'Origin':'AWS_KMS',", "'Origin':'EXTERNAL',")) {
+            client.call("CreateKey", origin + tags, "aws:a").fails("Tag");
+            client.call("CreateKey", origin + tags, "x".repeat(KeyTags.MAX_BYTES))
+                    .fails("Tag");
+            client.call("CreateKey", origin + tags, "_custom_key_material_").fails("UnsupportedOperation");
+            client.call("CreateKey", origin + "'Description':'%s'", "x".repeat(8_193))
+                    .fails("Validation");
+            client.call("CreateKey", origin + "'KeyUsage':'SIGN_VERIFY'").fails("Validation");
+            client.call("CreateKey", origin + "'CustomKeyStoreId':'a'").fails("Validation");
+            client.named("orders", origin + "'MultiRegion':true,").fails("Tag", "mrk-");
+        }
+        client.alias("CreateAlias", "a", "missing").fails("NotFound");
+
+        assertThat(fixture.keys().list("").keys()).isEmpty();
+    }
+
+    @Test
+    void servesAMultiRegionKeyInEveryRegion() {
+        AwsClient shop = client.as("shop", "slot=0 label=shop-* allow=use,create");
+        String key = shop.call("CreateKey", "'MultiRegion':true").text("KeyId");
+        byte[] blob = shop.in("eu-west-1").encrypt(key).bytes("CiphertextBlob");
+
+        assertThat(key).matches("shop-mrk-[0-9a-f]{32}");
+        assertThat(shop.in("us-east-1").decrypt(blob).text("KeyId")).contains(":us-east-1:");
+        assertThat(shop.on(key, "DescribeKey").body()).contains("\"MultiRegion\":true", "PRIMARY");
+        assertThat(shop.call("ListAliases", "").all("AliasName")).isEmpty();
+    }
+
+    @Test
+    void namesTheMaterialOfEachVersion() {
+        String key = client.create();
+        Reply first = client.call("GenerateDataKey", "'KeyId':'%s','KeySpec':'AES_256'", key);
+        client.on(key, "RotateKeyOnDemand").ok();
+        String current = client.on(key, "DescribeKey").text("CurrentKeyMaterialId");
+
+        assertThat(client.decrypt(first.bytes("CiphertextBlob")).text("KeyMaterialId"))
+                .matches("[0-9a-f]{64}")
+                .isEqualTo(first.text("KeyMaterialId"))
+                .isNotEqualTo(current);
+        assertThat(client.call("ListKeyRotations", "'KeyId':'%s','IncludeKeyMaterial':'ALL_KEY_MATERIAL'", key)
+                        .all("KeyMaterialId"))
+                .containsExactly(first.text("KeyMaterialId"), current);
     }
 
     @Test
@@ -287,8 +337,11 @@ class AwsKeysTest {
 
         client.call("EnableKeyRotation", "'KeyId':'%s','RotationPeriodInDays':89", key)
                 .fails("Validation");
+        long enabled = fixture.keys().time().millis();
         client.call("EnableKeyRotation", "'KeyId':'%s','RotationPeriodInDays':90", key)
                 .ok();
+        assertThat(client.stored(key).schedule().orElseThrow().dueMillis())
+                .isGreaterThanOrEqualTo(enabled + Duration.ofDays(90).toMillis());
         assertThat(NamedKeys.periodOf(client.stored(key))).hasDays(90);
         assertThat(client.on(key, "GetKeyRotationStatus").text("RotationPeriodInDays"))
                 .isEqualTo("90");

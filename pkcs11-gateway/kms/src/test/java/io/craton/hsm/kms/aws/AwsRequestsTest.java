@@ -16,9 +16,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 class AwsRequestsTest {
@@ -45,7 +47,6 @@ class AwsRequestsTest {
         with(list, "authorization").fails("MissingAuthenticationToken");
         with(list, "authorization", "Bearer " + KmsFixture.OWNER).fails("IncompleteSignature");
         with(list, "x-amz-date", "20261399T000000Z").fails("IncompleteSignature", "X-Amz-Date");
-        with(list, "x-amz-security-token", "x").fails("UnrecognizedClient", "AWS_SESSION_TOKEN");
         withAuthorization(";x-amz-target", "").fails("IncompleteSignature", "x-amz-target");
         withAuthorization("host;", "").fails("IncompleteSignature", "host");
         withAuthorization("host;", "host;host;").fails("IncompleteSignature");
@@ -95,9 +96,8 @@ class AwsRequestsTest {
         for (String operation : List.of("CreateGrant", "RevokeGrant", "RetireGrant")) {
             client.on(key, operation).fails("UnsupportedOperation", operation, "application grant");
         }
-        client.call("CreateKey", "'MultiRegion':true").fails("UnsupportedOperation", "MultiRegion");
+        client.on(key, "ReplicateKey").fails("UnsupportedOperation", "every region");
         client.call("CreateKey", "'Origin':'AWS_CLOUDHSM'").fails("Validation", "Origin");
-        client.call("GenerateDataKey", dataKey + "'DryRun':true").fails("UnsupportedOperation", "DryRun");
         client.call("GenerateDataKey", dataKey + "'GrantTokens':['x']").ok();
         client.call("GenerateDataKey", dataKey + "'Recipient':{}").fails("Validation", "Recipient");
         client.call("GenerateDataKey", dataKey + "'DryRun':false,'GrantTokens':[]")
@@ -129,14 +129,13 @@ class AwsRequestsTest {
         String own = both.named("k", "").text("Arn");
         String foreign = both.in("payroll").named("k", "").text("Arn");
 
-        String regional = client.in("eu-west-1").encrypt(own).text("KeyId");
+        String regional = client.in("eu-west-1").encrypt("k").text("KeyId");
         assertThat(regional).isEqualTo("arn:aws:kms:eu-west-1:000000000000:key/k");
         client.in("eu-west-1").encrypt(regional).ok();
+        assertThat(client.in("eu-west-1").encrypt(own).text("KeyId")).isEqualTo(own);
         client.in("us-east-1").encrypt(regional).fails("NotFound");
         client.in("payroll").encrypt(foreign).fails("NotFound");
         both.encrypt(foreign).fails("NotFound");
-        both.in("eu-west-1").encrypt("k").fails("NotFound");
-        client.encrypt(own.replace(":0", ":1")).fails("NotFound");
         client.encrypt("arn:aws:s3:::k").fails("InvalidArn");
         client.decrypt(both.in("payroll").encrypt(foreign).bytes("CiphertextBlob"))
                 .fails("NotFound");
@@ -190,33 +189,60 @@ class AwsRequestsTest {
     }
 
     @Test
-    void acceptsOnlyPoliciesThatLeaveAccessToTheGrants() {
-        String key = client.create();
-        String standard = client.on(key, "GetKeyPolicy").text("Policy");
-        String everyone =
-                "{\"Statement\":{\"Effect\":\"Allow\",\"Principal\":\"*\",\"Action\":[\"kms:*\"],\"Resource\":\"*\"}}";
+    void choosesAmongSeveralTokensByThePathInAnyRegion() {
+        fixture.addUnattendedToken(1, "payroll");
+        AwsClient both = client.as("both", "slot=0,1 keys=all" + ALL_RIGHTS);
+        String key = both.in("payroll").create();
+        Map<String, String> list = Map.of("x-amz-target", "TrentService.ListKeys");
+        BiFunction<AwsClient, String, Reply> at =
+                (caller, path) -> caller.send(caller.in("eu-west-1").signed(path, "kms", list, new byte[0]));
 
-        for (String policy : List.of(standard, everyone)) {
-            client.call("PutKeyPolicy", "'KeyId':'%s','Policy':'%s'", key, policy.replace("\"", "\\\""))
-                    .ok();
-        }
-        for (String narrower : List.of(
-                standard.replace("Allow", "Deny"),
-                standard.replace("kms:*", "kms:Encrypt"),
-                standard.replace(":root", ":role/shop"),
-                standard.replace("\"Resource\"", "\"Condition\":{},\"Resource\""))) {
-            client.call("CreateKey", "'Policy':'%s'", narrower.replace("\"", "\\\""))
-                    .fails("UnsupportedOperation", "application grant");
-        }
-        client.call("CreateKey", "'Policy':'{}'").fails("MalformedPolicyDocument");
-        client.call(
-                        "CreateKey",
-                        "'Policy':'%s'",
-                        standard.replace("\"Id\"", "\"Condition\"").replace("\"", "\\\""))
-                .fails("MalformedPolicyDocument");
-        client.call("CreateKey", "'Tags':[{'TagKey':'_custom_key_material_','TagValue':'x'}]")
-                .fails("UnsupportedOperation");
-        assertThat(client.on(key, "ListGrants").ok().get("Grants")).isEmpty();
-        assertThat(client.call("ListKeys", "").all("KeyId")).containsExactly(key);
+        assertThat(List.of("/aws/payroll", "/aws/payroll/"))
+                .flatMap(it -> at.apply(both, it).all("KeyArn"))
+                .containsExactlyElementsOf(Collections.nCopies(2, "arn:aws:kms:eu-west-1:000000000000:key/" + key));
+        assertThat(at.apply(both, "/aws/demo").all("KeyArn")).isEmpty();
+        at.apply(both, "/").fails("AccessDenied", "/aws/TOKEN");
+        assertThat(at.apply(client, "/aws/payroll").body())
+                .contains("AccessDenied")
+                .isEqualTo(at.apply(client, "/aws/missing").body().replace("missing", "payroll"));
+    }
+
+    @Test
+    void answersWithThePartitionAndTheAccountOfTheRequest() {
+        String key = client.create();
+        String other = client.create();
+        AwsClient china = client.in("cn-north-1");
+        String arn = "arn:aws-cn:kms:cn-north-1:111122223333:key/" + key;
+
+        assertThat(china.encrypt(key).text("KeyId")).isEqualTo(arn.replace("111122223333", "000000000000"));
+        assertThat(sts(china, "GetCallerIdentity")).contains("arn:aws-cn:iam::");
+        assertThat(china.on(arn, "DescribeKey").text("AWSAccountId")).isEqualTo("111122223333");
+        Reply moved = china.call(
+                "ReEncrypt",
+                "'SourceKeyId':'%s','DestinationKeyId':'%s','CiphertextBlob':'%s'",
+                arn,
+                other,
+                china.encrypt(arn).bytes("CiphertextBlob"));
+        assertThat(moved.text("SourceKeyId")).isEqualTo(arn);
+        assertThat(moved.text("KeyId")).endsWith(":000000000000:key/" + other);
+        china.on(arn.replace("key/", "alias/"), "DisableKey").fails("InvalidArn");
+    }
+
+    @Test
+    void answersADryRunWithItsVerdictAndNoResult() {
+        String key = client.create();
+        String fields = "'KeyId':'%s','KeySpec':'AES_256','DryRun':true";
+
+        client.call("GenerateDataKey", fields, key).fails("DryRunOperation");
+        client.as("reader", "slot=0 keys=all allow=decrypt")
+                .call("GenerateDataKey", fields, key)
+                .fails("AccessDenied");
+        client.on(key, "DisableKey").ok();
+        client.call("GenerateDataKey", fields, key).fails("Disabled");
+    }
+
+    @Test
+    void ignoresASessionToken() {
+        with(list, "x-amz-security-token", "testing").ok();
     }
 }

@@ -97,6 +97,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.Exemption;
@@ -493,7 +494,9 @@ public final class MessageRegistry {
             new Entry(1121, KeyEdit.SetTags.Tag.class),
             new Entry(1122, KeyEdit.RemoveTags.class),
             new Entry(1123, KeyEdit.Description.class),
-            new Entry(1124, KeyEdit.ContentType.class));
+            new Entry(1124, KeyEdit.ContentType.class),
+            new Entry(1130, KeyEdit.SetAwsPolicy.class),
+            new Entry(1131, AwsPolicy.class));
 
     /** 940 to 949: login secrets. */
     private static final List<Entry> LOGIN_SECRETS = List.of(

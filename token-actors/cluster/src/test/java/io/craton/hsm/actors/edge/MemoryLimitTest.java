@@ -37,6 +37,7 @@ import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.token.RestoreStep;
@@ -173,13 +174,17 @@ class MemoryLimitTest {
                         greedy.call(),
                         new HsmRequest.SetAttributes(
                                 session, objects.get(next.getAndIncrement()), Template.of(longLabel))));
-        KeyChange longTag =
-                new KeyChange.Edit(List.of(new KeyEdit.SetTags(Map.of("note", "x".repeat(1_000)), false)), false);
-        next.set(0);
-        untilFull(() -> greedy.at()
-                .ask(
-                        greedy.call(),
-                        new KeyRequest.Change(KeyScope.of(session), objects.get(next.getAndIncrement()), longTag)));
+        for (KeyEdit edit : List.of(
+                new KeyEdit.SetAwsPolicy(new AwsPolicy("x".repeat(4_000), true)),
+                new KeyEdit.SetTags(Map.of("note", "x".repeat(1_000)), false))) {
+            KeyChange longText = new KeyChange.Edit(List.of(edit), false);
+            next.set(0);
+            untilFull(() -> greedy.at()
+                    .ask(
+                            greedy.call(),
+                            new KeyRequest.Change(
+                                    KeyScope.of(session), objects.get(next.getAndIncrement()), longText)));
+        }
 
         destroy(greedy, greedy.open(slot), List.of(objects.removeFirst()));
         objects.add(done(create(greedy, session, true)));

@@ -74,6 +74,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyPolicy;
@@ -237,6 +238,7 @@ class TravellingMessagesTest {
                                 new KeyEdit.SetTags(Map.of("a", "b"), true),
                                 new KeyEdit.RemoveTags(List.of("c")),
                                 new KeyEdit.Description("d"),
+                                new KeyEdit.SetAwsPolicy(new AwsPolicy("{}", true)),
                                 new KeyEdit.ContentType("e")),
                         true),
                 new KeyChange.SetHold(KeyHold.OPERATOR, true),

@@ -211,6 +211,12 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
                 key.schedule().filter(RotationSchedule::isStaged).isPresent());
     }
 
+    /** Gives a key without a schedule one whose first rotation is a whole period away, however old the key is. */
+    public Key scheduleFromNow(Key key, Duration period) {
+        checkPeriod(period, key.constraints());
+        return rotation.schedule(key.selecting(key.current()), period, period, overlapOf(key), false);
+    }
+
     /** Generates the next version, and makes it current. */
     public Key rotate(Key key) {
         return rotate(key, List.of());

@@ -1,7 +1,9 @@
 package io.craton.hsm.keys.transfer;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
@@ -12,6 +14,7 @@ import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -24,11 +27,13 @@ import io.craton.hsm.keys.exchange.SessionKeys;
 import io.craton.hsm.keys.lifecycle.WrappedImport;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenObject;
+import io.craton.hsm.keys.token.TokenRefusals;
 import io.craton.hsm.keys.use.KeyEstablishment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A two-step import, as in AWS KMS: the key is declared first, and its value arrives later. Until then, a
@@ -62,7 +67,7 @@ public record DeferredImport(KeyService keys, String name) {
         }
     }
 
-    /** @param texts the tags and the description of the key */
+    /** @param texts the tags, the description and the AWS policy of the key */
     public Key announce(KeySpec spec, KeyPurpose purpose, List<KeyEdit> texts) {
         return announce(spec, purpose, KeyEdits.applied(texts, StableIdentity.permanentlyNamed(name)));
     }
@@ -88,16 +93,33 @@ public record DeferredImport(KeyService keys, String name) {
     /** Whether this class has imported the key, or is waiting for it. */
     public static boolean manages(Key key) {
         return PendingKey.of(key).isPresent()
-                || (key.versions().getLast().number() == 1
-                        && !key.main().isGenerated()
-                        && key.main().attributes().has(AttributeType.VENDOR_IMPORT_CHECK));
+                || (key.versions().getLast().number() == 1 && !key.main().isGenerated() && hasHadValue(key));
+    }
+
+    /** Whether a value was imported for the key or its placeholder, so that it accepts no other. */
+    public static boolean hasHadValue(Key key) {
+        return key.main().attributes().has(AttributeType.VENDOR_IMPORT_CHECK);
     }
 
     /** A key that can only unwrap with the mechanism. It is destroyed a day after the last call. */
     public Key wrappingKey(Mechanism mechanism, int bits) {
-        TokenObject key =
-                new TransportKeys(keys).prepare(wrappingLabel(mechanism, bits), bits, restrictions(mechanism));
+        String label = wrappingLabel(mechanism, bits);
+        Attributes named = TransportKeys.privateKey(label, restrictions(mechanism));
+        require(
+                named,
+                "schedule the deletion of the wrapping key " + Wording.quote(label),
+                Right.LIFECYCLE,
+                Right.DESTROY);
+        TokenObject key = new TransportKeys(keys).prepare(label, bits, restrictions(mechanism));
         return keys.scheduleDeletion(keys.find(key.handle()), WRAPPING_KEY_LIFETIME);
+    }
+
+    /** The token checks the rights again. This check keeps a refused request from leaving the objects of its first steps. */
+    private void require(Attributes object, String action, Right... rights) {
+        if (!Stream.of(rights).allMatch(it -> keys.token().permits(it, object))) {
+            throw TokenRefusals.notGranted(
+                    Fault.ACTION_PROHIBITED, action, String.join(",", Right.words(Set.of(rights))));
+        }
     }
 
     /** Empty if there was no such {@link #wrappingKey}, or if it has been destroyed. */
@@ -128,9 +150,14 @@ public record DeferredImport(KeyService keys, String name) {
      * Stores the value, unless the key already has it.
      *
      * @param present the placeholder, or the key after an earlier import
+     * @param validToMillis from which the key cannot be used until it is imported again, or {@link VersionConstraints#NEVER}
      * @return false if the value is not of the announced type, or differs from that of an earlier import
      */
-    public boolean complete(Key present, KeySpec spec, TokenObject wrappingKey, WrappedImport.Wrapped wrapped) {
+    public boolean complete(
+            Key present, KeySpec spec, TokenObject wrappingKey, WrappedImport.Wrapped wrapped, long validToMillis) {
+        placeholder()
+                .ifPresent(it -> require(it.main().attributes(), "replace " + Wording.quote(it.name()), Right.DESTROY));
+        KeyEdit end = new KeyEdit.SoftDeletionAt(validToMillis);
         Attributes facts = WrappedImport.explained(
                 spec.toString(),
                 () -> new SessionKeys(keys).inspect(spec.type(), wrapped.use(wrappingKey.handle()), wrapped.value()));
@@ -145,9 +172,12 @@ public record DeferredImport(KeyService keys, String name) {
             return false;
         }
         new ObjectCreator(keys.token()).requireUsable(present.current(), facts);
+        if (present.main().isKey() && present.current().constraints().deletionMillis() != validToMillis) {
+            keys.edit(present, List.of(new KeyEdit.SoftDeletion(false), end));
+        }
         PendingKey.of(present).ifPresent(announced -> {
             Attributes own = KeyEdits.describedLike(
-                    present.main().attributes(),
+                    whole(present),
                     Attributes.builder()
                             .put(AttributeType.VENDOR_IMPORT_CHECK, check)
                             .build());
@@ -157,7 +187,7 @@ public record DeferredImport(KeyService keys, String name) {
                     .withPart(
                             spec.type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY,
                             StableIdentity.inherited(own, present.main().attributes()))
-                    .with(List.of(new KeyEdit.ImportOnly(true)));
+                    .with(List.of(new KeyEdit.ImportOnly(true), end));
             new WrappedImport(keys.namedKeys(), wrappingKey::handle)
                     .importKey(new KeyEstablishment.NewKey(name, spec, properties), Duration.ZERO, wrapped);
         });
@@ -168,11 +198,22 @@ public record DeferredImport(KeyService keys, String name) {
     /** Destroys a key that this class {@link #manages}, and waits for the same value again. The token refuses this if the key has a restriction that the next import would undo. */
     public void withdraw(Key key, KeySpec spec, KeyPurpose purpose) {
         // The token checks this too, but does not tell the caller why the identity of the key is refused.
-        if (!keys.token().permits(Right.DESTROY, key.main().attributes())) {
-            throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right destroy on the key.");
-        }
+        require(key.main().attributes(), "destroy this key", Right.DESTROY);
         placeholder().ifPresent(it -> keys.destroy(it, true));
-        announce(spec, purpose, key.main().attributes());
-        keys.destroy(key, true);
+        Key announced = announce(spec, purpose, whole(key));
+        try {
+            keys.destroy(key, true);
+        } catch (Refusal refusal) {
+            // After an unknown outcome, the placeholder may be all that is left of the key.
+            if (refusal.kind() == ProblemKind.CONFLICT || refusal.kind() == ProblemKind.NOT_ALLOWED) {
+                keys.destroy(announced, true);
+            }
+            throw refusal;
+        }
+    }
+
+    /** A {@link Key} lacks the AWS policy. */
+    private Attributes whole(Key key) {
+        return keys.object(key.main().handle()).attributes();
     }
 }

@@ -123,11 +123,15 @@ public record TransportKeys(KeyService keys) {
     }
 
     Optional<TokenObject> find(String label, Attributes only) {
-        Attributes wanted = OWN.toBuilder()
+        return keys.token().search(privateKey(label, only)).stream().findFirst();
+    }
+
+    /** The attributes by which the result of {@link #prepare} is known. */
+    static Attributes privateKey(String label, Attributes only) {
+        return OWN.toBuilder()
                 .putAll(only)
                 .put(AttributeType.LABEL, KeyWording.utf8(label))
                 .build();
-        return keys.token().search(wanted).stream().findFirst();
     }
 
     private TokenObject generate(String label, int bits, Attributes only) {

@@ -10,6 +10,7 @@ public enum Exemption {
     SHA1_SIGNING("sha1-signing", "signatures with SHA-1"),
     /** Has no effect in approved mode. */
     WEAK_RSA("weak-rsa", "verifying with RSA keys below 2048 bits"),
+    UNENFORCED_AWS_POLICIES("unenforced-aws-policies", "key policies of AWS that are stored and not enforced"),
     /** Standard mode always does this. */
     PREHASHED_SIGNING("prehashed-signing", "signatures over a supplied hash in approved mode"),
     EXTRACTABLE_SESSION_KEYS("extractable-session-keys", "session keys that are extractable by default");
@@ -47,6 +48,7 @@ public enum Exemption {
                     case SHA1_SIGNATURE, SHA1_HASH_SIGNED -> SHA1_SIGNING;
                     case WEAK_RSA_KEY -> WEAK_RSA;
                     case SUPPLIED_HASH -> PREHASHED_SIGNING;
+                    case UNENFORCED_AWS_POLICY -> UNENFORCED_AWS_POLICIES;
                     default -> null;
                 });
     }

@@ -26,6 +26,7 @@ public enum KeyRule implements Reason.WithFault {
     SHA1_HASH_SIGNED(Fault.DATA_INVALID),
     WEAK_RSA_KEY(Fault.KEY_SIZE_RANGE),
     SUPPLIED_HASH(Fault.MECHANISM_INVALID),
+    UNENFORCED_AWS_POLICY(Fault.TEMPLATE_INCONSISTENT),
 
     // Rules of key states.
     KEY_PRE_ACTIVE(Fault.KEY_FUNCTION_NOT_PERMITTED),

@@ -254,7 +254,11 @@ public final class ObjectSchema {
                         AttributeType.VENDOR_DESCRIPTION,
                         AttributeType.VENDOR_CONTENT_TYPE,
                         AttributeType.VENDOR_SUBJECT)
-                .with(optional(NEVER), AttributeType.VENDOR_PLACEHOLDER, AttributeType.VENDOR_IMPORT_CHECK)
+                .with(
+                        optional(NEVER),
+                        AttributeType.VENDOR_PLACEHOLDER,
+                        AttributeType.VENDOR_IMPORT_CHECK,
+                        AttributeType.VENDOR_AWS_POLICY)
                 .with(AttributeType.VENDOR_KEY_VERSION, byToken());
     }
 
@@ -336,7 +340,7 @@ public final class ObjectSchema {
                 .with(optional(NEVER), AttributeType.VENDOR_KEY_UID, AttributeType.VENDOR_PERMANENT_NAME)
                 .with(AttributeType.VENDOR_KEY_VERSION, byToken())
                 .with(optional(FREE), AttributeType.VENDOR_TAGS, AttributeType.VENDOR_DESCRIPTION)
-                .with(AttributeType.VENDOR_IMPORT_CHECK, optional(NEVER))
+                .with(optional(NEVER), AttributeType.VENDOR_IMPORT_CHECK, AttributeType.VENDOR_AWS_POLICY)
                 .with(AttributeType.DERIVE, optional(FREE, NO))
                 .with(AttributeType.ALLOWED_MECHANISMS, optional(NEVER))
                 .with(AttributeType.VENDOR_USAGE_LIMITS, optional(AttributeRule.Change.TIGHTER))

@@ -9,6 +9,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.ServedMechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.AwsPolicy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -118,6 +119,13 @@ public record TokenPolicy(KeyPolicy keyPolicy, List<Exemption> exemptions) {
         return !allows(Exemption.SHA1_SIGNING) && LegacyUses.isSha1Hash(mechanism, parameters, data, offset, length)
                 ? Optional.of(KeyRule.SHA1_HASH_SIGNED)
                 : Optional.empty();
+    }
+
+    /** Checks the attributes that an object is given. An AWS policy that is not enforced only seems to protect its key. */
+    public Optional<KeyRule> checkStored(Attributes given) {
+        return AwsPolicy.of(given)
+                .filter(it -> !it.onlyDelegates() && !allows(Exemption.UNENFORCED_AWS_POLICIES))
+                .map(_ -> KeyRule.UNENFORCED_AWS_POLICY);
     }
 
     /** What remains of a node's mechanisms under this policy. */

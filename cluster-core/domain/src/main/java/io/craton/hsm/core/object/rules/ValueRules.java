@@ -10,6 +10,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeType.Kind;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
@@ -142,8 +143,14 @@ final class ValueRules {
         if (type == AttributeType.VENDOR_METADATA) {
             return ObjectMetadata.parse(value).isPresent();
         }
-        if (type == AttributeType.VENDOR_DESCRIPTION || type == AttributeType.VENDOR_CONTENT_TYPE) {
+        if (type == AttributeType.VENDOR_DESCRIPTION) {
             return value.length() <= ObjectLimits.MAX_DESCRIPTION_BYTES;
+        }
+        if (type == AttributeType.VENDOR_CONTENT_TYPE) {
+            return value.length() <= ObjectLimits.MAX_CONTENT_TYPE_BYTES;
+        }
+        if (type == AttributeType.VENDOR_AWS_POLICY) {
+            return AwsPolicy.isValid(value);
         }
         if (type == AttributeType.VENDOR_TAGS) {
             return KeyTags.isValid(value);

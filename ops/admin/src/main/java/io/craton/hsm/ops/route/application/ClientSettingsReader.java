@@ -128,12 +128,12 @@ final class ClientSettingsReader {
                 .map(it -> it.substring(0, it.length() - port.length()))
                 .toList();
         String authority = urls.getFirst().substring(HTTPS.length());
-        String region = DNS_LABEL.matcher(label).matches() ? label : "default";
+        String name = DNS_LABEL.matcher(label).matches() ? label : "default";
         return Map.ofEntries(
                 entry("label", Wording.shellWord(Printable.of(label))),
                 entry("path", PercentEncoding.encode(label)),
-                entry("region", region),
-                entry("vaultUrl", HTTPS + (isOnly ? "" : region + ".") + authority),
+                entry("awsPath", isOnly ? "" : "/aws/" + name),
+                entry("vaultUrl", HTTPS + (isOnly ? "" : name + ".") + authority),
                 entry("authority", authority),
                 entry("url", urls.getFirst()),
                 entry("urls", String.join(",", urls)),
@@ -182,7 +182,7 @@ final class ClientSettingsReader {
                         + ", because it is attended. See 'craton-admin token unattended on'.");
             } else if (tokens.size() > 1 && !DNS_LABEL.matcher(token.label()).matches()) {
                 hints.add("The label of " + name
-                        + " is not a valid AWS region or Azure vault name. Use an application that has only"
+                        + " cannot be part of an address for AWS or Azure. Use an application that has only"
                         + " this token.");
             }
         }

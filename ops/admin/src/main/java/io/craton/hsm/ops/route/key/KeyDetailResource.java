@@ -7,6 +7,7 @@ import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.Pkcs11Uri;
+import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.usage.KeyUser;
@@ -83,6 +84,7 @@ final class KeyDetailResource {
                 new KeyDescription(version).mechanisms(),
                 ManagedObject.uniqueId(key.selecting(version)),
                 key.permanentName().orElse(null),
+                AwsPolicy.of(main.attributes()).map(AwsPolicy::word).orElse(null),
                 Placeholder.ALIAS
                         .subject(main.attributes())
                         .flatMap(uid -> keys.lookUp(new KeySelector.WithUid(uid)))

@@ -173,6 +173,13 @@ class KeyCommandsTest {
     }
 
     @Test
+    void showsThatAnAwsPolicyIsNotEnforced() {
+        keys.generateWithUnenforcedAwsPolicy("orders");
+
+        assertThat(key("show orders")).containsPattern("AWS key policy +stored, but not enforced");
+    }
+
+    @Test
     void showsTheIdAndTheAliasOfARenamedAwsKey() {
         Attributes aws = KeySpec.named("aes")
                 .template(

@@ -80,10 +80,10 @@ class ClientSettingsTest {
         ClientSettings settings = settings(List.of(), new Token(0, "ca", false), PAYMENTS, new Token(2, "A b", true));
 
         assertThat(text(settings, ClientInterface.AWS))
-                .contains("\nexport AWS_REGION=payments\n", "\n# or: export AWS_REGION=ca\n");
+                .contains(":2/aws/payments'\n# or: ", ":2/aws/ca'\n", "AWS_REGION=us-east-1");
         assertThat(text(settings, ClientInterface.AZURE)).contains("https://payments.a.example:2");
         assertThat(settings.hints().toString())
-                .contains("token unattended on", "\" is not a valid AWS region")
+                .contains("token unattended on", "\" cannot be part of an address")
                 .doesNotContain("slot 1");
     }
 

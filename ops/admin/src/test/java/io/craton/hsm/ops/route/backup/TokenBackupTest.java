@@ -527,6 +527,17 @@ class TokenBackupTest {
     }
 
     @Test
+    void restoresAnAwsPolicyThatTheTokenNoLongerAccepts() {
+        keys.generateWithUnenforcedAwsPolicy("orders");
+        byte[] file = file(done(backUp(WITH_PASSPHRASE)));
+        deleteToken();
+
+        done(restore(file, DEMO, WITH_PASSPHRASE));
+
+        assertThat(keys.show("orders").path("awsPolicy").asText()).isEqualTo("unenforced");
+    }
+
+    @Test
     void restoresEveryTypeOfKey() {
         Stream.of("rsa", "ec", "ed25519", "aes", "generic-secret").forEach(type -> keys.generate(type, type));
         User user = new User(DEMO);

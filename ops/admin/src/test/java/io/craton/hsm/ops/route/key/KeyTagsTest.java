@@ -84,10 +84,10 @@ class KeyTagsTest {
     void acceptsTagsUpToEachLimit() {
         done(generate("web", numbered(64, "")));
         assertThat(refusal(change(Map.of("set", "more=1")))).contains("64 tags");
-        String full = "n=x" + "\u00e9".repeat(2_046);
+        String full = "n=x" + "\u00e9".repeat(10_238);
         done(replace(full));
         assertThat(tags("web")).isEqualTo(full);
-        assertThat(refusal(replace(full + "x"))).contains("4096 bytes");
+        assertThat(refusal(replace(full + "x"))).contains("20480 bytes");
     }
 
     @Test

@@ -39,10 +39,10 @@ public enum ClientInterface {
     AWS(ApplicationInterface.AWS, "AWS KMS", Needs.ACCESS_KEY, "aws.env", """
         . '{directory}/access.key'
         export AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
-        export AWS_ENDPOINT_URL_KMS='{url}'
+        export AWS_ENDPOINT_URL_KMS='{url}{awsPath}'
         export AWS_ENDPOINT_URL_STS='{url}'
         export AWS_CA_BUNDLE='{directory}/ca.pem'
-        export AWS_REGION={region}
+        export AWS_REGION=us-east-1
         export AWS_DEFAULT_REGION="$AWS_REGION"
         """),
     AWS_XKS(ApplicationInterface.AWS_XKS, "AWS XKS", Needs.ACCESS_KEY, "", """

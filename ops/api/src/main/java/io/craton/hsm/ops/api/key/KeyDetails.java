@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param objects the main object first, each with all its public attributes
  * @param uniqueId the CKA_UNIQUE_ID of the main object, which is its identifier in KMIP
  * @param awsKeyId the name with which AWS's API created the key, and which it keeps after a rename; otherwise absent
+ * @param awsPolicy {@code delegating} for a key policy of AWS that leaves access to the grants, {@code unenforced} for any
+ *     other; absent if no client has set one
  * @param aliasOf the name of the key that an AWS alias refers to; otherwise absent
  * @param uri the PKCS#11 URI of the main object (RFC 7512)
  * @param keptIn where the value of the main object is: {@code the cluster}, or {@code device NAME}
@@ -41,6 +43,7 @@ public record KeyDetails(
         List<String> mechanisms,
         String uniqueId,
         @Nullable String awsKeyId,
+        @Nullable String awsPolicy,
         @Nullable String aliasOf,
         String uri,
         @Nullable String publicKey,
@@ -50,6 +53,11 @@ public record KeyDetails(
         List<RecentUser> recentUsers,
         @Nullable List<String> permittedUsers,
         String loss) {
+
+    /** Whether the key has a policy of AWS that seems to decide about access, and does not. */
+    public boolean hasUnenforcedAwsPolicy() {
+        return "unenforced".equals(awsPolicy);
+    }
 
     /** Whether a constraint begins or ends a use of this version at a certain time. */
     public boolean hasDatedConstraint() {

@@ -142,6 +142,9 @@ final class KeyText {
         Optional.ofNullable(details.owner()).ifPresent(it -> table.row("Owner", it));
         Optional.ofNullable(details.aliasOf()).ifPresent(it -> table.row("Alias of", it));
         Optional.ofNullable(details.awsKeyId()).ifPresent(it -> table.row("AWS key ID", it));
+        if (details.hasUnenforcedAwsPolicy()) {
+            table.row("AWS key policy", "stored, but not enforced; only grants decide who can use this key");
+        }
         table.row("State", KeyStateCommands.describe(state(key), details.stateRecord()));
         AvailabilityView now = key.availability();
         if (!now.reasons().isEmpty()) {

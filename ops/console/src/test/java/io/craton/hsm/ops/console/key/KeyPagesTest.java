@@ -583,6 +583,16 @@ class KeyPagesTest {
     }
 
     @Test
+    void warnsOfAnAwsPolicyThatIsNotEnforced() {
+        String key = keys.generateWithUnenforcedAwsPolicy("orders");
+        String plain = keys.generate("ec", "web");
+        open();
+
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of())).contains("AWS key policy", ">Not enforced<");
+        assertThat(page("/slots/{slot}/keys/{key}", plain, Map.of())).doesNotContain("AWS key policy");
+    }
+
+    @Test
     void showsAndRemovesAConstraint() {
         String key = keys.generate("ec", "web");
         keys.as(

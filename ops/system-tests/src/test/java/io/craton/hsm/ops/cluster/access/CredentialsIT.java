@@ -210,7 +210,7 @@ class CredentialsIT {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(admin.done("application show shown"))
                         .contains(cluster.nodes().stream().map(cluster::kmsUrl).toList())
-                        .contains("AWS_REGION=" + cluster.token(), "AWS KMS (needs an access key):", "\nVault:"));
+                        .contains("mount=" + cluster.token(), "AWS KMS (needs an access key):", "\nVault:"));
     }
 
     @Test

@@ -102,7 +102,7 @@ record AwsGuides(KmsGuides guides) {
         return guide;
     }
 
-    private ProgramHost registered(String application, Path... programs) throws IOException {
+    ProgramHost registered(String application, Path... programs) throws IOException {
         ProgramHost host = guides.registered("aws.md", Guide.SET_UP, application, programs);
         Files.writeString(host.root().resolve("etc/craton-hsm/aws.env"), ISOLATION, StandardOpenOption.APPEND);
         return host;

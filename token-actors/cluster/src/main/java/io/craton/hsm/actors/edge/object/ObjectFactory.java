@@ -439,6 +439,7 @@ public final class ObjectFactory {
         return access.grants()
                 .checkCreate(call, session, attributes)
                 .flatMap(_ -> sessions.checkCreation(call, handle, attributes))
+                .flatMap(_ -> access.policies().enforce(call, handle.slot(), it -> it.checkStored(attributes)))
                 .map(_ -> attributes);
     }
 

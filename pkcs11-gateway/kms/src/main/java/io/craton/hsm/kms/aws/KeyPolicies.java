@@ -1,0 +1,160 @@
+package io.craton.hsm.kms.aws;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.object.AwsPolicy;
+import io.craton.hsm.kms.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The operations on key policies and on AWS's grants. Neither has an effect: the grants of applications decide. */
+final class KeyPolicies {
+    static final String ADVICE = " An operator controls access with \"craton-admin application grant\".";
+
+    private static final String NAME = "default";
+    private static final String ANYONE = "*";
+    private static final Set<String> OF_POLICY = Set.of("Version", "Id", "Statement");
+    private static final Set<String> OF_DELEGATION = Set.of("Sid", "Effect", "Principal", "Action", "Resource");
+    private static final Set<String> OF_ALLOWANCE =
+            Set.of("Sid", "Effect", "Principal", "Action", "Resource", "Condition");
+    private static final Pattern ACCOUNT = Pattern.compile("(?:arn:aws[a-z-]*:iam::(?=.*:root$))?(\\d{12})(?::root)?");
+    private static final Pattern IDENTITY = Pattern.compile("(?:arn:aws[a-z-]*:(?:iam|sts)::)?(\\d{12})(?::.+)?");
+    private static final String DEFAULT = """
+            {"Version":"2012-10-17","Id":"key-default-1","Statement":[{"Sid":"Enable IAM User Permissions",\
+            "Effect":"Allow","Principal":{"AWS":"arn:%s:iam::%s:root"},"Action":"kms:*","Resource":"*"}]}\
+            """;
+
+    record Get(@Required String keyId, @Nullable String policyName) implements AwsMessage {}
+
+    record Put(
+            @Required String keyId,
+            @Nullable String policyName,
+            @Required String policy,
+            boolean bypassPolicyLockoutSafetyCheck)
+            implements AwsMessage {}
+
+    @JsonIgnoreProperties({"Limit", "Marker", "GrantId", "GranteePrincipal", "GranteeServicePrincipal"})
+    record GrantsOfKey(@Required String keyId) implements AwsMessage {}
+
+    /** No filter changes an empty list. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record RetirableGrants() implements AwsMessage {}
+
+    record NoGrants(List<String> grants, boolean truncated) implements AwsMessage {
+        NoGrants() {
+            this(List.of(), false);
+        }
+    }
+
+    private record Policy(String policy, String policyName) implements AwsMessage {}
+
+    private record Listed(List<String> policyNames, boolean truncated) implements AwsMessage {}
+
+    private KeyPolicies() {}
+
+    static AwsMessage get(AwsCall call, Get request) {
+        AwsKey key = keyOf(call, request.keyId(), request.policyName());
+        ArnScope scope = call.scopeOf(key);
+        return new Policy(
+                AwsPolicy.of(call.keys().object(key.key().main().handle()).attributes())
+                        .map(AwsPolicy::text)
+                        .orElseGet(() -> DEFAULT.formatted(scope.partition(), scope.account())),
+                NAME);
+    }
+
+    static void put(AwsCall call, Put request) {
+        call.keys().edit(keyOf(call, request.keyId(), request.policyName()).key(), List.of(edit(request.policy())));
+    }
+
+    private static AwsKey keyOf(AwsCall call, String keyId, @Nullable String policyName) {
+        AwsKey key = call.managed(keyId);
+        if (!Objects.requireNonNullElse(policyName, NAME).equals(NAME)) {
+            throw AwsError.NOT_FOUND.because("A key has only the policy " + NAME + ".");
+        }
+        return key;
+    }
+
+    /** Reads a policy. The token decides whether it is stored. */
+    static KeyEdit edit(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        if (bytes.length > AwsPolicy.MAX_BYTES) {
+            throw AwsError.LIMIT_EXCEEDED.because("A key policy has at most " + AwsPolicy.MAX_BYTES + " bytes.");
+        }
+        List<JsonNode> statements = Json.read(bytes)
+                .filter(it -> hasOnly(OF_POLICY, it))
+                .map(it -> each(it.path("Statement")).toList())
+                .filter(all -> !all.isEmpty() && all.stream().allMatch(it -> it.has("Effect")))
+                .orElseThrow(
+                        () -> AwsError.MALFORMED_POLICY.because(
+                                "A policy is a JSON object with a Statement, and perhaps a Version and an Id. Each statement has an Effect."));
+        return new KeyEdit.SetAwsPolicy(new AwsPolicy(text, onlyDelegates(statements)));
+    }
+
+    /**
+     * One statement gives an account everything, and all only allow something to that account or to its users and
+     * roles. Such a policy keeps nobody out whom the account admits, and names nobody outside it.
+     */
+    private static boolean onlyDelegates(List<JsonNode> statements) {
+        Set<String> accounts = statements.stream()
+                .flatMap(KeyPolicies::principals)
+                .filter(it -> !it.equals(ANYONE))
+                .map(it -> IDENTITY.matcher(it).matches() ? IDENTITY.matcher(it).replaceFirst("$1") : "")
+                .collect(Collectors.toSet());
+        return accounts.size() <= 1
+                && !accounts.contains("")
+                && statements.stream().allMatch(KeyPolicies::allowsToIdentities)
+                && statements.stream().anyMatch(KeyPolicies::delegatesEverything);
+    }
+
+    private static boolean allowsToIdentities(JsonNode statement) {
+        JsonNode principal = statement.path("Principal");
+        return hasOnly(OF_ALLOWANCE, statement)
+                && statement.path("Effect").asText().equals("Allow")
+                && (principal.asText().equals(ANYONE) || (principal.has("AWS") && principal.size() == 1));
+    }
+
+    private static boolean delegatesEverything(JsonNode statement) {
+        return hasOnly(OF_DELEGATION, statement)
+                && principals(statement)
+                        .anyMatch(it -> it.equals(ANYONE) || ACCOUNT.matcher(it).matches())
+                && texts(statement.path("Action")).anyMatch(Set.of("*", "kms:*")::contains)
+                && texts(statement.path("Resource")).anyMatch("*"::equals);
+    }
+
+    private static Stream<String> principals(JsonNode statement) {
+        JsonNode principal = statement.path("Principal");
+        return texts(principal.isObject() ? principal.path("AWS") : principal);
+    }
+
+    private static boolean hasOnly(Set<String> members, JsonNode object) {
+        return object.propertyStream().map(Map.Entry::getKey).allMatch(members::contains);
+    }
+
+    private static Stream<String> texts(JsonNode values) {
+        return each(values).map(JsonNode::asText);
+    }
+
+    /** A policy may have a single value in place of a list. */
+    private static Stream<JsonNode> each(JsonNode values) {
+        return values.isArray() ? values.valueStream() : Stream.of(values);
+    }
+
+    /** Nobody can create one of AWS's grants, so there are none. */
+    static AwsMessage listGrants(AwsCall call, GrantsOfKey request) {
+        call.managed(request.keyId());
+        return new NoGrants();
+    }
+
+    static AwsMessage list(AwsCall call, Page.OfKey request) {
+        call.managed(request.keyId());
+        return new Listed(Page.of(List.of(NAME), request).items(), false);
+    }
+}
