@@ -104,8 +104,17 @@ public final class Json {
      * @throws Refusal naming the field that is unknown or invalid, but never a value; or as the record's constructor
      */
     public static <R> R read(byte[] body, Class<R> type) {
+        return read(body, MAPPER.readerFor(type));
+    }
+
+    /** As {@link #read(byte[], Class)}, but ignores the fields that the record does not have. */
+    public static <R> R readKnown(byte[] body, Class<R> type) {
+        return read(body, MAPPER.readerFor(type).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
+    }
+
+    private static <R> R read(byte[] body, ObjectReader reader) {
         try {
-            R request = MAPPER.readValue(body.length == 0 ? EMPTY_OBJECT : body, type);
+            R request = reader.readValue(body.length == 0 ? EMPTY_OBJECT : body);
             if (request != null) {
                 return request;
             }

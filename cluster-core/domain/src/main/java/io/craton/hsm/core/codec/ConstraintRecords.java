@@ -52,6 +52,7 @@ final class ConstraintRecords {
                 .setKeptVersions(key.keptVersions())
                 .setNeedsCheckAndSet(key.needsCheckAndSet())
                 .setVersionLifetimeMillis(key.versionLifetimeMillis())
+                .setEditedMillis(constraints.editedMillis())
                 .setIsDeleted(version.isDeleted())
                 .setPermitted(version.permitted().stream()
                         .mapToInt(ConstraintRecords::bit)
@@ -76,7 +77,7 @@ final class ConstraintRecords {
 
     static Constraints read(ConstraintsProto proto) {
         Check.known(proto);
-        return new Constraints(ofKey(proto), ofVersion(proto));
+        return new Constraints(ofKey(proto), ofVersion(proto), time(proto.getEditedMillis()));
     }
 
     private static KeyConstraints ofKey(ConstraintsProto proto) {

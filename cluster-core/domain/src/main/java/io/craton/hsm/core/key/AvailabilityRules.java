@@ -126,7 +126,7 @@ public record AvailabilityRules(
                     ALL);
             stops.addIf(ObjectRules.isWithheldData(object), Obstacle.UNEXTRACTABLE, ALL);
             isStopped = !version.holds().isEmpty()
-                    || !version.status().validity().revealsValueAt(nowMillis, true)
+                    || !version.status().validity().revealsValueAt(nowMillis)
                     || !Collections.disjoint(
                             stops.obstacles, Set.of(Obstacle.NO_VALUE, Obstacle.UNEXTRACTABLE, Obstacle.TIME_UNKNOWN));
         }

@@ -142,7 +142,7 @@ public sealed interface KeyEdit {
         }
     }
 
-    /** @param text empty to remove it; only a secret has one, and later versions do not inherit it */
+    /** @param text empty to remove it; only a secret or a private key has one, and later versions do not inherit it */
     record ContentType(String text) implements OfText {
         public ContentType {
             checkLength("content type", text, ObjectLimits.MAX_CONTENT_TYPE_BYTES);

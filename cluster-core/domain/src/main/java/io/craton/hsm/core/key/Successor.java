@@ -154,6 +154,7 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
                         .remove(AttributeType.VENDOR_TAGS)
                         .remove(AttributeType.VENDOR_DESCRIPTION)
                         .remove(AttributeType.VENDOR_AWS_POLICY)
+                        .remove(AttributeType.VENDOR_CONTENT_TYPE)
                         .put(AttributeType.ID, id)
                         .build());
     }

@@ -137,18 +137,17 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis, V
 
     /**
      * Whether the value may be read, if attributes and grants allow it. A client that applies a key itself needs the value
-     * before the key's period and after it. Reading is the only use of a secret, so that must be within its period.
+     * before the key's period and after it, and the dates of a secret are only information.
      */
-    public boolean revealsValueAt(long millis, boolean isSecret) {
+    public boolean revealsValueAt(long millis) {
         return recorded != KeyState.SUSPENDED
                 && !isDisabled()
                 && !constraints.isDeletedAt(millis)
-                && constraints.minimum() != VersionConstraints.Minimum.BELOW_DECRYPTION
-                && (!isSecret || constraints.isInPeriodAt(millis));
+                && constraints.minimum() != VersionConstraints.Minimum.BELOW_DECRYPTION;
     }
 
     /** Whether {@link #revealsValueAt} is true at any time. */
     public boolean alwaysRevealsValue() {
-        return !constraints.dependsOnTime() && revealsValueAt(0, true);
+        return revealsValueAt(VersionConstraints.NEVER - 1);
     }
 }

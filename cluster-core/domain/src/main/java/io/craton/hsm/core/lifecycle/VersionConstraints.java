@@ -10,7 +10,7 @@ import java.util.Set;
  * What applications have set for one version of a key or secret. Unlike a change of state, each of these can be undone.
  * Times are cluster time in milliseconds since the epoch. Immutable.
  *
- * @param notBeforeMillis before this, a key protects no data and a secret cannot be read; or {@link #ALWAYS}
+ * @param notBeforeMillis before this, a key protects no data, which does not affect a secret; or {@link #ALWAYS}
  * @param expiresMillis the same from this time on; or {@link #NEVER}
  * @param processStartMillis before this, a key does not decrypt, verify or unwrap; or {@link #ALWAYS}
  * @param deletionMillis from this time on, the version counts as deleted but keeps its value; or {@link #NEVER}
@@ -95,10 +95,6 @@ public record VersionConstraints(
         return isDeleted || millis >= deletionMillis;
     }
 
-    public boolean isInPeriodAt(long millis) {
-        return millis >= notBeforeMillis && millis < expiresMillis;
-    }
-
     /** Whether some operations are not permitted. */
     public boolean narrowsOperations() {
         return permitted.size() < OPERATIONS.size();
@@ -130,7 +126,8 @@ public record VersionConstraints(
         if (minimum == Minimum.BELOW_ENCRYPTION) {
             return Optional.of(KeyRule.BELOW_MINIMUM_VERSION);
         }
-        return isInPeriodAt(millis) ? checkEnabled(millis) : Optional.of(KeyRule.KEY_OUTSIDE_PERIOD);
+        boolean isInPeriod = millis >= notBeforeMillis && millis < expiresMillis;
+        return isInPeriod ? checkEnabled(millis) : Optional.of(KeyRule.KEY_OUTSIDE_PERIOD);
     }
 
     /**

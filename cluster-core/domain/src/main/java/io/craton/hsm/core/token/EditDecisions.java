@@ -50,8 +50,13 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
         if (denied.isPresent()) {
             return denied.get();
         }
-        List<ConstraintsChanged.Entry> entries = constrained.stream()
-                .flatMap(main -> entries(main, edited(main, edits, main.equals(named))))
+        List<ConstraintsChanged.Entry> entries = mains.stream()
+                .flatMap(main -> entries(
+                        main,
+                        stamped(
+                                main,
+                                edited(main, edits, main.equals(named)),
+                                described.contains(main) ? edits : List.of())))
                 .toList();
         Optional<KeyRefusal> refusal = obstacle(access.by().user(), named)
                 .or(() -> blockedDeletion(access.by().user(), named, edits))
@@ -65,6 +70,23 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
         List<TokenEvent> events =
                 Stream.concat(event(entries, true), rewritten(described, edits)).toList();
         return new Decision.Accepted<>(events, new Result.Objects(mains));
+    }
+
+    /** Adds the time if the constraints of the version itself change, or if these edits change its texts. */
+    private Constraints stamped(ObjectHandle main, Constraints after, List<KeyEdit> edits) {
+        Attributes before = keys.part(main).map(Part::attributes).orElse(Attributes.NONE);
+        boolean isSame =
+                after.ofVersion().equals(states().of(main).constraints().ofVersion())
+                        && KeyEdits.applied(edits, before).equals(before);
+        return isSame ? after : after.editedAt(nowMillis);
+    }
+
+    /** The event that records the time of another change of a version. */
+    Stream<TokenEvent> stamping(ObjectHandle main) {
+        return event(
+                entries(main, states().of(main).constraints().editedAt(nowMillis))
+                        .toList(),
+                true);
     }
 
     /** The main parts whose constraints the edits concern, oldest first. */
@@ -154,7 +176,9 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
                     Constraints before = states().of(main).constraints();
                     Constraints after = edited(main, edits, true);
                     KeyConstraints key = before.ofKey().tightenedBy(after.ofKey());
-                    return entries(main, new Constraints(key, before.ofVersion().and(after.ofVersion())));
+                    return entries(
+                            main,
+                            new Constraints(key, before.ofVersion().and(after.ofVersion()), before.editedMillis()));
                 })
                 .toList();
         return new Decision.Accepted<>(event(entries, true).toList(), Result.NOTHING);
@@ -167,7 +191,7 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
         VersionConstraints version =
                 isNamed ? KeyEdits.applied(edits, before.ofVersion(), nowMillis) : before.ofVersion();
         return new Constraints(
-                key, version.with(key.minimumFor(keys.versionOf(main).number())));
+                key, version.with(key.minimumFor(keys.versionOf(main).number())), before.editedMillis());
     }
 
     private Stream<ConstraintsChanged.Entry> entries(ObjectHandle main, Constraints constraints) {

@@ -208,10 +208,16 @@ final class KeyDecisions {
                 : Stream.of(KeyHold.values()).filter(it.hold()::lifts);
         return access.refusal(mains, Right.LIFECYCLE)
                 .orElseGet(() -> canBeDisabled()
-                        ? covering(
-                                mains,
-                                holds.flatMap(hold -> new KeyStateDecisions(keys).hold(mains, hold, it.isPlaced())))
+                        ? covering(mains, holds.flatMap(hold -> holding(mains, hold, it.isPlaced())))
                         : Decision.refused(KeyRefusal.NOT_A_KEY));
+    }
+
+    private Stream<TokenEvent> holding(List<ObjectHandle> mains, KeyHold hold, boolean isPlaced) {
+        List<TokenEvent> events =
+                new KeyStateDecisions(keys).hold(mains, hold, isPlaced).toList();
+        return hold == KeyHold.VERSION && !events.isEmpty()
+                ? Stream.concat(events.stream(), new EditDecisions(keys, clock.millis()).stamping(keys.mainOf(key)))
+                : events.stream();
     }
 
     /** An operator can disable an object that the token cannot read without the PIN. */

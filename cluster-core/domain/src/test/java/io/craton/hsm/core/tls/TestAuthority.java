@@ -149,7 +149,8 @@ public final class TestAuthority {
         return folder.resolve(name + ".pem");
     }
 
-    private static void openssl(Path folder, String arguments) {
+    /** The arguments are separated by spaces. */
+    public static void openssl(Path folder, String arguments) {
         List<String> command = new ArrayList<>(List.of("openssl"));
         command.addAll(List.of(arguments.split("(?<!\\\\) ")));
         try {

@@ -7,6 +7,8 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.certificate.KeyCertificates;
+import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.secret.SecretVersion;
 import io.craton.hsm.keys.use.VersionDetails;
 import io.craton.hsm.kms.Json;
@@ -17,7 +19,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An authenticated request, and the key or secret that its path names.
+ * An authenticated request, and the item that its path names.
  *
  * @param name empty if the path has none
  * @param versionId empty for the current version
@@ -27,8 +29,14 @@ record AzureCall(
     private static final int NUMBER_DIGITS = 8;
     private static final Pattern VERSION_ID = Pattern.compile("[0-9a-f]{32}");
 
+    /** Azure ignores the fields that it does not know. */
     <R> R body(Class<R> type) {
-        return Json.read(request.body(), type);
+        return Json.readKnown(request.body(), type);
+    }
+
+    /** The same name and version in another collection. */
+    AzureCall as(ItemKind other) {
+        return new AzureCall(request, address, keys, other, name, versionId);
     }
 
     static <T> T require(String field, @Nullable T value) {
@@ -79,21 +87,31 @@ record AzureCall(
 
     /** The version that the path names. */
     VersionDetails version(Key key) {
-        if (versionId.isEmpty()) {
-            return details(key.current());
-        }
+        Optional<VersionDetails> named = versionId.isEmpty() ? Optional.of(details(key.current())) : identified(key);
+        return named.filter(this::hasValue).orElseThrow(kind::notFound);
+    }
+
+    private Optional<VersionDetails> identified(Key key) {
         return Optional.of(versionId)
                 .filter(id -> VERSION_ID.matcher(id).matches())
                 .flatMap(id -> key.version(HexFormat.fromHexDigits(id, 0, NUMBER_DIGITS)))
                 .map(this::details)
-                .filter(it -> idOf(it).equals(versionId))
-                .orElseThrow(kind::notFound);
+                .filter(it -> idOf(it).equals(versionId));
     }
 
-    /** False for a version of a secret that KV has deleted or destroyed, or that has only settings. */
+    /** False for a version without a certificate, or of a secret that KV has deleted or that has only settings. */
     boolean hasValue(VersionDetails details) {
-        return kind == ItemKind.KEY
-                || SecretVersion.of(details.version()).existsAt(keys.time().instant());
+        return switch (kind) {
+            case KEY -> true;
+            case SECRET ->
+                SecretVersion.of(details.version()).existsAt(keys.time().instant());
+            case CERTIFICATE, CERTIFICATE_FILE ->
+                new KeyCertificates(keys).newest(details.version()).isPresent();
+        };
+    }
+
+    ParsedCertificate certificate(VersionDetails details) {
+        return new KeyCertificates(keys).newest(details.version()).orElseThrow(kind::notFound);
     }
 
     private static String idOf(VersionDetails details) {

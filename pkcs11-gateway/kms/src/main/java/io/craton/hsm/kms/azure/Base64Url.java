@@ -17,9 +17,11 @@ final class Base64Url implements AutoCloseable {
         this.bytes = bytes;
     }
 
+    /** Azure also reads the standard alphabet, which Jsign sends. */
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     static Base64Url parse(String text) {
-        return new Base64Url(Base64.getUrlDecoder().decode(text));
+        return new Base64Url(
+                Base64.getUrlDecoder().decode(text.replace('+', '-').replace('/', '_')));
     }
 
     static byte[] orEmpty(@Nullable Base64Url value) {

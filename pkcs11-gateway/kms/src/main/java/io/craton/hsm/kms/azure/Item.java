@@ -1,5 +1,6 @@
 package io.craton.hsm.kms.azure;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Obstacle;
@@ -7,7 +8,9 @@ import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.KeyTags;
+import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.use.VersionDetails;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -15,8 +18,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version of a key or secret in a response. Times are seconds since the epoch. The text form omits the value.
+ * A version of a key, secret or certificate in a response. Times are seconds since the epoch. The text form omits the value.
  *
+ * @param managed true for the key and the secret of a certificate
  * @param availability not in Azure's API; present only if something restricts the version. It is outside the attributes,
  *     which tools write back.
  */
@@ -26,6 +30,8 @@ record Item(
         @Nullable String id,
         @Nullable String value,
         @Nullable String contentType,
+        @Nullable Boolean managed,
+        @JsonUnwrapped @Nullable CertificateFields certificate,
         Shown attributes,
         Map<String, String> tags,
         @Nullable String recoveryId,
@@ -47,12 +53,28 @@ record Item(
         static Shown of(VersionDetails details, Availability now) {
             VersionConstraints constraints = details.version().constraints();
             KeyValidity validity = details.version().status().validity();
-            return new Shown(
+            return of(
+                    details,
                     isEnabled(now),
                     seconds(Math.max(constraints.notBeforeMillis(), validity.startMillis())),
-                    seconds(Math.min(constraints.expiresMillis(), validity.endMillis())),
+                    seconds(Math.min(constraints.expiresMillis(), validity.endMillis())));
+        }
+
+        static Shown of(VersionDetails details, Availability now, X509Certificate certificate) {
+            return of(
+                    details,
+                    isEnabled(now),
+                    certificate.getNotBefore().toInstant().getEpochSecond(),
+                    certificate.getNotAfter().toInstant().getEpochSecond());
+        }
+
+        static Shown of(VersionDetails details, boolean enabled, @Nullable Long nbf, @Nullable Long exp) {
+            return new Shown(
+                    enabled,
+                    nbf,
+                    exp,
                     details.createdSeconds(),
-                    details.createdSeconds(),
+                    details.updatedSeconds(),
                     RETENTION.toDays(),
                     "Recoverable+Purgeable");
         }
@@ -66,31 +88,40 @@ record Item(
         return now.obstacles().stream().noneMatch(it -> it.isHold() && it != Obstacle.PENDING_DELETION);
     }
 
-    /** With the public key, and without the value of a secret. */
+    /** With the public key or the certificate, and without the value of a secret. */
     static Item of(AzureCall call, Key key, VersionDetails details) {
-        return of(
-                call,
-                key,
-                details,
-                call.url(key, details),
-                call.kind() == ItemKind.KEY ? WebKey.of(call, key, details) : null);
+        return of(call, key, details, call.url(key, details), true);
     }
 
     static Item listed(AzureCall call, Key key, VersionDetails details, String url) {
-        return of(call, key, details, url, null);
+        return of(call, key, details, url, false);
     }
 
-    private static Item of(AzureCall call, Key key, VersionDetails details, String url, @Nullable WebKey webKey) {
-        boolean isKey = call.kind() == ItemKind.KEY;
+    private static Item of(AzureCall call, Key key, VersionDetails details, String url, boolean isWhole) {
+        ItemKind kind = call.kind();
+        boolean isKey = kind == ItemKind.KEY;
+        ParsedCertificate certificate = isKey || kind == ItemKind.SECRET ? null : call.certificate(details);
+        CertificateFields fields = certificate == null || kind != ItemKind.CERTIFICATE
+                ? null
+                : isWhole
+                        ? CertificateFields.of(call, key, details, certificate)
+                        : CertificateFields.listed(certificate);
+        String keyUrl = certificate != null && isWhole ? call.as(ItemKind.KEY).url(key, details) : null;
         Availability now = call.keys().availability(details.version());
         Optional<ScheduledDeletion> deletion = key.deletion().filter(_ -> key.isSoftDeleted());
         return new Item(
-                webKey,
-                isKey && webKey == null ? url : null,
+                isKey && isWhole ? WebKey.of(call, key, details) : null,
+                isKey && !isWhole ? url : keyUrl,
                 isKey ? null : url,
                 null,
-                Optional.of(details.contentType()).filter(it -> !it.isEmpty()).orElse(null),
-                Shown.of(details, now),
+                switch (kind) {
+                    case KEY, CERTIFICATE -> null;
+                    case SECRET -> details.contentType().isEmpty() ? null : details.contentType();
+                    case CERTIFICATE_FILE -> CertificateRoutes.contentType(call, details);
+                },
+                fields == null && !details.version().certificates().isEmpty() ? true : null,
+                fields,
+                certificate == null ? Shown.of(details, now) : Shown.of(details, now, certificate.x509()),
                 KeyTags.of(details.attributes()),
                 deletion.map(_ -> call.recoveryUrl(key)).orElse(null),
                 deletion.map(it -> seconds(it.by().atMillis())).orElse(null),
@@ -109,6 +140,8 @@ record Item(
                 id,
                 secret,
                 contentType,
+                managed,
+                certificate,
                 attributes,
                 tags,
                 recoveryId,

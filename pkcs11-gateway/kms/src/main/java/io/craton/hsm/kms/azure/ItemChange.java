@@ -1,11 +1,11 @@
 package io.craton.hsm.kms.azure;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.keys.KeyService;
@@ -29,8 +29,6 @@ record ItemChange(
         @Nullable Map<String, String> tags,
         Set<Operation> operations,
         @Nullable String contentType) {
-    /** Clients send the read-only attributes back with an update. */
-    @JsonIgnoreProperties({"created", "updated", "recoverableDays", "recoveryLevel", "hsmPlatform"})
     record Chosen(
             @Nullable Boolean enabled,
             @Nullable Long nbf,
@@ -38,7 +36,8 @@ record ItemChange(
             boolean exportable) {
         Chosen {
             if (exportable) {
-                throw Refusal.malformed("The attribute exportable is not supported, because keys are never released.");
+                throw Refusal.malformed("The attribute exportable is for key release, which is not supported."
+                        + " An operator can generate a key that can be exported.");
             }
         }
     }
@@ -66,6 +65,16 @@ record ItemChange(
                         Optional.ofNullable(tags).map(it -> new KeyEdit.SetTags(it, true)),
                         Optional.ofNullable(contentType).map(KeyEdit.ContentType::new))
                 .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** The edits of a further version, which in Azure inherits neither tags nor operations. */
+    List<KeyEdit> editsOfNextVersion(Set<Operation> usages) {
+        return Stream.concat(
+                        Stream.of(
+                                new KeyEdit.SetTags(Map.of(), true),
+                                new KeyEdit.PermittedOperations(VersionConstraints.OPERATIONS)),
+                        edits(usages).stream())
                 .toList();
     }
 

@@ -6,10 +6,13 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.keys.secret.VersionedSecrets;
 
-/** The two collections of a vault. */
+/** The collections of a vault. A key with a certificate appears in all three. */
 enum ItemKind {
     KEY("Key", "keys"),
-    SECRET("Secret", "secrets");
+    SECRET("Secret", "secrets"),
+    CERTIFICATE("Certificate", "certificates"),
+    /** The secret that contains the chain of a certificate. It can only be read. */
+    CERTIFICATE_FILE("Secret", "secrets");
 
     private final String title;
     private final String collection;
@@ -19,8 +22,11 @@ enum ItemKind {
         this.collection = collection;
     }
 
-    static ItemKind ofPath(String path) {
-        return path.startsWith("/secrets") || path.startsWith("/deletedsecrets") ? SECRET : KEY;
+    /** @param segment the first of a path, in lower case */
+    static ItemKind of(String segment) {
+        return segment.endsWith(SECRET.collection)
+                ? SECRET
+                : segment.endsWith(CERTIFICATE.collection) ? CERTIFICATE : KEY;
     }
 
     /** As in error codes. */
@@ -37,14 +43,18 @@ enum ItemKind {
         return switch (this) {
             case KEY -> key.main().isKey();
             case SECRET -> VersionedSecrets.isSecret(key) && !NameRules.isSetting(key.name());
+            case CERTIFICATE, CERTIFICATE_FILE ->
+                key.main().isKey()
+                        && !key.current().certificates().isEmpty()
+                        && WebKey.knownType(key.main().attributes()).isPresent();
         };
     }
 
-    /** The same for everything that the application cannot see. */
+    /** The same for everything that the application cannot see. Jsign searches for Azure's words. */
     Refusal notFound() {
         return new Refusal(
                 ProblemKind.NOT_FOUND,
                 title
-                        + " not found: the name or version does not exist or is deleted, or the application has no grant for it.");
+                        + " was not found in this key vault: the name or version does not exist or is deleted, or the application has no grant for it.");
     }
 }

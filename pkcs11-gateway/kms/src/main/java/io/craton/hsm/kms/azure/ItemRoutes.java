@@ -8,9 +8,10 @@ import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.KmsResponse;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What keys and secrets have in common: lists, soft deletion, recovery and purging. */
+/** What keys, secrets and certificates have in common: lists, soft deletion, recovery and purging. */
 final class ItemRoutes {
     static final String PAGE_SIZE = "maxresults";
     static final String CURSOR = "$skiptoken";
@@ -28,15 +29,29 @@ final class ItemRoutes {
         KeyPage page =
                 call.keys().page("", new ObjectHandle(number(call, CURSOR, FoundObjects.START.value())), size(call));
         List<Item> items = page.keys().stream()
-                .filter(key -> call.kind().includes(key)
-                        && key.isSoftDeleted() == isDeleted
-                        && !key.name().isEmpty())
-                .filter(key -> call.kind() == ItemKind.KEY
-                        ? WebKey.knownType(key.current()).isPresent()
-                        : isDeleted || call.hasValue(call.details(key.current())))
-                .map(key -> Item.listed(call, key, call.details(key.current()), call.url(key)))
+                .filter(key -> key.isSoftDeleted() == isDeleted && !key.name().isEmpty())
+                .flatMap(key -> listed(holding(call, key), key).stream())
                 .toList();
         return new Page(items, page.isLast() ? null : link(call, page.reached().value()));
+    }
+
+    /** The secrets include the files of the certificates, which are deleted and recovered only with these. */
+    private static AzureCall holding(AzureCall call, Key key) {
+        return call.kind() == ItemKind.SECRET && key.main().isKey() && !key.isSoftDeleted()
+                ? call.as(ItemKind.CERTIFICATE_FILE)
+                : call;
+    }
+
+    private static Optional<Item> listed(AzureCall call, Key key) {
+        return Optional.of(key)
+                .filter(call.kind()::includes)
+                .map(it -> call.details(it.current()))
+                .filter(it -> switch (call.kind()) {
+                    case KEY -> WebKey.knownType(it.attributes()).isPresent();
+                    case SECRET -> key.isSoftDeleted() || call.hasValue(it);
+                    case CERTIFICATE, CERTIFICATE_FILE -> call.hasValue(it);
+                })
+                .map(it -> Item.listed(call, key, it, call.url(key)));
     }
 
     /** As in Azure, a missing name has an empty list. */
@@ -46,7 +61,9 @@ final class ItemRoutes {
         int size = size(call);
         Key key = call.lookUp().filter(it -> !it.isSoftDeleted()).orElse(null);
         if (key == null) {
-            return new Page(List.of(), null);
+            return call.kind() == ItemKind.SECRET
+                    ? versions(call.as(ItemKind.CERTIFICATE_FILE))
+                    : new Page(List.of(), null);
         }
         List<Key.Version> rest =
                 key.versions().stream().filter(it -> it.number() > after).toList();
@@ -84,7 +101,7 @@ final class ItemRoutes {
     }
 
     static Item delete(AzureCall call) {
-        return current(call, call.keys().softDeleteUntilPurged(known(call.live()), Item.RETENTION));
+        return current(call, call.keys().softDeleteUntilPurged(known(call, call.live()), Item.RETENTION));
     }
 
     static Item getDeleted(AzureCall call) {
@@ -92,7 +109,7 @@ final class ItemRoutes {
     }
 
     static Item recover(AzureCall call) {
-        return current(call, call.keys().recover(known(call.deleted())));
+        return current(call, call.keys().recover(known(call, call.deleted())));
     }
 
     static KmsResponse purge(AzureCall call) {
@@ -101,9 +118,9 @@ final class ItemRoutes {
     }
 
     /** Refuses a key that the response could not describe, before it is changed. */
-    static Key known(Key key) {
+    static Key known(AzureCall call, Key key) {
         if (key.main().isKey()) {
-            WebKey.requireKnownType(key.current());
+            WebKey.requireKnownType(call.version(key).attributes());
         }
         return key;
     }

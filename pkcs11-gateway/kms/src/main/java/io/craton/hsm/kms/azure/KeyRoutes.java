@@ -1,8 +1,8 @@
 package io.craton.hsm.kms.azure;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Availability;
@@ -13,12 +13,19 @@ import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.mechanism.Algorithm;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.lifecycle.SuppliedKey;
 import io.craton.hsm.keys.use.VersionDetails;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -26,8 +33,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates, imports, reads, updates and rotates keys. */
 final class KeyRoutes {
-    private static final int PUBLIC_EXPONENT = 65_537;
-
     @JsonNaming(SnakeCaseStrategy.class)
     record Create(
             @Nullable String kty,
@@ -38,8 +43,6 @@ final class KeyRoutes {
             ItemChange.@Nullable Chosen attributes,
             @Nullable Map<String, String> tags) {}
 
-    /** All keys have the same protection, whatever the client asks for. */
-    @JsonIgnoreProperties({"Hsm", "hsm"})
     record Import(
             @Nullable SuppliedWebKey key,
             ItemChange.@Nullable Chosen attributes,
@@ -55,9 +58,6 @@ final class KeyRoutes {
 
     static Item create(AzureCall call) {
         Create request = call.body(Create.class);
-        if (request.publicExponent() != null && request.publicExponent() != PUBLIC_EXPONENT) {
-            throw Refusal.malformed("The field public_exponent must be " + PUBLIC_EXPONENT + ".");
-        }
         ItemChange change =
                 new ItemChange(request.attributes(), request.tags(), WebKey.operations(request.keyOps()), null);
         KeySpec spec = WebKey.spec(request.kty(), request.keySize(), request.crv(), change.operations());
@@ -65,10 +65,37 @@ final class KeyRoutes {
                 .map(key -> next(
                         call,
                         key,
+                        spec.type(),
+                        change,
+                        edits -> call.keys().namedKeys().rotate(requireSize(key, spec), edits)))
+                .orElseGet(() -> first(
+                        call,
                         spec,
                         change,
-                        edits -> call.keys().namedKeys().rotate(key, edits)))
-                .orElseGet(() -> first(call, spec, change, it -> call.keys().generate(call.name(), spec, it)));
+                        it -> call.keys().generate(call.name(), spec, withExponent(it, spec, request))));
+    }
+
+    /** The token decides which exponents it generates. */
+    private static KeyProperties withExponent(KeyProperties properties, KeySpec spec, Create request) {
+        int exponent = Objects.requireNonNullElse(request.publicExponent(), 0);
+        Octets bytes = Octets.wrap(BigInteger.valueOf(exponent).toByteArray());
+        return spec.type() != KeyType.RSA || exponent <= 0
+                ? properties
+                : properties.withPart(
+                        ObjectClass.PUBLIC_KEY,
+                        Attributes.builder()
+                                .put(AttributeType.PUBLIC_EXPONENT, bytes)
+                                .build());
+    }
+
+    /** The token generates each version like the one before. */
+    private static Key requireSize(Key key, KeySpec spec) {
+        String present = KeySpec.describe(key.main().attributes());
+        if (!present.equals(spec.toString())) {
+            throw Refusal.conflict("A key of the type " + present
+                    + " has this name. A generated version must have the same size or curve, so choose another name.");
+        }
+        return key;
     }
 
     static Item importKey(AzureCall call) {
@@ -82,7 +109,7 @@ final class KeyRoutes {
                     .map(key -> next(
                             call,
                             key,
-                            given.spec(),
+                            material.type(),
                             change,
                             edits -> keys.namedKeys().addVersion(key, material, edits)))
                     .orElseGet(
@@ -91,7 +118,7 @@ final class KeyRoutes {
     }
 
     /** No key gets CKA_WRAP: wrapkey takes the caller's bytes, which is an encryption to the token. */
-    private static Item first(AzureCall call, KeySpec spec, ItemChange change, Function<KeyProperties, Key> creation) {
+    static Item first(AzureCall call, KeySpec spec, ItemChange change, Function<KeyProperties, Key> creation) {
         Set<Operation> possible = WebKey.operationsOf(spec);
         Set<KeyPurpose> purposes = possible.stream()
                 .filter(it ->
@@ -107,7 +134,12 @@ final class KeyRoutes {
         }
         Key key = creation.apply(KeyProperties.DEFAULT
                 .withPurposes(purposes)
-                .bound(Algorithm.AES_KW, Algorithm.AES_KWP)
+                .bound(
+                        Algorithm.AES_KW,
+                        Algorithm.AES_KWP,
+                        Algorithm.AES_CBC,
+                        Algorithm.AES_CBC_PAD,
+                        Algorithm.RSA_PKCS1)
                 .with(edits));
         return change.enabledAsChosen(call, key);
     }
@@ -116,17 +148,17 @@ final class KeyRoutes {
         return WebKey.SIGNING.contains(operation) ? KeyPurpose.SIGN : KeyPurpose.ENCRYPT;
     }
 
-    private static Item next(
-            AzureCall call, Key key, KeySpec spec, ItemChange change, Function<List<KeyEdit>, Key> addition) {
+    static Item next(AzureCall call, Key key, KeyType type, ItemChange change, Function<List<KeyEdit>, Key> addition) {
         if (key.isSoftDeleted()) {
             throw new Refusal(ProblemKind.KEY_DELETED, "A deleted key has this name. Recover or purge it first.");
         }
-        String present = KeySpec.describe(key.main().attributes());
-        if (!present.equals(spec.toString())) {
+        if (!key.main().attributes().keyType().equals(Optional.of(type))) {
             throw Refusal.conflict(
-                    "A key of the type " + present + " has this name. A new version must have the same type and size.");
+                    "A key of the type " + KeySpec.describe(key.main().attributes())
+                            + " has this name. A new version must have the same type, so choose another name.");
         }
-        Key after = addition.apply(change.edits(call.details(key.current()).usages()));
+        Key after = addition.apply(
+                change.editsOfNextVersion(call.details(key.current()).usages()));
         return change.enabledAsChosen(call, after.selecting(after.versions().getLast()));
     }
 
@@ -147,12 +179,12 @@ final class KeyRoutes {
         Update request = call.body(Update.class);
         ItemChange change =
                 new ItemChange(request.attributes(), request.tags(), WebKey.operations(request.keyOps()), null);
-        Key key = ItemRoutes.known(call.live());
+        Key key = ItemRoutes.known(call, call.live());
         return change.apply(call, key, call.version(key));
     }
 
     static Item rotate(AzureCall call) {
-        Key key = call.keys().namedKeys().rotate(ItemRoutes.known(call.live()));
+        Key key = call.keys().namedKeys().rotate(ItemRoutes.known(call, call.live()));
         return Item.of(call, key, call.details(key.versions().getLast()));
     }
 }

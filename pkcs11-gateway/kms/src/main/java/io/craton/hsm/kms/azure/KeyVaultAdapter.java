@@ -23,13 +23,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The API of Azure Key Vault for keys and secrets, and the endpoints that issue its tokens. */
+/** The API of Azure Key Vault for keys, secrets and certificates, and the endpoints that issue its tokens. */
 public final class KeyVaultAdapter implements KmsAdapter {
     static final String API_VERSION = "api-version";
 
     private static final Pattern API_VERSIONS =
-            Pattern.compile("(7\\.\\d{1,2}|20[2-9]\\d-\\d\\d-\\d\\d)(-preview(\\.\\d)?)?");
-    private static final Set<String> PARAMETERS = Set.of(API_VERSION, ItemRoutes.PAGE_SIZE, ItemRoutes.CURSOR);
+            Pattern.compile("(7\\.\\d{1,2}|20\\d\\d-\\d\\d-\\d\\d)(-preview(\\.\\d)?)?");
 
     /** The first segments of paths. Those without a route are refused by name. */
     private static final Set<String> COLLECTIONS = Set.of(
@@ -49,6 +48,7 @@ public final class KeyVaultAdapter implements KmsAdapter {
             "securitydomain");
 
     private static final String VERSION = "/{version}";
+    private static final Pattern SLASH = Pattern.compile("/");
 
     /** By method and pattern. A handler returns a whole response, or the record of its body. */
     private final Map<String, Function<AzureCall, Object>> routes = new HashMap<>();
@@ -72,14 +72,17 @@ public final class KeyVaultAdapter implements KmsAdapter {
         add("POST /keys/{name}/{version}/decrypt", OperationRoutes::decrypt);
         add("POST /keys/{name}/{version}/wrapkey", OperationRoutes::wrap);
         add("POST /keys/{name}/{version}/unwrapkey", OperationRoutes::unwrap);
-        add("GET /keys/{name}/{version}/attestation", call -> {
-            throw unsupported(call.request());
-        });
+        add("GET /keys/{name}/{version}/attestation", KeyVaultAdapter::refuse);
         add("POST /rng", OperationRoutes::random);
         add("PUT /secrets/{name}", SecretRoutes::set);
         add("GET /secrets/{name}/{version}", SecretRoutes::get);
         add("PATCH /secrets/{name}/{version}", SecretRoutes::update);
-        for (ItemKind kind : ItemKind.values()) {
+        add("POST /certificates/{name}/import", CertificateRoutes::importCertificate);
+        add("GET /certificates/{name}/{version}", CertificateRoutes::get);
+        add("GET /certificates/{name}/policy", CertificateRoutes::policy);
+        add("PATCH /certificates/{name}/{version}", CertificateRoutes::update);
+        add("PATCH /certificates/{name}/policy", KeyVaultAdapter::refuse);
+        for (ItemKind kind : List.of(ItemKind.KEY, ItemKind.SECRET, ItemKind.CERTIFICATE)) {
             String items = kind.collection();
             add("GET /" + items, call -> ItemRoutes.list(call, false));
             add("GET /" + items + "/{name}/versions", ItemRoutes::versions);
@@ -109,8 +112,16 @@ public final class KeyVaultAdapter implements KmsAdapter {
 
     @Override
     public boolean serves(KmsRequest request) {
-        String[] segments = request.path().split("/", 3);
-        return (segments.length > 1 && COLLECTIONS.contains(segments[1])) || IdentityRoutes.serves(request);
+        return COLLECTIONS.contains(collection(request)) || IdentityRoutes.serves(request);
+    }
+
+    /** Clients send empty segments for a missing version, and after a vault URL that ends with a slash. */
+    private static Stream<String> segments(KmsRequest request) {
+        return SLASH.splitAsStream(request.path()).filter(it -> !it.isEmpty());
+    }
+
+    private static String collection(KmsRequest request) {
+        return segments(request).findFirst().orElse("").toLowerCase(Locale.ROOT);
     }
 
     @Override
@@ -124,8 +135,12 @@ public final class KeyVaultAdapter implements KmsAdapter {
         String token = request.bearerToken()
                 .orElseThrow(() -> new Refusal(ProblemKind.NOT_SIGNED_IN, "The request has no bearer token."));
         Authenticated application = access.authenticate(served(), request, new Proof.Bearer(token));
-        checkParameters(request.parameters());
-        List<String> path = List.of(request.path().substring(1).split("/", 0));
+        if (!API_VERSIONS
+                .matcher(request.parameters().getOrDefault(API_VERSION, ""))
+                .matches()) {
+            throw Refusal.malformed("The parameter " + API_VERSION + " must be a version such as 7.6 or 2016-10-01.");
+        }
+        List<String> path = segments(request).toList();
         String pattern = patternOf(request.method(), path);
         Function<AzureCall, Object> handler = routes.get(pattern);
         if (handler == null) {
@@ -137,13 +152,13 @@ public final class KeyVaultAdapter implements KmsAdapter {
                 request,
                 address,
                 access.keysOrDefault(request, application, address.token()).ignoringCase(),
-                ItemKind.ofPath(request.path()),
+                ItemKind.of(collection(request)),
                 path.size() > 1 ? KmsRequest.decodePath(path.get(1)) : "",
                 pattern.contains(VERSION) ? path.get(2) : ""));
     }
 
     private String patternOf(String method, List<String> path) {
-        String collection = method + " /" + path.getFirst();
+        String collection = method + " /" + path.getFirst().toLowerCase(Locale.ROOT);
         String item = collection + "/{name}";
         String action = "/" + path.getLast().toLowerCase(Locale.ROOT);
         return switch (path.size()) {
@@ -155,22 +170,16 @@ public final class KeyVaultAdapter implements KmsAdapter {
         };
     }
 
-    private static void checkParameters(Map<String, String> parameters) {
-        if (!API_VERSIONS.matcher(parameters.getOrDefault(API_VERSION, "")).matches()) {
-            throw Refusal.malformed("The parameter " + API_VERSION + " must be 7.0 or later.");
-        }
-        for (String name : parameters.keySet()) {
-            if (!PARAMETERS.contains(name)) {
-                throw Refusal.malformed("The parameter " + Printable.shortened(name) + " is not supported.");
-            }
-        }
+    /** For a path whose last segment would otherwise be taken for a version. */
+    private static Object refuse(AzureCall call) {
+        throw unsupported(call.request());
     }
 
     private static Refusal unsupported(KmsRequest request) {
         String operation = Stream.of((request.method() + " " + request.path()).split("/", 5))
                 .map(Printable::shortened)
                 .collect(Collectors.joining("/"));
-        return Refusal.malformed(operation + " is not supported. See docs/reference/azure-api.md.");
+        return Refusal.malformed(operation + " is not supported. docs/reference/azure-api.md says what to do instead.");
     }
 
     @Override
@@ -187,7 +196,7 @@ public final class KeyVaultAdapter implements KmsAdapter {
         return new KmsResponse(
                 error.status(),
                 headers,
-                Json.write(error.ofKeyVault(ItemKind.ofPath(request.path()), message)),
+                Json.write(error.ofKeyVault(ItemKind.of(collection(request)), message)),
                 Map.of());
     }
 }

@@ -3,6 +3,9 @@ package io.craton.hsm.kms.azure;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.mechanism.Algorithm;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.keys.explicit.ExplicitOperations;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.keys.use.VersionDetails;
 import io.craton.hsm.kms.Json;
@@ -15,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class OperationRoutes {
     private static final int IV_BYTES = 12;
     private static final int TAG_BYTES = 16;
+    private static final int BLOCK_BYTES = 16;
+    private static final byte[] NO_IV = {};
 
     /** Azure's limit. */
     private static final int MAX_RANDOM_BYTES = 128;
@@ -68,9 +73,11 @@ final class OperationRoutes {
         byte[] value = AzureCall.require("value", request.value()).bytes();
         OperationRoutes use = new OperationRoutes(call, request.alg());
         return use.output(
-                use.algorithm.is(Algorithm.HMAC)
-                        ? use.operations.mac(call.name(), value)
-                        : use.operations.signDigest(call.name(), value));
+                switch (use.algorithm.signed()) {
+                    case MESSAGE -> use.operations.mac(call.name(), value);
+                    case DIGEST -> use.operations.signDigest(call.name(), value);
+                    case DIGEST_INFO -> use.operations.signUnhashed(call.name(), value);
+                });
     }
 
     static Verdict verify(AzureCall call) {
@@ -78,9 +85,11 @@ final class OperationRoutes {
         byte[] digest = AzureCall.require("digest", request.digest()).bytes();
         byte[] value = AzureCall.require("value", request.value()).bytes();
         OperationRoutes use = new OperationRoutes(call, request.alg());
-        boolean isValid = use.algorithm.is(Algorithm.HMAC)
-                ? use.operations.verifyMac(call.name(), use.number(), digest, value)
-                : use.operations.verifyDigest(call.name(), use.number(), digest, value);
+        boolean isValid = switch (use.algorithm.signed()) {
+            case MESSAGE -> use.operations.verifyMac(call.name(), use.number(), digest, value);
+            case DIGEST -> use.operations.verifyDigest(call.name(), use.number(), digest, value);
+            case DIGEST_INFO -> use.operations.verifyUnhashed(call.name(), use.number(), digest, value);
+        };
         use.requireSameKey();
         return new Verdict(isValid);
     }
@@ -89,10 +98,14 @@ final class OperationRoutes {
         Cipher request = call.body(Cipher.class);
         try (Base64Url plaintext = AzureCall.require("value", request.value())) {
             OperationRoutes use = new OperationRoutes(call, request.alg());
-            use.requireLength("iv", request.iv(), 0);
-            use.requireLength("tag", request.tag(), 0);
-            KeyOperations.Result result =
-                    use.operations.encrypt(call.name(), plaintext.bytes(), use.associatedData(request));
+            byte[] iv = use.requireLength("iv", request.iv(), use.algorithm.isCbc() ? BLOCK_BYTES : 0);
+            byte[] aad = use.associatedData(request);
+            if (use.algorithm.isExplicit()) {
+                byte[] ciphertext =
+                        use.explicit(Operation.ENCRYPT).encrypt(use.algorithm.cipher(iv), plaintext.bytes());
+                return new Output(use.kid(use.number()), new Base64Url(ciphertext), request.iv(), null, null);
+            }
+            KeyOperations.Result result = use.operations.encrypt(call.name(), plaintext.bytes(), aad);
             byte[] all = result.value().toByteArray();
             String kid = use.kid(result.version());
             int end = all.length - TAG_BYTES;
@@ -115,22 +128,30 @@ final class OperationRoutes {
         Cipher request = call.body(Cipher.class);
         byte[] value = AzureCall.require("value", request.value()).bytes();
         OperationRoutes use = new OperationRoutes(call, request.alg());
-        byte[] iv = use.requireLength("iv", request.iv(), use.isGcm() ? IV_BYTES : 0);
+        byte[] iv =
+                use.requireLength("iv", request.iv(), use.isGcm() ? IV_BYTES : use.algorithm.isCbc() ? BLOCK_BYTES : 0);
         byte[] tag = use.requireLength("tag", request.tag(), use.isGcm() ? TAG_BYTES : 0);
+        byte[] aad = use.associatedData(request);
+        if (use.algorithm.isExplicit()) {
+            return use.output(use.number(), use.explicit(Operation.DECRYPT).decrypt(use.algorithm.cipher(iv), value));
+        }
         byte[] all = ByteBuffer.allocate(iv.length + value.length + tag.length)
                 .put(iv)
                 .put(value)
                 .put(tag)
                 .array();
-        return use.output(
-                use.number(), use.operations.decrypt(call.name(), use.number(), all, use.associatedData(request)));
+        return use.output(use.number(), use.operations.decrypt(call.name(), use.number(), all, aad));
     }
 
     static KmsResponse wrap(AzureCall call) {
         Plain request = call.body(Plain.class);
         try (Base64Url value = AzureCall.require("value", request.value())) {
             OperationRoutes use = new OperationRoutes(call, request.alg());
-            return use.output(use.operations.establishment().wrapData(call.name(), value.bytes()));
+            return use.algorithm.isExplicit()
+                    ? use.output(
+                            use.number(),
+                            use.explicit(Operation.WRAP).encrypt(use.algorithm.cipher(NO_IV), value.bytes()))
+                    : use.output(use.operations.establishment().wrapData(call.name(), value.bytes()));
         }
     }
 
@@ -138,7 +159,11 @@ final class OperationRoutes {
         Plain request = call.body(Plain.class);
         byte[] value = AzureCall.require("value", request.value()).bytes();
         OperationRoutes use = new OperationRoutes(call, request.alg());
-        return use.output(use.number(), use.operations.establishment().unwrapData(call.name(), use.number(), value));
+        return use.output(
+                use.number(),
+                use.algorithm.isExplicit()
+                        ? use.explicit(Operation.UNWRAP).decrypt(use.algorithm.cipher(NO_IV), value)
+                        : use.operations.establishment().unwrapData(call.name(), use.number(), value));
     }
 
     static KmsResponse random(AzureCall call) {
@@ -154,6 +179,17 @@ final class OperationRoutes {
         try (Base64Url value = new Base64Url(bytes)) {
             return KmsResponse.json(200, Json.write(new Output(null, value, null, null, null)));
         }
+    }
+
+    /** With the half of the key that performs the operation. */
+    private ExplicitOperations explicit(Operation operation) {
+        Key selected = named.version()
+                .first(ObjectClass.PUBLIC_KEY)
+                .filter(_ -> operation == Operation.ENCRYPT || operation == Operation.WRAP)
+                .map(it -> call.keys().find(it.handle()))
+                .orElseGet(() -> key.selecting(named.version()));
+        return new ExplicitOperations(
+                call.keys(), selected, operation == Operation.WRAP || operation == Operation.UNWRAP);
     }
 
     private int number() {

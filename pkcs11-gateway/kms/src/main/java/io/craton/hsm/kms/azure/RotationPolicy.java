@@ -1,6 +1,5 @@
 package io.craton.hsm.kms.azure;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
@@ -9,6 +8,7 @@ import io.craton.hsm.keys.lifecycle.NamedKeys;
 import java.time.Duration;
 import java.time.Period;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,18 +19,22 @@ record RotationPolicy(
         @Nullable List<LifetimeAction> lifetimeActions,
         @Nullable Lifetime attributes) {
     private static final String ROTATE = "Rotate";
+    private static final String NOTIFY = "Notify";
     private static final Pattern PERIOD = Pattern.compile("P(?=\\d)(\\d{1,4}Y)?(\\d{1,4}M)?(\\d{1,4}D)?");
     private static final long MAX_DAYS = TimeUnit.MILLISECONDS.toDays(RotationSchedule.MAX_MILLIS);
 
     record LifetimeAction(
-            @Nullable Trigger trigger, @Nullable Action action) {}
+            @Nullable Trigger trigger, @Nullable Action action) {
+        boolean is(String type) {
+            return type.equalsIgnoreCase(AzureCall.require("action", action).type());
+        }
+    }
 
     record Trigger(
             @Nullable String timeAfterCreate, @Nullable String timeBeforeExpiry) {}
 
     record Action(@Nullable String type) {}
 
-    @JsonIgnoreProperties({"created", "updated"})
     record Lifetime(@Nullable String expiryTime) {}
 
     static RotationPolicy get(AzureCall call) {
@@ -60,18 +64,18 @@ record RotationPolicy(
         return get(call);
     }
 
-    /** Zero for no rotation. */
+    /** Zero for no rotation. Notify has no effect, as in a vault whose events nobody has subscribed to. */
     private int intervalDays(int lifetime) {
-        if (lifetimeActions == null || lifetimeActions.isEmpty()) {
+        List<LifetimeAction> rotations = Objects.requireNonNullElse(lifetimeActions, List.<LifetimeAction>of()).stream()
+                .filter(it -> !it.is(NOTIFY))
+                .toList();
+        if (rotations.isEmpty()) {
             return 0;
         }
-        LifetimeAction only = lifetimeActions.getFirst();
-        if (lifetimeActions.size() > 1
-                || !ROTATE.equalsIgnoreCase(
-                        AzureCall.require("action", only.action()).type())) {
-            throw Refusal.malformed("A policy can have one action of the type Rotate. Notify is not supported.");
+        if (rotations.size() > 1 || !rotations.getFirst().is(ROTATE)) {
+            throw Refusal.malformed("A policy can have one action of the type Rotate, and others of the type Notify.");
         }
-        Trigger trigger = AzureCall.require("trigger", only.trigger());
+        Trigger trigger = AzureCall.require("trigger", rotations.getFirst().trigger());
         int after = days("timeAfterCreate", trigger.timeAfterCreate());
         int before = days("timeBeforeExpiry", trigger.timeBeforeExpiry());
         int interval = after > 0 ? after : lifetime - before;

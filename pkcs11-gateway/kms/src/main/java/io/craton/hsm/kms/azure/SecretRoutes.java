@@ -1,6 +1,7 @@
 package io.craton.hsm.kms.azure;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.keys.use.VersionDetails;
@@ -10,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -55,9 +55,21 @@ final class SecretRoutes {
         return Item.of(call, secret, call.details(secret.selectedVersion())).withValue(value);
     }
 
+    /** If there is no such secret or version, a certificate can have the name. */
     static Item get(AzureCall call) {
+        try {
+            return stored(call);
+        } catch (Refusal refusal) {
+            if (refusal.kind() != ProblemKind.NOT_FOUND) {
+                throw refusal;
+            }
+            return CertificateRoutes.file(call.as(ItemKind.CERTIFICATE_FILE));
+        }
+    }
+
+    private static Item stored(AzureCall call) {
         Key secret = call.live();
-        VersionDetails details = version(call, secret);
+        VersionDetails details = call.version(secret);
         byte[] value = call.keys().secrets().read(details.version()).toByteArray();
         try {
             return Item.of(call, secret, details)
@@ -76,10 +88,6 @@ final class SecretRoutes {
         Update request = call.body(Update.class);
         ItemChange change = new ItemChange(request.attributes(), request.tags(), Set.of(), request.contentType());
         Key secret = call.live();
-        return change.apply(call, secret, version(call, secret));
-    }
-
-    private static VersionDetails version(AzureCall call, Key secret) {
-        return Optional.of(call.version(secret)).filter(call::hasValue).orElseThrow(call.kind()::notFound);
+        return change.apply(call, secret, call.version(secret));
     }
 }

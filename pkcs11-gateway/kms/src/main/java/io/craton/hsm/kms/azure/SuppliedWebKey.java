@@ -1,6 +1,5 @@
 package io.craton.hsm.kms.azure;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.craton.hsm.core.fault.Refusal;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A JSON Web Key to be imported. The token computes the members that follow from the others. Closing it wipes it. */
 @JsonNaming(SnakeCaseStrategy.class)
-@JsonIgnoreProperties({"kid", "x", "y", "dp", "dq", "qi"})
 record SuppliedWebKey(
         @Nullable String kty,
         @Nullable List<String> keyOps,
@@ -26,12 +24,16 @@ record SuppliedWebKey(
         @Nullable Base64Url d,
         @Nullable Base64Url p,
         @Nullable Base64Url q,
-        @Nullable Base64Url k)
+        @Nullable Base64Url k,
+        @Nullable Base64Url keyHsm)
         implements AutoCloseable {
     /** Bounds the arithmetic. It is enough for 8,192 bits and a leading zero. */
     private static final int MAX_NUMBER_BYTES = 1_025;
 
     KeySpec spec() {
+        if (keyHsm != null) {
+            throw Refusal.malformed("The field key.key_hsm is not supported. Import a wrapped key through Transit.");
+        }
         int bits = n == null
                 ? Base64Url.orEmpty(k).length * Byte.SIZE
                 : number("key.n", n).bitLength();

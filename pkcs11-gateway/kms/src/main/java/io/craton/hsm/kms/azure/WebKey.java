@@ -9,6 +9,7 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.use.VersionDetails;
 import java.util.List;
@@ -48,7 +49,7 @@ record WebKey(
     static final Set<Operation> SIGNING = Set.of(Operation.SIGN, Operation.VERIFY);
 
     static WebKey of(AzureCall call, Key key, VersionDetails details) {
-        String type = requireKnownType(details.version());
+        String type = requireKnownType(details.attributes());
         Map<String, String> members = details.version().main().is(ObjectClass.SECRET_KEY)
                 ? Map.of()
                 : call.keys().publicKey(key, details.version().number()).jwk().orElse(Map.of());
@@ -59,43 +60,39 @@ record WebKey(
                 operationsOf(details).stream().map(WebKey::word).toList(),
                 members.get("n"),
                 members.get("e"),
-                curveOf(details.version()).orElse(null),
+                curveOf(details.attributes()).orElse(null),
                 members.get("x"),
                 members.get("y"));
     }
 
     /** Empty for the keys that Key Vault does not know. */
-    static Optional<String> knownType(Key.Version version) {
-        return version.main()
-                .attributes()
-                .keyType()
-                .filter(type -> type != KeyType.EC || curveOf(version).isPresent())
+    static Optional<String> knownType(Attributes key) {
+        return key.keyType()
+                .filter(type -> type != KeyType.EC || curveOf(key).isPresent())
                 .map(TYPES::get);
     }
 
     /** @throws Refusal for the keys that Key Vault does not know */
-    static String requireKnownType(Key.Version version) {
-        return knownType(version)
-                .orElseThrow(() -> Refusal.malformed(
-                        "Keys of the type " + KeySpec.describe(version.main().attributes())
-                                + " are not supported by the Key Vault API. Use the native API."));
+    static String requireKnownType(Attributes key) {
+        return knownType(key)
+                .orElseThrow(() -> Refusal.malformed("Keys of the type " + KeySpec.describe(key)
+                        + " are not supported by the Key Vault API. Use the native API."));
     }
 
-    private static Optional<String> curveOf(Key.Version version) {
-        String type = KeySpec.describe(version.main().attributes());
+    static Optional<String> curveOf(Attributes key) {
+        String type = KeySpec.describe(key);
         return CURVES.entrySet().stream()
                 .filter(it -> type.equals("EC " + it.getValue()))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }
 
-    /** A size for an EC key has no effect, as in Azure: cosign sends one. A secret key that only signs is for HMAC. */
+    /** As in Azure, a size for an EC key and a curve for another key have no effect. A secret key that only signs is for HMAC. */
     static KeySpec spec(@Nullable String kty, @Nullable Integer bits, @Nullable String crv, Set<Operation> operations) {
         String type = AzureCall.require("kty", kty);
-        NamedCurve curve = CURVES.get(Objects.requireNonNullElse(crv, "P-256"));
-        if (curve == null || (crv != null && !type.startsWith("EC"))) {
-            throw Refusal.malformed(
-                    "The field crv is for EC keys, and must be one of " + new TreeSet<>(CURVES.keySet()) + ".");
+        NamedCurve curve = CURVES.get(crv == null || !type.startsWith("EC") ? "P-256" : crv);
+        if (curve == null) {
+            throw Refusal.malformed("The field crv must be one of " + new TreeSet<>(CURVES.keySet()) + ".");
         }
         boolean signs = operations.stream().anyMatch(SIGNING::contains);
         return KeySpec.named(

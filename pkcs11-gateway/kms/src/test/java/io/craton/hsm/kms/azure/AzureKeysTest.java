@@ -51,7 +51,8 @@ class AzureKeysTest {
         String note = "a, b ".repeat(30);
         String first = client.create("a", EC + ",'tags':{'cost centre':'" + note + "'}");
         String second = client.create("a", EC + ",'tags':{'b':'2'}");
-        client.send("POST /keys/a/create", "{'kty':'EC','crv':'P-384'}").isError(409, "same type");
+        client.send("POST /keys/a/create", "{'kty':'EC','crv':'P-384'}").isError(409, "same size or curve");
+        client.send("POST /keys/a/create", "{'kty':'oct'}").isError(409, "same type");
 
         assertThat(first).matches("/keys/a/[0-9a-f]{32}");
         assertThat(client.send("GET " + first).text("/tags/cost centre")).isEqualTo(note);
@@ -63,6 +64,22 @@ class AzureKeysTest {
                 .map(it -> "/keys/a/" + it)
                 .containsExactly(first, second);
         client.send("GET /keys/a.v1").isError(404, "KeyNotFound");
+    }
+
+    @Test
+    void createsAVersionWithoutTheTagsAndOperationsOfTheLast() {
+        client.create("a", EC + ",'key_ops':['verify'],'tags':{'a':'1'}");
+        String second = client.create("a", EC);
+
+        assertThat(client.send("GET " + second).at("/tags")).isEmpty();
+        sign(second).id();
+    }
+
+    @Test
+    void generatesTheChosenExponent() {
+        String key = client.create("a", "'kty':'RSA','public_exponent':65539,'crv':'P-256'");
+
+        assertThat(client.send("GET " + key).bytes("/key/e")).containsExactly(1, 0, 3);
     }
 
     @ParameterizedTest
@@ -162,7 +179,9 @@ class AzureKeysTest {
         String policy =
                 "{'lifetimeActions':[{'trigger':{'timeBeforeExpiry':'%s'},'action':{'type':'%s'}}],'attributes':{'expiryTime':'P3M'}}";
         String put = "PUT /keys/a/rotationpolicy";
-        client.send(put, policy, "P30D", "Notify").isError(400, "Notify");
+        assertThat(client.send(put, policy, "P30D", "Notify").at("/lifetimeActions"))
+                .isEmpty();
+        client.send(put, policy, "P30D", "Renew").isError(400, "Rotate");
         client.send(put, policy, "P90D", "Rotate").isError(400, "shorter");
         client.send(put, policy, "PT1S", "Rotate").isError(400, "timeBeforeExpiry");
 
@@ -222,17 +241,14 @@ class AzureKeysTest {
                 "POST /keys/a/1/release",
                 "POST /keys/a/backup",
                 "POST /secrets/restore",
-                "GET /certificates/a",
+                "POST /certificates/a/create",
+                "PATCH /certificates/a/policy",
                 "GET /keys/a/attestation")) {
             client.send(line).isError(400, line + " is not supported");
         }
         Map.of(
-                        "'release_policy':{}",
-                        "release_policy",
                         "'attributes':{'exportable':true}",
                         "exportable",
-                        "'public_exponent':3",
-                        "public_exponent",
                         "'key_ops':['import']",
                         "import",
                         "'key_ops':['encrypt']",
@@ -246,9 +262,9 @@ class AzureKeysTest {
                 .forEach((member, name) -> client.send("POST /keys/a/create", "{" + EC + "," + member + "}")
                         .isError(400, name));
         client.send("PUT /keys/a", "{'key':{'kty':'RSA','key_hsm':'AA'}}").isError(400, "key_hsm");
-        client.send("GET /keys?api-version=2016-10-01").isError(400, "api-version");
+        client.send("GET /keys?api-version=1").isError(400, "api-version");
         client.send("GET /keys?api-version=7.6&maxresults=26").isError(400, "maxresults");
-        client.send("GET /secrets/a?api-version=7.6&outContentType=x").isError(400, "outContentType");
+        client.send("POST /keys/a/create", "{'kty':'RSA','public_exponent':3}").isError(400, "invalid");
         assertThat(fixture.keys().list("").keys()).isEmpty();
     }
 
@@ -265,7 +281,7 @@ class AzureKeysTest {
                         "GET /deleted%s",
                         "DELETE /deleted%s",
                         "POST /deleted%s/recover")
-                .flatMap(line -> Stream.of("keys/a", "secrets/b")
+                .flatMap(line -> Stream.of("keys/a", "secrets/b", "certificates/a")
                         .map(it -> stranger.send(line.formatted(it)).json()))
                 .toList();
         List<JsonNode> whileMissing = answers.get();

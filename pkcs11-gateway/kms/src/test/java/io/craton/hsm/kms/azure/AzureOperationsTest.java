@@ -24,10 +24,12 @@ import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.PSSParameterSpec;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.OAEPParameterSpec;
 import javax.crypto.spec.PSource;
 import javax.crypto.spec.SecretKeySpec;
@@ -108,8 +110,29 @@ class AzureOperationsTest {
                     .isEqualTo(DATA);
         }
         assertThat(ekm("a/metadata", "").text("/key_size")).isEqualTo("2048");
-        client.use(key, "decrypt", "RSA1_5", DATA).isError(400, "RSA1_5");
-        client.use(key, "sign", "RSNULL", DATA).isError(400, "RSNULL");
+        Cipher old = Cipher.getInstance("RSA/ECB/PKCS1Padding");
+        old.init(Cipher.ENCRYPT_MODE, pair.getPublic());
+        assertThat(client.use(key, "decrypt", "RSA1_5", old.doFinal(DATA)).bytes("/value"))
+                .isEqualTo(DATA);
+        old.init(Cipher.DECRYPT_MODE, rsa);
+        assertThat(old.doFinal(client.use(key, "encrypt", "RSA1_5", DATA).bytes("/value")))
+                .isEqualTo(DATA);
+        client.use(key, "sign", "RSA1_5", DATA).isError(400, "does not sign");
+        Signature unhashed = Signature.getInstance("NONEwithRSA");
+        unhashed.initSign(rsa);
+        unhashed.update(DATA);
+        assertThat(client.use(key, "sign", "RSNULL", DATA).bytes("/value")).isEqualTo(unhashed.sign());
+
+        client.send("PATCH " + key, "{'key_ops':['wrapKey','unwrapKey']}").id();
+        byte[] wrapped = client.use(key, "wrapkey", "RSA1_5", DATA).bytes("/value");
+        assertThat(old.doFinal(wrapped)).isEqualTo(DATA);
+        client.use(key, "decrypt", "RSA1_5", wrapped).isError(403, "key_ops");
+        client.send("PATCH " + key, "{'key_ops':['unwrapKey','sign']}").id();
+        assertThat(client.use(key, "unwrapkey", "RSA1_5", wrapped).bytes("/value"))
+                .isEqualTo(DATA);
+        client.as("reader", "slot=0 keys=all allow=decrypt")
+                .use(key, "unwrapkey", "RSA1_5", wrapped)
+                .isError(403, "sign");
         client.send("POST " + key + "/encrypt", "{'alg':'RSA-OAEP','value':'AA','aad':'AA'}")
                 .isError(400, "aad");
     }
@@ -157,6 +180,33 @@ class AzureOperationsTest {
         gcm.init(Cipher.DECRYPT_MODE, aes, new GCMParameterSpec(128, encrypted.bytes("/iv")));
         gcm.update(encrypted.bytes("/value"));
         assertThat(gcm.doFinal(encrypted.bytes("/tag"))).isEqualTo(DATA);
+
+        byte[] iv = Arrays.copyOf(DATA, 16);
+        String body = "{'alg':'A%dCBC%s','iv':'%s','value':'%s'}";
+        for (String suffix : List.of("", "PAD")) {
+            Cipher cbc = Cipher.getInstance(suffix.isEmpty() ? "AES/CBC/NoPadding" : "AES/CBC/PKCS5Padding");
+            cbc.init(Cipher.ENCRYPT_MODE, aes, new IvParameterSpec(iv));
+            byte[] ciphertext = cbc.doFinal(DATA);
+            assertThat(client.send("POST " + key + "/encrypt", body, bits, suffix, iv, DATA)
+                            .bytes("/value"))
+                    .isEqualTo(ciphertext);
+            assertThat(client.send("POST " + key + "/decrypt", body, bits, suffix, iv, ciphertext)
+                            .bytes("/value"))
+                    .isEqualTo(DATA);
+        }
+        AzureClient sender = client.as("sender", "slot=0 keys=all allow=encrypt");
+        sender.use(key, "encrypt", "A" + bits + "GCM", DATA).id();
+        sender.send("POST " + key + "/encrypt", body, bits, "", iv, DATA).isError(403, "decrypt");
+    }
+
+    @Test
+    void readsBothAlphabetsOfBase64() {
+        String key = client.create("a", "'kty':'oct'");
+        Reply wrapped = client.send("POST " + key + "/wrapkey", "{'alg':'A256KWP','value':'+/8='}");
+
+        assertThat(client.use(key, "unwrapkey", "A256KWP", wrapped.bytes("/value"))
+                        .text("/value"))
+                .isEqualTo("-_8");
     }
 
     @Test
@@ -171,7 +221,7 @@ class AzureOperationsTest {
         client.use(key, "wrapkey", "A256KW", new byte[17]).isError(400, "multiple of 8");
         client.use(key, "wrapkey", "A128KW", DATA).isError(400, "AES 128");
         client.use(key, "encrypt", "A256KW", DATA).isError(400, "no mechanism");
-        client.use(key, "encrypt", "A256CBC", DATA).isError(400, "A256CBC");
+        client.use(key, "encrypt", "A256CBC", DATA).isError(400, "iv must have 16 bytes");
         client.send("POST " + key + "/decrypt", "{'alg':'A256GCM','value':'','iv':'%s','tag':'AAAA'}", (Object)
                         new byte[12])
                 .isError(400, "tag");
@@ -266,6 +316,7 @@ class AzureOperationsTest {
         assertThat(ekmUse("a/unwrapkey", "A256KW", wrapped).bytes("/value")).isEqualTo(DATA);
         client.use(aes, "encrypt", "A256GCM", DATA).id();
         client.use(rsa, "sign", "PS256", DATA).isError(400, "approved mode");
+        client.use(rsa, "wrapkey", "RSA1_5", DATA).isError(400, "approved mode");
         byte[] sealed = client.use(rsa, "wrapkey", "RSA-OAEP-256", DATA).bytes("/value");
         assertThat(client.use(rsa, "unwrapkey", "RSA-OAEP-256", sealed).bytes("/value"))
                 .isEqualTo(DATA);

@@ -9,6 +9,7 @@ import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.azure.AzureClient.Reply;
 import io.craton.hsm.kms.vault.VaultClient;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -43,7 +44,7 @@ class AzureSecretsTest {
     }
 
     @Test
-    void withholdsDisabledAndExpiredVersions() {
+    void withholdsDisabledVersionsButNotExpiredOnes() {
         String disabled = client.send("PUT /secrets/db", "{'value':'1','attributes':{'enabled':false}}")
                 .id();
         String expired = client.send("PUT /secrets/db", "{'value':'2','attributes':{'exp':1000}}")
@@ -51,8 +52,14 @@ class AzureSecretsTest {
         client.send("PUT /secrets/db", "{'value':'3'}").id();
 
         client.send("GET " + disabled).isError(403, "SecretDisabled");
-        client.send("GET " + expired).isError(403, "expired");
-        assertThat(vault.get("secret/data/db?version=2").error(400)).contains("expired");
+        assertThat(List.of("/value", "/attributes/exp"))
+                .map(client.send("GET " + expired)::text)
+                .containsExactly("2", "1000");
+        assertThat(vault.get("secret/data/db?version=2")
+                        .data()
+                        .at("/data/value")
+                        .asText())
+                .isEqualTo("2");
 
         for (String id : List.of(disabled, expired)) {
             assertThat(client.send("PATCH " + id, "{'attributes':{'enabled':true,'exp':4000000000}}")
@@ -62,6 +69,43 @@ class AzureSecretsTest {
         assertThat(List.of(disabled, expired, "/secrets/db"))
                 .map(it -> client.send("GET " + it).text("/value"))
                 .containsExactly("1", "2", "3");
+    }
+
+    @Test
+    void showsWhenEachVersionLastChanged() {
+        String other = client.send("PUT /secrets/db", "{'value':'0'}").id();
+        long created = client.send("PUT /secrets/db", "{'value':'1'}")
+                .at("/attributes/created")
+                .asLong();
+        long hours = 0;
+        for (String change : List.of("'tags':{'a':'1'}", "'attributes':{'exp':9}", "'attributes':{'enabled':false}")) {
+            fixture.node().clockOffset(Duration.ofHours(++hours));
+            long updated = client.send("PATCH /secrets/db", "{" + change + "}")
+                    .at("/attributes/updated")
+                    .asLong();
+            assertThat(Duration.ofSeconds(updated - created).toHours())
+                    .as(change)
+                    .isEqualTo(hours);
+
+            fixture.node().clockOffset(Duration.ofHours(++hours));
+            client.send("PATCH /secrets/db", "{" + change + "}").id();
+            assertThat(client.send("GET /secrets")
+                            .at("/value/0/attributes/updated")
+                            .asLong())
+                    .isEqualTo(updated);
+        }
+        assertThat(client.send("GET " + other).at("/attributes/updated").asLong())
+                .isLessThanOrEqualTo(created);
+    }
+
+    @Test
+    void ignoresWhatAzureIgnores() {
+        client.send("PUT //secrets/db/?api-version=2016-10-01", "{'value':'1','id':'x','attributes':{'later':1}}")
+                .id();
+
+        assertThat(client.send("GET /Secrets//db?api-version=2015-06-01&later=1")
+                        .text("/value"))
+                .isEqualTo("1");
     }
 
     @Test

@@ -13,16 +13,21 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads and replaces the certificates of keys. Methods block, and throw a {@link Refusal}. */
 public record KeyCertificates(KeyService keys) {
+    public static final Comparator<ParsedCertificate> BY_EXPIRY =
+            Comparator.comparing(it -> it.x509().getNotAfter().toInstant());
+
     private static final int MAX_CHAIN = 8;
 
     /** The certificate objects of a version with their values, oldest first. */
@@ -48,7 +53,7 @@ public record KeyCertificates(KeyService keys) {
 
     /**
      * Gives the selected version the first certificate of a chain, in one change. The issuers that the token lacks are
-     * stored without a label and an ID, if the caller may create them and {@link #chain} would count them.
+     * stored without an ID, if the caller may create them and {@link #chain} would count them.
      *
      * @throws Refusal unless the first one is for the key, and each is followed by its issuer
      */
@@ -67,17 +72,35 @@ public record KeyCertificates(KeyService keys) {
                     + " certificates for different keys, each followed by its issuer.");
         }
         List<Template> templates = new ArrayList<>(List.of(chain.getFirst().template(labelFor(version), version.id())));
-        boolean isOwner = owners(key).contains(Optional.of(keys.token().user()));
-        for (ParsedCertificate issuer : chain.subList(1, chain.size())) {
-            Template template = issuer.template("", Octets.EMPTY);
-            if (isOwner
-                    && keys.token().permits(Right.CREATE, template.attributes())
-                    && named(key, issuer, AttributeType.SUBJECT)
-                            .noneMatch(it -> it.encoded().equals(issuer.encoded()))) {
-                templates.add(template);
-            }
-        }
+        templates.addAll(missingIssuers(key, chain));
         replace(version, templates);
+    }
+
+    /** Stores only the issuers, as {@link #replaceChain} does. */
+    public void addIssuers(Key key, List<ParsedCertificate> chain) {
+        List<Template> missing = missingIssuers(key, chain);
+        if (!missing.isEmpty()) {
+            new ObjectCreator(keys.token()).create(missing);
+        }
+    }
+
+    private List<Template> missingIssuers(Key key, List<ParsedCertificate> chain) {
+        boolean isOwner = owners(key).contains(Optional.of(keys.token().user()));
+        return chain.stream()
+                .skip(1)
+                .filter(issuer -> isOwner
+                        && named(key, issuer, AttributeType.SUBJECT)
+                                .noneMatch(it -> it.encoded().equals(issuer.encoded())))
+                .flatMap(issuer -> permitted(issuer).stream())
+                .toList();
+    }
+
+    /** It has a label only if the grant needs one. Other applications see that, so it does not contain the key's name. */
+    private Optional<Template> permitted(ParsedCertificate issuer) {
+        return Stream.of("", keys.namedKeys().randomName())
+                .map(label -> issuer.template(label, Octets.EMPTY))
+                .filter(it -> keys.token().permits(Right.CREATE, it.attributes()))
+                .findFirst();
     }
 
     private List<ObjectHandle> replace(Key.Version version, List<Template> templates) {
@@ -99,18 +122,21 @@ public record KeyCertificates(KeyService keys) {
                 .orElse(version.label());
     }
 
-    /** The newest certificate of the selected version, and its issuers as far as the token has them. */
-    public List<ParsedCertificate> chain(Key key) {
-        List<TokenObject> own = of(key.selectedVersion());
+    /** The newest certificate of a version; empty if it has none that is valid X.509 for its key. */
+    public Optional<ParsedCertificate> newest(Key.Version version) {
+        List<TokenObject> own = of(version);
         // A certificate that states no public key belongs to the key by its ID alone.
         Octets publicKey =
-                own.isEmpty() ? Octets.EMPTY : keys.object(key.selected()).publicKey();
+                own.isEmpty() ? Octets.EMPTY : keys.object(version.handle()).publicKey();
         return own.reversed().stream()
                 .flatMap(object -> ParsedCertificate.of(object).stream())
                 .filter(it -> publicKey.isEmpty() || it.publicKey().equals(publicKey))
-                .findFirst()
-                .map(first -> chain(key, first))
-                .orElse(List.of());
+                .findFirst();
+    }
+
+    /** The newest certificate of the selected version, and its issuers as far as the token has them. */
+    public List<ParsedCertificate> chain(Key key) {
+        return newest(key.selectedVersion()).map(first -> chain(key, first)).orElse(List.of());
     }
 
     /**
@@ -119,14 +145,21 @@ public record KeyCertificates(KeyService keys) {
      * an operator or the creator of the key has stored.
      */
     public List<ParsedCertificate> chain(Key key, ParsedCertificate first) {
+        return chain(first, it -> named(key, it, AttributeType.ISSUER));
+    }
+
+    /** @param candidates the possible issuers of a certificate */
+    public static List<ParsedCertificate> chain(
+            ParsedCertificate first, Function<ParsedCertificate, Stream<ParsedCertificate>> candidates) {
         List<ParsedCertificate> chain = new ArrayList<>(List.of(first));
         while (chain.size() < MAX_CHAIN && !chain.getLast().isIssuedBy(chain.getLast())) {
             ParsedCertificate last = chain.getLast();
-            Optional<ParsedCertificate> issuer = named(key, last, AttributeType.ISSUER)
+            Optional<ParsedCertificate> issuer = candidates
+                    .apply(last)
                     .filter(it ->
                             chain.stream().noneMatch(known -> known.publicKey().equals(it.publicKey())))
                     .filter(last::isIssuedBy)
-                    .max(Comparator.comparing(it -> it.x509().getNotAfter().toInstant()));
+                    .max(BY_EXPIRY);
             if (issuer.isEmpty()) {
                 break;
             }

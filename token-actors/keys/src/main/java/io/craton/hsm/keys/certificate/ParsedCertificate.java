@@ -14,6 +14,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -77,6 +78,15 @@ public record ParsedCertificate(Attributes attributes, X509Certificate x509) {
     /** A SubjectPublicKeyInfo, in the form that the key's objects have. */
     public Octets publicKey() {
         return attributes.bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow();
+    }
+
+    /** The SHA-1 hash by which Windows and Azure name a certificate. It proves nothing. */
+    public byte[] thumbprint() {
+        try {
+            return MessageDigest.getInstance("SHA-1").digest(encoded().toByteArray());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has SHA-1", e);
+        }
     }
 
     public String subject() {

@@ -129,10 +129,8 @@ public final class KeyFileImport {
     }
 
     private void parse(KeyFile.Entry entry) {
-        ParsedCertificate certificate = ParsedCertificate.parse(
-                        entry.attributes().bytes(AttributeType.VALUE).orElseThrow())
-                .orElseThrow(() -> Refusal.malformed("The file cannot be imported: a certificate is malformed."));
-        certificates.merge(certificate, entry.alias(), (first, second) -> first.isEmpty() ? second : first);
+        certificates.merge(
+                KeyFileReading.certificate(entry), entry.alias(), (first, second) -> first.isEmpty() ? second : first);
     }
 
     private void privateKey(KeyFile.Entry entry) {

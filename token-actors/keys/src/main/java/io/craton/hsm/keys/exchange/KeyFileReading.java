@@ -43,6 +43,12 @@ public final class KeyFileReading {
         }
     }
 
+    static ParsedCertificate certificate(KeyFile.Entry entry) {
+        return ParsedCertificate.parse(
+                        entry.attributes().bytes(AttributeType.VALUE).orElseThrow())
+                .orElseThrow(() -> Refusal.malformed("The file cannot be imported: a certificate is malformed."));
+    }
+
     /** The attributes that an object of the file would have. Refuses one that the token does not accept. */
     static Attributes checked(KeyService keys, KeyFile.Entry source, Template template) {
         try {

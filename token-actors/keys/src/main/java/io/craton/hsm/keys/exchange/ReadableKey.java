@@ -149,6 +149,11 @@ public final class ReadableKey implements AutoCloseable {
         return Objects.requireNonNull(key.keyMaterial().get(type)).withBytes(byte[]::clone);
     }
 
+    /** It shares the value with this object. */
+    Template template() {
+        return key;
+    }
+
     /** A private key in PEM: as PKCS#1 for RSA, as SEC 1 for EC, and otherwise as PKCS#8. */
     public String pem() {
         byte[] info = Pkcs8.encode(key);

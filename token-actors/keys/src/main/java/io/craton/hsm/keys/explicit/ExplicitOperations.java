@@ -15,10 +15,16 @@ import java.util.Arrays;
  * Signs and encrypts with one object of a key, and with the mode and parameters that the caller gives, as in KMIP. The
  * limits and refusals are those of {@link KeyOperations}. Each method is one use of the key. Arrays are neither kept
  * nor wiped.
+ *
+ * @param wrapsData whether the plaintext is a data key, so that the constraints of wrapping apply
  */
-public record ExplicitOperations(KeyService keys, Key key) {
+public record ExplicitOperations(KeyService keys, Key key, boolean wrapsData) {
     /** A block of padding, or a tag. */
     private static final int MAX_EXPANSION_BYTES = 16;
+
+    public ExplicitOperations(KeyService keys, Key key) {
+        this(keys, key, false);
+    }
 
     /** What is signed, and how. */
     public enum Signed {
@@ -70,6 +76,7 @@ public record ExplicitOperations(KeyService keys, Key key) {
     }
 
     VersionOperation inUse(Operation operation, CipherChoice cipher) {
-        return VersionOperation.ofSelected(keys.token(), key, operation, Purpose.EXPLICIT, cipher.mechanism());
+        Purpose purpose = wrapsData ? Purpose.EXPLICIT_WRAPPING : Purpose.EXPLICIT;
+        return VersionOperation.ofSelected(keys.token(), key, operation, purpose, cipher.mechanism());
     }
 }

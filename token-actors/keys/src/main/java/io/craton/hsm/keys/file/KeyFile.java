@@ -33,14 +33,19 @@ public record KeyFile(List<Entry> entries) implements AutoCloseable {
      *
      * @param keyPassword the password of the keys in a keystore, which is usually that of the file
      * @param alias selects one entry of a keystore, with its certificate chain
+     * @param maxIterations of all key derivations together; at most {@link #MAX_ITERATIONS}
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared, and the caller must be able to wipe them.
     public record Access(
-            char[] password, char[] keyPassword, @Nullable String alias) {}
+            char[] password, char[] keyPassword, @Nullable String alias, int maxIterations) {
+        public Access(char[] password, char[] keyPassword, @Nullable String alias) {
+            this(password, keyPassword, alias, MAX_ITERATIONS);
+        }
+    }
 
     /**
      * Reads PEM, DER (a key or a certificate), PKCS#7, PKCS#12, JKS, JCEKS or a key of OpenSSH. The content decides
-     * which. An empty password has two encodings, and each is tried with up to {@link #MAX_ITERATIONS}.
+     * which. An empty password has two encodings, and each is tried with the whole limit of iterations.
      */
     public static KeyFile read(byte[] file, Access access, SecretStore secrets) throws KeyFileException {
         return KeyFileReader.read(file, access, secrets);

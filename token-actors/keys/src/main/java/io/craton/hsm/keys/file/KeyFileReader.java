@@ -54,7 +54,7 @@ final class KeyFileReader {
 
     private static KeyFile read(byte[] file, KeyFile.Access access, SecretStore secrets, Password.Empty empty)
             throws KeyFileException {
-        try (Scratch scratch = new Scratch();
+        try (Scratch scratch = new Scratch(access.maxIterations());
                 Entries entries = new Entries(access.alias(), secrets)) {
             new KeyFileReader(
                             entries,

@@ -24,6 +24,9 @@ final class PasswordCiphers {
     /** As for PINs. */
     static final int ITERATIONS = 600_000;
 
+    /** Readers accept only few iterations for an empty password, which protects nothing anyway. */
+    private static final int ITERATIONS_WITHOUT_PASSWORD = 2_048;
+
     private static final int SHA1_BYTES = 20;
     private static final int MAX_MAC_KEY_BYTES = 128;
     private static final int KEY_BYTES = 32;
@@ -247,7 +250,7 @@ final class PasswordCiphers {
         byte[] salt = random();
         byte[] algorithm;
         byte[] mac;
-        if (StorageCrypto.isValidated()) {
+        if (StorageCrypto.isValidated() && !password.isEmpty()) {
             algorithm = algorithm(
                     Oid.PBMAC1,
                     Der.element(
@@ -257,7 +260,7 @@ final class PasswordCiphers {
             mac = StorageCrypto.authenticate(newKey(salt), content);
         } else {
             algorithm = algorithm(Oid.SHA256, Ber.nothing());
-            mac = password.mac("SHA-256", salt, ITERATIONS, content);
+            mac = password.mac("SHA-256", salt, iterations(), content);
         }
         return Der.element(
                 Der.SEQUENCE,
@@ -267,11 +270,11 @@ final class PasswordCiphers {
     }
 
     private byte[] newKey(byte[] salt) throws GeneralSecurityException, KeyFileException {
-        return password.pbkdf2("HmacSHA256", salt, ITERATIONS, KEY_BYTES);
+        return password.pbkdf2("HmacSHA256", salt, iterations(), KEY_BYTES);
     }
 
     /** The AlgorithmIdentifier of {@link #newKey}. */
-    private static byte[] derivation(byte[] salt, byte[] optionalKeyLength) {
+    private byte[] derivation(byte[] salt, byte[] optionalKeyLength) {
         return algorithm(
                 Oid.PBKDF2,
                 Der.element(
@@ -282,8 +285,12 @@ final class PasswordCiphers {
                         algorithm(Oid.HMAC_SHA256, Ber.nothing())));
     }
 
-    private static byte[] encodedIterations() {
-        return Der.unsigned(BigInteger.valueOf(ITERATIONS).toByteArray());
+    private int iterations() {
+        return password.isEmpty() ? ITERATIONS_WITHOUT_PASSWORD : ITERATIONS;
+    }
+
+    private byte[] encodedIterations() {
+        return Der.unsigned(BigInteger.valueOf(iterations()).toByteArray());
     }
 
     static byte[] algorithm(Oid identifier, byte[] parameters) {

@@ -7,7 +7,16 @@ import java.util.List;
 /** The secret arrays and the work limit of one file. Closing it wipes the arrays. */
 final class Scratch implements AutoCloseable {
     private final List<byte[]> secrets = new ArrayList<>();
+    private final int maxIterations;
     private long iterations;
+
+    Scratch() {
+        this(KeyFile.MAX_ITERATIONS);
+    }
+
+    Scratch(int maxIterations) {
+        this.maxIterations = maxIterations;
+    }
 
     byte[] secret(byte[] bytes) {
         secrets.add(bytes);
@@ -17,9 +26,8 @@ final class Scratch implements AutoCloseable {
     /** Counts iterations of a key derivation before they are computed, because the file chooses their number. */
     void spend(long count) throws KeyFileException {
         iterations += count;
-        if (count < 1 || iterations > KeyFile.MAX_ITERATIONS) {
-            throw new KeyFileException(
-                    "its keys must be derived with 1 to " + KeyFile.MAX_ITERATIONS + " iterations in total");
+        if (count < 1 || iterations > maxIterations) {
+            throw new KeyFileException("its keys must be derived with 1 to " + maxIterations + " iterations in total");
         }
     }
 

@@ -307,9 +307,6 @@ public final class VersionedSecrets {
                     subject
                             + " has no value, or is deleted. An application can bring back a deleted version with \"vault kv undelete\".");
         }
-        if (!version.constraints().isInPeriodAt(keys.time().millis())) {
-            return Refusal.of(Fault.KEY_FUNCTION_NOT_PERMITTED, subject + " has expired or is not valid yet.");
-        }
         if (ObjectRules.isWithheldData(token.object(version.handle()).attributes())) {
             return Refusal.conflict(subject + " is sensitive or not extractable, so nobody can read it.");
         }

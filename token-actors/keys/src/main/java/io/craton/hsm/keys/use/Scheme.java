@@ -52,6 +52,8 @@ public record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) 
         MAC_OF_VALUE("MACs", Algorithm.AES_CMAC, Algorithm.HMAC),
         /** A cipher or derivation whose algorithm and parameters the caller gives. */
         EXPLICIT("this operation", Algorithm.values()),
+        /** The same for a data key, with an algorithm that is never the default. */
+        EXPLICIT_WRAPPING("wrapping data keys", Algorithm.RSA_PKCS1),
         TRUNCATED_MAC("truncated MACs", Algorithm.AES_CMAC),
         ENCRYPTION("encryption", Algorithm.AES_GCM, Algorithm.CHACHA20_POLY1305, Algorithm.RSA_OAEP);
 
@@ -159,6 +161,7 @@ public record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) 
     private static Stream<Scheme> variants(Purpose purpose, Algorithm algorithm, Optional<Hash> hash, KeyType type) {
         boolean hashesItself = purpose != Purpose.DIGEST_SIGNATURE
                 && purpose != Purpose.UNHASHED_SIGNATURE
+                && purpose != Purpose.EXPLICIT_WRAPPING
                 && (purpose != Purpose.EXPLICIT || algorithm != Algorithm.RSA_PKCS1)
                 && !HASH_AS_PARAMETER.contains(algorithm);
         List<Mechanism> variants = VARIANTS.getOrDefault(algorithm, List.of());

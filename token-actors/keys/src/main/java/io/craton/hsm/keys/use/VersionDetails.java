@@ -57,6 +57,12 @@ public record VersionDetails(Key.Version version) {
                 version.totals().created().map(UserAndTime::atMillis).orElse(version.sinceMillis()));
     }
 
+    /** When its texts, constraints or state last changed. */
+    public long updatedSeconds() {
+        long edited = version.status().record().constraints().editedMillis();
+        return Math.max(createdSeconds(), TimeUnit.MILLISECONDS.toSeconds(Math.max(edited, version.changedMillis())));
+    }
+
     /** Twelve bytes that tell this version from one with the same name and number that existed earlier. */
     public Octets fingerprint() {
         Key.Part main = version.main();
@@ -91,7 +97,7 @@ public record VersionDetails(Key.Version version) {
         };
     }
 
-    /** That of a secret; empty if it has none. */
+    /** That of a secret, or of the file that a key pair came in; empty if it has none. */
     public String contentType() {
         return attributes().text(AttributeType.VENDOR_CONTENT_TYPE);
     }

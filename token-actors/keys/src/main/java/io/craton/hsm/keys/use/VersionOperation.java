@@ -71,7 +71,7 @@ public final class VersionOperation {
         this.context = context;
         this.subkey = SubkeyUse.of(attributes, purpose, choice, context, this::subject);
         this.scheme = scheme(purpose, subkey.attributes(attributes));
-        this.wrapsData = purpose == Scheme.Purpose.DATA_WRAPPING;
+        this.wrapsData = purpose == Scheme.Purpose.DATA_WRAPPING || purpose == Scheme.Purpose.EXPLICIT_WRAPPING;
     }
 
     /** If the key allows no mechanism that fits, the token gets the usual one, and refuses and records the use. */

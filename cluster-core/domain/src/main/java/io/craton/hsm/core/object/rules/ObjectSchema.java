@@ -390,6 +390,7 @@ public final class ObjectSchema {
                         AttributeType.SIGN_RECOVER,
                         AttributeType.UNWRAP,
                         AttributeType.DECAPSULATE)
+                .with(AttributeType.VENDOR_CONTENT_TYPE, optional(FREE))
                 .with(AttributeType.DECAPSULATE_TEMPLATE, optional(NEVER))
                 .with(AttributeType.ALWAYS_AUTHENTICATE, optional(NEVER, NO))
                 .with(AttributeType.PUBLIC_KEY_INFO, fixed(OPTIONAL, FORBIDDEN));

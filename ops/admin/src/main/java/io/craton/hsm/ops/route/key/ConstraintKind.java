@@ -67,7 +67,9 @@ enum ConstraintKind {
         KeyConstraints whole = key.constraints();
         Key.Version version = key.selectedVersion();
         VersionConstraints own = version.constraints();
-        String use = version.main().is(ObjectClass.DATA) ? "cannot be read" : "only verifies, decrypts and unwraps";
+        String use = version.main().is(ObjectClass.DATA)
+                ? "is marked as not valid, but can still be read"
+                : "only verifies, decrypts and unwraps";
         return switch (this) {
             case DELETION_PROTECTION -> when(whole.isDeletionProtected(), () -> "It cannot be destroyed.");
             case MIN_DECRYPTION_VERSION ->

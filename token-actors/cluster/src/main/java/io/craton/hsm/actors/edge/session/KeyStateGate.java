@@ -109,8 +109,7 @@ public final class KeyStateGate {
         if (object.originals().isEmpty() && object.validity().alwaysRevealsValue()) {
             return Outcome.done(true);
         }
-        boolean isSecret = object.attributes().objectClass().equals(Optional.of(ObjectClass.DATA));
-        return validity(call, slot, object).map(validity -> validity.revealsValueAt(time.millis(), isSecret));
+        return validity(call, slot, object).map(validity -> validity.revealsValueAt(time.millis()));
     }
 
     /** The uses of a copy would not count against the limits that its original got later. */

@@ -1,0 +1,137 @@
+package io.craton.hsm.kms.azure;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties.Exposure;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.x509.Der;
+import io.craton.hsm.keys.exchange.CertifiedKey;
+import io.craton.hsm.keys.use.VersionDetails;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Imports, reads and updates certificates. A certificate is a key that has one, with the same name and versions. */
+final class CertificateRoutes {
+    private static final String PEM = "application/x-pem-file";
+    private static final String PKCS12 = "application/x-pkcs12";
+
+    record Import(
+            @Nullable String value,
+            @Nullable String pwd,
+            @Nullable Policy policy,
+            @Nullable Enabled attributes,
+            @Nullable Map<String, String> tags) {
+        @Override
+        public String toString() {
+            return "a certificate with its key";
+        }
+    }
+
+    /** The rest of a policy says how Azure would issue the next certificate. */
+    record Policy(@JsonProperty("key_props") @Nullable KeyPolicy key) {}
+
+    record KeyPolicy(@Nullable Boolean exportable) {}
+
+    /** The dates of a certificate cannot be chosen. */
+    record Enabled(@Nullable Boolean enabled) {}
+
+    record Update(@Nullable Enabled attributes, @Nullable Map<String, String> tags) {}
+
+    private CertificateRoutes() {}
+
+    static Item importCertificate(AzureCall call) {
+        Import request = call.body(Import.class);
+        Optional<Boolean> exportable =
+                Optional.ofNullable(request.policy()).map(Policy::key).map(KeyPolicy::exportable);
+        byte[] file = decoded(AzureCall.require("value", request.value()));
+        char[] password = Objects.requireNonNullElse(request.pwd(), "").toCharArray();
+        try (CertifiedKey given = CertifiedKey.read(call.keys(), file, password)) {
+            KeySpec spec =
+                    KeySpec.named(WebKey.requireKnownType(given.attributes()).toLowerCase(Locale.ROOT));
+            ItemChange change = change(request.attributes(), request.tags(), file[0] == Der.SEQUENCE ? PKCS12 : PEM);
+            Key present = call.as(ItemKind.KEY).lookUp().orElse(null);
+            if (present == null) {
+                Exposure exposure = exportable.orElse(false) ? Exposure.READABLE : Exposure.NONE;
+                return KeyRoutes.first(call, spec, change, it -> given.create(call.name(), it.withExposure(exposure)));
+            }
+            if (exportable.filter(it -> it != present.main().isReadable()).isPresent()) {
+                throw Refusal.conflict("The first version of a key decides whether all versions are exportable."
+                        + " Leave out key_props.exportable, or choose another name.");
+            }
+            return KeyRoutes.next(call, present, spec.type(), change, edits -> given.addTo(present, edits));
+        } finally {
+            Arrays.fill(file, (byte) 0);
+            Arrays.fill(password, '\0');
+        }
+    }
+
+    /** Some clients send PEM as it is, and others encode it like PKCS#12. */
+    private static byte[] decoded(String value) {
+        try {
+            return value.contains("-----BEGIN ")
+                    ? value.getBytes(StandardCharsets.UTF_8)
+                    : Base64Url.parse(value.replaceAll("\\s", "")).bytes();
+        } catch (IllegalArgumentException _) {
+            throw Refusal.malformed("The field value must be PEM, or PKCS#12 in Base64.");
+        }
+    }
+
+    private static ItemChange change(
+            @Nullable Enabled attributes, @Nullable Map<String, String> tags, @Nullable String contentType) {
+        Boolean enabled = attributes == null ? null : attributes.enabled();
+        return new ItemChange(new ItemChange.Chosen(enabled, null, null, false), tags, Set.of(), contentType);
+    }
+
+    static Item get(AzureCall call) {
+        Key key = call.live();
+        return Item.of(call, key, call.version(key));
+    }
+
+    static CertificateFields.Policy policy(AzureCall call) {
+        Key key = call.live();
+        VersionDetails details = call.version(key);
+        return CertificateFields.policy(call, key, details, call.certificate(details));
+    }
+
+    static Item update(AzureCall call) {
+        Update request = call.body(Update.class);
+        Key key = call.live();
+        return change(request.attributes(), request.tags(), null).apply(call, key, call.version(key));
+    }
+
+    /** The secret that has the name of a certificate. */
+    static Item file(AzureCall call) {
+        Key key = call.live();
+        VersionDetails details = call.version(key);
+        Item item = Item.of(call, key, details);
+        if (!item.attributes().enabled()) {
+            throw new Refusal(ProblemKind.KEY_DISABLED, "The certificate or this version is disabled.");
+        }
+        boolean asPem = PEM.equals(item.contentType());
+        byte[] file = CertifiedKey.write(call.keys(), key.selecting(details.version()), asPem);
+        try {
+            return item.withValue(
+                    asPem
+                            ? new String(file, StandardCharsets.US_ASCII)
+                            : Base64.getEncoder().encodeToString(file));
+        } finally {
+            Arrays.fill(file, (byte) 0);
+        }
+    }
+
+    /** That of the imported file, unless the request asks for PEM. Azure's default is PKCS#12. */
+    static String contentType(AzureCall call, VersionDetails details) {
+        boolean isPem = PEM.equals(details.contentType())
+                || PEM.equals(call.request().parameters().get("outContentType"));
+        return isPem ? PEM : PKCS12;
+    }
+}
