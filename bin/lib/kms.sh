@@ -75,7 +75,7 @@ print_kms_env() { # vault|aws|azure|kmip
             require_demo_credential api-token demo.token
             require_trust_store "$home/java-trust-store"
             print_exports AZURE_KEYVAULT_URL="$url" IDENTITY_ENDPOINT="$url/azure/token" \
-                IDENTITY_HEADER="$(<"$home/demo.token")" {SSL_CERT_FILE,NODE_EXTRA_CA_CERTS}="$ca" \
+                IDENTITY_HEADER="$(<"$home/demo.token")" {SSL_CERT_FILE,NODE_EXTRA_CA_CERTS,REQUESTS_CA_BUNDLE}="$ca" \
                 JDK_JAVA_OPTIONS="-Djavax.net.ssl.trustStore=\"$home/java-trust-store\" -Djavax.net.ssl.trustStorePassword=changeit"
             ;;
         kmip)

@@ -68,6 +68,7 @@ missing_packages() {
             haproxy) [ -x /usr/sbin/haproxy ] || echo "haproxy haproxy" ;;
             ansible) [ -d /usr/lib/python3/dist-packages/ansible_collections/amazon/aws ] || echo "ansible Ansible with its collection for AWS" ;;
             python3-boto3) [ -d /usr/lib/python3/dist-packages/boto3 ] || echo "python3-boto3 boto3" ;;
+            python3-azure) [ -d /usr/lib/python3/dist-packages/azure/keyvault ] || echo "python3-azure the Azure SDK for Python" ;;
             python3-pykmip) [ -d /usr/lib/python3/dist-packages/kmip ] || echo "python3-pykmip PyKMIP" ;;
             python3-pytest) [ -d /usr/lib/python3/dist-packages/pytest ] || echo "python3-pytest pytest" ;;
             python3-hvac) [ -d /usr/lib/python3/dist-packages/hvac ] || echo "python3-hvac hvac" ;;

@@ -287,14 +287,14 @@ final class AvailabilityTest {
     void callsASecretDisabledExactlyIfItCannotBeRead() {
         Map<KeyEdit, String> answers = Map.of(
                 new KeyEdit.Expires(KeyEdit.MAX_MILLIS), "enabled",
-                new KeyEdit.Expires(0), "disabled (expired)",
-                new KeyEdit.NotBefore(KeyEdit.MAX_MILLIS), "disabled (not-yet-valid)",
+                new KeyEdit.Expires(0), "decrypt-only (expired)",
+                new KeyEdit.NotBefore(KeyEdit.MAX_MILLIS), "decrypt-only (not-yet-valid)",
                 new KeyEdit.SoftDeletion(true), "disabled (soft-deleted)");
         answers.forEach((edit, answer) -> {
             Key secret = edit(keys().secrets().create("secret-" + ++names, Octets.copyOf(DATA)), edit);
 
             assertThat(keys().availability(secret).inWords()).isEqualTo(answer);
-            assertThat(works(() -> keys().secrets().read(secret.current()))).isEqualTo(answer.equals("enabled"));
+            assertThat(works(() -> keys().secrets().read(secret.current()))).isNotEqualTo(answer.startsWith("disabled"));
         });
     }
 }

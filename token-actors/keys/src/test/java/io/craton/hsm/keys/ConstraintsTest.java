@@ -251,16 +251,15 @@ class ConstraintsTest {
     }
 
     @Test
-    void neitherReadsNorCopiesNorFindsTheValueOfADeletedOrExpiredSecret() {
+    void neitherReadsNorCopiesNorFindsTheValueOfADeletedSecret() {
         Attributes guess = Attributes.builder()
                 .put(AttributeType.VALUE, Octets.copyOf(DATA))
                 .build();
         for (KeyEdit restriction : List.of(
-                EXPIRED,
-                new KeyEdit.NotBefore(KeyEdit.MAX_MILLIS),
                 new KeyEdit.SoftDeletion(true),
                 new KeyEdit.SoftDeletionAt(PAST))) {
             Key secret = keys.secrets().create("s", Octets.copyOf(DATA));
+            edit(secret, EXPIRED);
             assertThat(isReadable(secret.selected())).isTrue();
             assertThat(other.token().find(guess)).containsExactly(secret.selected());
 

@@ -60,11 +60,12 @@ final class ClientVariables {
         if (!options.plainHttp) {
             export("AWS_CA_BUNDLE", node.tls().ca());
         }
-        // The variables for that would also make every other program in the shell distrust all public CAs.
-        section("Azure Key Vault. Its clients need TLS, so make yours trust the file $VAULT_CACERT.");
+        section("Azure Key Vault. Its clients need TLS, so make those for Java and Go trust the file $VAULT_CACERT.");
         export("AZURE_KEYVAULT_URL", secure);
         export("IDENTITY_ENDPOINT", url + "/azure/token");
         export("IDENTITY_HEADER", options.apiToken);
+        export("NODE_EXTRA_CA_CERTS", node.tls().ca());
+        export("REQUESTS_CA_BUNDLE", files.caBundle());
     }
 
     private void kmip() {

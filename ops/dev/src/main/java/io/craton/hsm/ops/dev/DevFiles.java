@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.dev;
 
+import java.nio.charset.StandardCharsets;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import io.craton.hsm.core.Sha256;
@@ -41,6 +42,11 @@ import java.util.stream.Stream;
 record DevFiles(Path directory, DevOptions options) {
     private static final String NODE = "n1";
     private static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(3_650);
+    private static final String CA_BUNDLE = "python-cas.pem";
+
+    /** Those of Debian and of Red Hat. */
+    private static final List<String> SYSTEM_CAS =
+            List.of("/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt");
 
     /** The PKCS#11 library that belongs to this program. The launchers name it. */
     static Path module() {
@@ -65,7 +71,24 @@ record DevFiles(Path directory, DevOptions options) {
                 .render(ConfigRenderOptions.concise().setFormatted(true));
         Path file = node.resolve("dev.conf");
         SafeFiles.write(file, text, FileAccess.PRIVATE);
-        return NodeConfiguration.load(file);
+        NodeConfiguration loaded = NodeConfiguration.load(file);
+        writeCaBundle(loaded.tls().ca());
+        return loaded;
+    }
+
+    /** Python trusts only one file. Without the machine's CAs in it, pip would stop working in the same shell. */
+    private void writeCaBundle(Path ca) {
+        String others = Stream.concat(Stream.ofNullable(System.getenv("REQUESTS_CA_BUNDLE")), SYSTEM_CAS.stream())
+                .map(Path::of)
+                .filter(it -> Files.isRegularFile(it) && Files.isReadable(it) && !it.endsWith(CA_BUNDLE))
+                .findFirst()
+                .map(it -> new String(SafeFiles.read(it), StandardCharsets.UTF_8))
+                .orElse("");
+        SafeFiles.write(caBundle(), SafeFiles.readText(ca) + "\n" + others, FileAccess.PRIVATE);
+    }
+
+    Path caBundle() {
+        return directory.resolve(CA_BUNDLE);
     }
 
     /** A token keeps its PINs, so a later run must not print others. */

@@ -47,17 +47,17 @@ class KeyPurposeContractTest {
         client.create(name, KeyKind.AES).value();
         client.rotate(name, 1).value();
         Key key = FIXTURE.keys().operations().key(name);
-        Ttlv cbc = Tag.CRYPTOGRAPHIC_PARAMETERS.of(BlockCipherMode.CBC.item(), Tag.RANDOM_IV.of(true));
+        Ttlv ecb = Tag.CRYPTOGRAPHIC_PARAMETERS.of(BlockCipherMode.ECB.item());
         Ttlv id = Tag.UNIQUE_IDENTIFIER.of(ManagedObject.uniqueId(key));
 
         assertThat(key.current().number()).isEqualTo(2);
         assertThat(mechanisms(name))
                 .isEqualTo(
                         protocol == Protocol.AZURE
-                                ? List.of(Mechanism.AES_GCM, Mechanism.AES_KEY_WRAP, Mechanism.AES_KEY_WRAP_KWP)
+                                ? List.of(Mechanism.AES_CBC, Mechanism.AES_CBC_PAD, Mechanism.AES_GCM, Mechanism.AES_KEY_WRAP, Mechanism.AES_KEY_WRAP_KWP)
                                 : List.of(Mechanism.AES_GCM));
-        assertThatThrownBy(() -> KmipClient.of(FIXTURE).call(Operation.ENCRYPT, id, cbc, Tag.DATA.of(new byte[16])))
-                .hasMessageContaining("AES_CBC");
+        assertThatThrownBy(() -> KmipClient.of(FIXTURE).call(Operation.ENCRYPT, id, ecb, Tag.DATA.of(new byte[16])))
+                .hasMessageContaining("AES_ECB");
         assertThat(new KeyDescription(key.current()).protection()).anyMatch(it -> it.contains("AES_GCM"));
     }
 

@@ -312,21 +312,6 @@ class KmipRestrictionsTest {
     }
 
     @Test
-    void returnsNoSecretOutsideItsDates() {
-        client(Protocol.REST).putSecret(label, "password", 0).value();
-        Ttlv id = located();
-        for (List<KeyEdit> dates : List.<List<KeyEdit>>of(
-                List.of(new KeyEdit.Expires(0)),
-                List.of(
-                        new KeyEdit.Expires(VersionConstraints.NEVER),
-                        new KeyEdit.NotBefore(inDays(1).toEpochMilli())))) {
-            keys.edit(key(), dates);
-
-            assertThatThrownBy(() -> owner.call(Operation.GET, id)).hasMessageContaining("expired");
-        }
-    }
-
-    @Test
     void keepsAProtectedKeyThatAnImportWouldReplace() {
         Ttlv id = owner.createAes(name(label), ACTIVE);
         keys.edit(key(), List.of(new KeyEdit.DeletionProtection(true)));

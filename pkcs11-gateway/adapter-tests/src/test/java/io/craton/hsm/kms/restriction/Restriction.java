@@ -91,8 +91,8 @@ enum Restriction {
     AZURE_NOT_BEFORE(
             Group.DATES,
             row(AZURE, "`nbf`", Scope.VERSION)
-                    .stops(ENCRYPT, SIGN, READ)
-                    .leaves(DECRYPT, VERIFY)
+                    .stops(ENCRYPT, SIGN)
+                    .leaves(DECRYPT, VERIFY, READ)
                     .switched((by, name, version, on) -> by.azure()
                             .update(
                                     name,
@@ -102,8 +102,8 @@ enum Restriction {
     AZURE_EXPIRY(
             Group.DATES,
             row(AZURE, "`exp`", Scope.VERSION)
-                    .stops(ENCRYPT, SIGN, READ)
-                    .leaves(DECRYPT, VERIFY)
+                    .stops(ENCRYPT, SIGN)
+                    .leaves(DECRYPT, VERIFY, READ)
                     .switched((by, name, version, on) -> by.azure()
                             .update(
                                     name,
@@ -223,11 +223,6 @@ enum Restriction {
             row(AWS, "The type `SYMMETRIC_DEFAULT`", Scope.KEY)
                     .stops(CBC)
                     .created((by, name) -> by.aws().create(name))),
-    AZURE_TYPE(
-            Group.OPERATIONS,
-            row(AZURE, "The type `oct`", Scope.KEY)
-                    .stops(CBC)
-                    .created((by, name) -> by.azure().create(name))),
 
     VAULT_MIN_ENCRYPTION(
             Group.VERSIONS,

@@ -57,6 +57,7 @@ public enum ClientInterface {
         export IDENTITY_HEADER="$(cat '{directory}/api.token')"
         export SSL_CERT_FILE='{directory}/ca.pem'
         export NODE_EXTRA_CA_CERTS="$SSL_CERT_FILE"
+        export REQUESTS_CA_BUNDLE="$SSL_CERT_FILE"
         """),
     AZURE_EKM(ApplicationInterface.AZURE_EKM, "Azure EKM", Needs.CERTIFICATE, "", """
         Host: {authority}
