@@ -294,7 +294,8 @@ final class AvailabilityTest {
             Key secret = edit(keys().secrets().create("secret-" + ++names, Octets.copyOf(DATA)), edit);
 
             assertThat(keys().availability(secret).inWords()).isEqualTo(answer);
-            assertThat(works(() -> keys().secrets().read(secret.current()))).isNotEqualTo(answer.startsWith("disabled"));
+            assertThat(works(() -> keys().secrets().read(secret.current())))
+                    .isNotEqualTo(answer.startsWith("disabled"));
         });
     }
 }

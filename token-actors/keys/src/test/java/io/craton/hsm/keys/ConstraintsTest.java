@@ -255,9 +255,7 @@ class ConstraintsTest {
         Attributes guess = Attributes.builder()
                 .put(AttributeType.VALUE, Octets.copyOf(DATA))
                 .build();
-        for (KeyEdit restriction : List.of(
-                new KeyEdit.SoftDeletion(true),
-                new KeyEdit.SoftDeletionAt(PAST))) {
+        for (KeyEdit restriction : List.of(new KeyEdit.SoftDeletion(true), new KeyEdit.SoftDeletionAt(PAST))) {
             Key secret = keys.secrets().create("s", Octets.copyOf(DATA));
             edit(secret, EXPIRED);
             assertThat(isReadable(secret.selected())).isTrue();

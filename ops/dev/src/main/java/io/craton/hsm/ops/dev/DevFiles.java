@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.dev;
 
-import java.nio.charset.StandardCharsets;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import io.craton.hsm.core.Sha256;
@@ -25,6 +24,7 @@ import io.craton.hsm.ops.setup.pki.Pem;
 import io.craton.hsm.ops.setup.pki.Purpose;
 import io.craton.hsm.ops.setup.pki.Subject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

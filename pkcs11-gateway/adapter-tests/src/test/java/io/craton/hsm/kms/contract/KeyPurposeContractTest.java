@@ -54,7 +54,12 @@ class KeyPurposeContractTest {
         assertThat(mechanisms(name))
                 .isEqualTo(
                         protocol == Protocol.AZURE
-                                ? List.of(Mechanism.AES_CBC, Mechanism.AES_CBC_PAD, Mechanism.AES_GCM, Mechanism.AES_KEY_WRAP, Mechanism.AES_KEY_WRAP_KWP)
+                                ? List.of(
+                                        Mechanism.AES_CBC,
+                                        Mechanism.AES_CBC_PAD,
+                                        Mechanism.AES_GCM,
+                                        Mechanism.AES_KEY_WRAP,
+                                        Mechanism.AES_KEY_WRAP_KWP)
                                 : List.of(Mechanism.AES_GCM));
         assertThatThrownBy(() -> KmipClient.of(FIXTURE).call(Operation.ENCRYPT, id, ecb, Tag.DATA.of(new byte[16])))
                 .hasMessageContaining("AES_ECB");

@@ -3,6 +3,8 @@ package io.craton.hsm.kms.azure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
@@ -95,7 +97,7 @@ class AzureCertificatesTest {
     void importsAKeyThatSignsForItsCertificate() throws Exception {
         client = client.as("shop", MANAGER);
         X509Certificate www = parsed("ca-www.pem");
-        Reply imported = send("shop-www", pkcs12(""), ",'pwd':'open','tags':{'a':'1'},'attributes':{'exp':5}");
+        Reply imported = send("Shop-www", pkcs12(""), ",'pwd':'open','tags':{'a':'1'},'attributes':{'exp':5}");
 
         Reply read = client.send("GET /certificates/shop-www/");
         assertThat(read.json()).isEqualTo(imported.json());
@@ -120,7 +122,8 @@ class AzureCertificatesTest {
                 .map(client::list)
                 .containsOnly(List.of("shop-www"));
         assertThat(fixture.keys().find(KeySelector.name("shop-www")).current().certificates())
-                .hasSize(1);
+                .map(Key.Part::label)
+                .containsExactly(Octets.wrap("shop-www".getBytes(StandardCharsets.UTF_8)));
 
         keyStore("shop-www");
         assertThat(text("fetched.pem"))

@@ -112,7 +112,7 @@ public final class CertifiedKey implements AutoCloseable {
     /** Creates the key with its certificate in one change, and then the issuers. */
     public Key create(String name, KeyProperties properties) {
         Octets id = ObjectCreator.randomId();
-        Key created = keys.importKey(name, material(name, id), properties.withId(id));
+        Key created = keys.importKey(name, material(keys.spelling(name), id), properties.withId(id));
         new KeyCertificates(keys).addIssuers(created, chain);
         return created;
     }

@@ -24,11 +24,11 @@ import java.util.function.Function;
 
 /** Sets up the programs of {@code docs/integrate/azure.md}, as {@link KmsGuides} does for the others. */
 record AzureGuides(TestCluster cluster, KmsGuides guides) {
-    private static final Path CHECKS =
+    static final Path CHECKS =
             Repository.resolve("ops/system-tests/src/test/resources/io/craton/hsm/ops/cluster/kms/azure");
     private static final String SECTION = "With Azure Key Vault";
     private static final String CHECK = "Check with Azure Key Vault";
-    private static final String[] OUTPUT = {"decrypted: order 1001", "password: correct horse"};
+    static final String[] OUTPUT = {"decrypted: order 1001", "password: correct horse"};
 
     /** The SDK has its own class path. Its checks name the token in the host, which only they can resolve. */
     Request java() throws IOException, JOSEException {
@@ -63,7 +63,7 @@ record AzureGuides(TestCluster cluster, KmsGuides guides) {
     }
 
     /** Runs a program with nothing but the variables of the demo cluster, and again with a wrong API token. */
-    private void runAsDemo(Guide guide, String command, String exception) throws IOException {
+    void runAsDemo(Guide guide, String command, String exception) throws IOException {
         ProgramHost host = guide.host();
         Files.writeString(host.root().resolve("demo.env"), cluster.craton("env", "--for", "azure"));
         assertThat(host.run(". ./demo.env; " + command)).contains(OUTPUT);
@@ -136,7 +136,7 @@ record AzureGuides(TestCluster cluster, KmsGuides guides) {
         return guide;
     }
 
-    private ProgramHost host(String application, Path... programs) throws IOException {
+    ProgramHost host(String application, Path... programs) throws IOException {
         ProgramHost host = guides.registered(application, programs);
         guides.addressed(Guide.read(host, "azure.md")).follow(SET_UP);
         return host;

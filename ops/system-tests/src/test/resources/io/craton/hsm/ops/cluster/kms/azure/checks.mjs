@@ -26,7 +26,7 @@ const members = Object.entries(numbers).map(([name, text]) => [name, Buffer.from
 const rsa = new CryptographyClient(await keys.importKey("tickets-rsa", { kty, ...Object.fromEntries(members) }), credential);
 assert(verify("sha256", data, pair.publicKey, (await rsa.sign("RS256", digest)).result));
 assert(data.equals((await rsa.unwrapKey("RSA-OAEP", (await rsa.wrapKey("RSA-OAEP", data)).result)).result));
-assert.deepEqual(Buffer.from((await rsa.unwrapKey("RSA1_5", (await rsa.wrapKey("RSA1_5", data)).result)).result), Buffer.from(data));
+assert(data.equals((await rsa.unwrapKey("RSA1_5", (await rsa.wrapKey("RSA1_5", data)).result)).result));
 
 const aes = new CryptographyClient(await keys.createOctKey("tickets-aes", { hsm: true }), credential);
 const gcm = { algorithm: "A256GCM", additionalAuthenticatedData: digest };
