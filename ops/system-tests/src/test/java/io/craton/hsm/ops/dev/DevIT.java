@@ -71,7 +71,7 @@ class DevIT {
             CRATON_DEV_API_TOKEN=second start --data data --apply hsm.yaml --tls-name hsm.test
             transit decrypt/orders "{\\"ciphertext\\":\\"$ciphertext\\"}" root
             transit decrypt/orders "{\\"ciphertext\\":\\"$ciphertext\\"}"
-            curl -sS --cacert "$VAULT_CACERT" --connect-to ::127.0.0.1: "${VAULT_ADDR/127.0.0.1/hsm.test}/healthz"
+            curl -sS --cacert "$REQUESTS_CA_BUNDLE" --connect-to ::127.0.0.1: "${VAULT_ADDR/127.0.0.1/hsm.test}/healthz"
             stop
             """);
 

@@ -13,7 +13,13 @@ public final class AzureFuzz {
     public static void fuzzerTestOneInput(byte[] input) {
         // Only a path with one of these beginnings is sure to reach an adapter.
         for (String prefix : List.of(
-                "/keys/", "/secrets/", "/deletedkeys/", "/ekm/", "/azure/token?", "/azure/oauth2/v2.0/token?")) {
+                "/keys/",
+                "/secrets/",
+                "/certificates/",
+                "/deletedkeys/",
+                "/ekm/",
+                "/azure/token?",
+                "/azure/oauth2/v2.0/token?")) {
             HttpFuzz.send(prefix, input);
         }
     }

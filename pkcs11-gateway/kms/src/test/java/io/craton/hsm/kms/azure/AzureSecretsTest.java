@@ -103,6 +103,9 @@ class AzureSecretsTest {
         client.send("PUT //secrets/db/?api-version=2016-10-01", "{'value':'1','id':'x','attributes':{'later':1}}")
                 .id();
 
+        client.send("PUT /secrets/other?api-version=2025-07-01", "{'value':'2'}")
+                .id();
+
         assertThat(client.send("GET /Secrets//db?api-version=2015-06-01&later=1")
                         .text("/value"))
                 .isEqualTo("1");
