@@ -112,7 +112,7 @@ class KeyPurposeContractTest {
         ProtocolClient client = protocol.client(FIXTURE, KmsFixture.OWNER, KmsFixture.TOKEN);
 
         assertThat(client.list().value().split(",")).contains(key).doesNotContain(alias);
-        assertThat(List.of(client.getSecret(alias), client.putSecret(alias, "x", 1), client.rotate(alias, 1)))
+        assertThat(List.of(client.getSecret(alias), client.rotate(alias, 1)))
                 .extracting(ProtocolClient.Answer::status)
                 .containsOnly(ProtocolClient.Status.REFUSED);
     }

@@ -53,7 +53,7 @@ final class OperatorKeys implements KeyClient {
     /** Calls the key service with this version selected. */
     <T> T on(String name, int version, BiFunction<KeyService, Key, T> call) {
         return answer(() -> {
-            Key key = keys().find(KeySelector.name(name));
+            Key key = keys().lookUp(KeySelector.name(name)).orElseGet(() -> keys().find(KeySelector.secret(name)));
             Key.Version chosen = version == CURRENT
                     ? key.current()
                     : key.version(version).orElseThrow(() -> new Refused("no version " + version));
