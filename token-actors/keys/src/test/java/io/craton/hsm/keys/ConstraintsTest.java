@@ -215,9 +215,22 @@ class ConstraintsTest {
         assertThat(isDestroyable(key.selected())).isTrue();
     }
 
+    @Test
+    void aKeyIsCopyableOnlyForApplicationsThatMayCopyIt() {
+        ObjectHandle key = generate().selected();
+
+        assertThat(flag(other, key, AttributeType.COPYABLE)).isTrue();
+        assertThat(flag(token.at("n1", "user", "keys=all allow=use"), key, AttributeType.COPYABLE))
+                .isFalse();
+    }
+
     private boolean isDestroyable(ObjectHandle key) {
-        return other.token()
-                .inSession(session -> new HsmRequest.GetAttributes(session, key, List.of(AttributeType.DESTROYABLE)))
+        return flag(other, key, AttributeType.DESTROYABLE);
+    }
+
+    private static boolean flag(KeyService caller, ObjectHandle key, AttributeType flag) {
+        return caller.token()
+                .inSession(session -> new HsmRequest.GetAttributes(session, key, List.of(flag)))
                 .equals(List.of(new AttributeAnswer.Value(AttributeValue.of(true))));
     }
 

@@ -99,13 +99,26 @@ class FirmwareGuideIT {
 
     @Test
     void pesignSignsABootLoader() throws IOException {
-        needs("pesign", "certutil", "objcopy", "osslsigncode");
+        needs("pesign", "certutil", "objcopy", "python3", "osslsigncode");
         host.run("""
                 echo 'int start(void) { return 0; }' >loader.c
                 gcc -nostdlib -shared -Wl,-e,start -o loader.so loader.c
                 objcopy -j .text -j .dynamic -j .dynsym -S -O efi-app-x86_64 loader.so loader.efi
                 """);
-        assertThat(guide.follow("UEFI Secure Boot")).contains("common name is Release");
+        // pesign reads the PIN only from a terminal.
+        Files.writeString(root.resolve("terminal.py"), """
+                import os, pty, sys
+                def answer(terminal):
+                    said = os.read(terminal, 4096)
+                    if said.rstrip().endswith(b":"):
+                        os.write(terminal, open("etc/pin.line", "rb").read())
+                    return said
+                os.dup2(os.pipe()[0], 0)
+                sys.exit(pty.spawn(sys.argv[1:], answer) != 0)
+                """);
+        assertThat(guide.with("pesign --sign", "python3 terminal.py pesign --sign")
+                        .follow("UEFI Secure Boot"))
+                .contains("common name is Release");
         assertThat(host.run("osslsigncode verify -CAfile release.pem -in loader-signed.efi"))
                 .contains("Signature verification: ok");
     }

@@ -121,8 +121,9 @@ public final class ObjectService {
         boolean isInDevice = registry.token(session.slot()).device().isPresent();
         Outcome<Attributes> shown = counted(call, session, handle, object, types)
                 .map(it -> isInDevice ? unmarked(it) : it)
-                .map(it -> object.isDeletionProtected()
-                        ? it.toBuilder().put(AttributeType.DESTROYABLE, false).build()
+                .map(it -> object.isDeletionProtected() ? without(it, AttributeType.DESTROYABLE) : it)
+                .map(it -> types.contains(AttributeType.COPYABLE) && refusesCopy(call, session, object)
+                        ? without(it, AttributeType.COPYABLE)
                         : it);
         Outcome<Boolean> mayRead = mayRead(call, session, handle, object, types);
         if (types.stream().anyMatch(type -> isContent(object.attributes(), type))) {
@@ -131,6 +132,18 @@ public final class ObjectService {
         return stateAnswer(call, session, object, types)
                 .flatMap(state -> mayRead.flatMap(
                         may -> shown.flatMap(it -> answers(call, session.slot(), object, it, types, may, state))));
+    }
+
+    private static Attributes without(Attributes object, AttributeType flag) {
+        return object.toBuilder().put(flag, false).build();
+    }
+
+    /** OpenSSL's provider copies every key that claims to be copyable, and a refusal fails a TLS handshake. */
+    private boolean refusesCopy(Call call, SessionHandle session, EdgeObject object) {
+        return registry.session(call, session)
+                .flatMap(here -> access.grants().checkCopy(call, here, object))
+                .flatMap(_ -> ObjectRules.copied(object.attributes(), Attributes.NONE))
+                .isRefused(Fault.ACTION_PROHIBITED);
     }
 
     private static ValueAccess valueAccess(Call call, SessionHandle session, ObjectHandle handle, Attributes object) {
