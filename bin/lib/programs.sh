@@ -7,7 +7,7 @@ export CRATON_PROGRAM_CACHE
 
 declare -rA conda_versions=([vault]=2.0.1 [go-sops]=3.13.1 [cosign]=3.0.4 [opentofu]=1.11.5 [grpcurl]=1.9.3 [awscli]=2.36.47
     [kubernetes-server]=1.34.3 [kubernetes-client]=1.34.3 [etcd]=3.4.16 [mongodb]=8.3.7 [openjdk]=24.0.2
-    [kubernetes-helm]=4.2.0 [sysroot_linux-64]=2.28 [terraform-provider-vault]=5.9.0
+    [kubernetes-helm]=4.2.0 [go-nocgo]=1.26.3 [sysroot_linux-64]=2.28 [terraform-provider-vault]=5.9.0
     [terraform-provider-aws]=6.46.0)
 # This JDK runs under wine, which has its dependencies. The old glibc comes with libraries that run on it.
 declare -rA conda_options=([openjdk]="--platform win-64 --no-deps" [sysroot_linux-64]="gnutls openssl libstdcxx")

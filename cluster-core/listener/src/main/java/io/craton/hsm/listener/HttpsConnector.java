@@ -46,7 +46,7 @@ public final class HttpsConnector extends TlsConnector {
                         || limit.onEvent(event);
             }
         });
-        TlsFactory tls = new TlsFactory(new ListenerTls(settings.tls()), alpn.getProtocol());
+        TlsFactory tls = new TlsFactory(new ListenerTls(settings.tls()::context), alpn.getProtocol());
         Http1Factory http1 = new Http1Factory(http);
         // The detector passes a connection that does not begin with a handshake to the factory that follows it.
         return new ConnectionFactory[] {

@@ -1,6 +1,6 @@
 package io.craton.hsm.listener;
 
-import io.craton.hsm.core.tls.RenewableTls;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
@@ -9,11 +9,11 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
  * certificate files.
  */
 final class ListenerTls extends SslContextFactory.Server {
-    private final RenewableTls tls;
+    private final Supplier<SSLContext> contexts;
 
-    ListenerTls(RenewableTls tls) {
-        this.tls = tls;
-        setSslContext(tls.context());
+    ListenerTls(Supplier<SSLContext> contexts) {
+        this.contexts = contexts;
+        setSslContext(contexts.get());
         setIncludeProtocols("TLSv1.3");
         setWantClientAuth(true);
         setSniRequired(false);
@@ -23,6 +23,6 @@ final class ListenerTls extends SslContextFactory.Server {
     /** Called for each new connection. */
     @Override
     public SSLContext getSslContext() {
-        return tls.context();
+        return contexts.get();
     }
 }

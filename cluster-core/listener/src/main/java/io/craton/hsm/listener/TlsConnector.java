@@ -1,6 +1,7 @@
 package io.craton.hsm.listener;
 
 import io.craton.hsm.core.tls.OpenConnections;
+import io.craton.hsm.core.tls.TlsRange;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.SelectableChannel;
@@ -81,14 +82,13 @@ public class TlsConnector extends ServerConnector {
     }
 
     /** TLS that demands a client certificate, for the protocol with this name. */
-    protected static ConnectionFactory mutualTls(ListenerSettings settings, boolean allowsTls12, String protocol) {
-        ListenerTls tls = new ListenerTls(settings.tls());
+    protected static ConnectionFactory mutualTls(ListenerSettings settings, TlsRange range, String protocol) {
+        ListenerTls tls = new ListenerTls(settings.tls()::contextWithRsa);
         tls.setNeedClientAuth(true);
-        if (allowsTls12) {
-            tls.setIncludeProtocols("TLSv1.3", "TLSv1.2");
-            // As in TLS 1.3: only forward secrecy and authenticated encryption.
-            tls.setIncludeCipherSuites("TLS_(ECDHE_(ECDSA|RSA)_WITH_)?(AES_..._GCM|CHACHA20_POLY1305)_SHA...");
-        }
+        tls.setIncludeProtocols(range.protocols().toArray(String[]::new));
+        tls.setIncludeCipherSuites(range.suites().toArray(String[]::new));
+        // Jetty's own exclusions would remove the older suites again.
+        tls.setExcludeCipherSuites();
         return new TlsFactory(tls, protocol);
     }
 

@@ -54,6 +54,7 @@ final class NodeCommand extends ConfiguredCommand {
             return;
         }
         warnings.forEach(LoggerFactory.getLogger(NodeCommand.class)::warn);
+        configuration.kmip().ifPresent(it -> it.range().allowInThisProcess());
         ProcessEnvironment.requireExecutable(Path.of(System.getProperty("java.io.tmpdir", "/tmp")));
         // Limit libraries that bypass SLF4J to warnings, like all other libraries.
         Logger.getLogger("").setLevel(Level.WARNING);

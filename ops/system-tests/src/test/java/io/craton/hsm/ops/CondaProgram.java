@@ -21,6 +21,7 @@ public enum CondaProgram {
     ETCDCTL("etcd", "etcdctl"),
     MONGOD("mongodb", "mongod"),
     GRPCURL("grpcurl", "grpcurl"),
+    GO("go-nocgo", "go"),
     WINDOWS_KEYTOOL("openjdk", "../Library/lib/jvm/bin/keytool.exe");
 
     private final String condaPackage;

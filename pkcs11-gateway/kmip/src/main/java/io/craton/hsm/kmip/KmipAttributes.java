@@ -37,18 +37,18 @@ public final class KmipAttributes {
     public static List<Ttlv> read(Ttlv parent, Tag group) {
         List<Ttlv> attributes = new ArrayList<>();
         for (Ttlv item : parent.items()) {
-            boolean isTemplate = item.tag() == TEMPLATES.get(group);
-            if (isTemplate && item.has(Tag.NAME)) {
-                throw ResultReason.ITEM_NOT_FOUND.because(
-                        "Template objects are not supported. Send the attributes themselves.");
-            }
-            if (isTemplate || item.is(group)) {
+            if (item.tag() == TEMPLATES.get(group) || item.is(group)) {
                 item.items().forEach(it -> attributes.add(readOne(it)));
             } else if (item.is(Tag.ATTRIBUTE) && group == Tag.ATTRIBUTES) {
                 attributes.add(readOne(item));
             }
         }
         return attributes;
+    }
+
+    /** Whether the item is a group of attributes of 1.x, which can also name templates. */
+    public static boolean isTemplateAttribute(Ttlv item) {
+        return TEMPLATES.containsValue(item.tag());
     }
 
     /** Reads an attribute, or the one in a NewAttribute or CurrentAttribute, and checks the type of its value. */

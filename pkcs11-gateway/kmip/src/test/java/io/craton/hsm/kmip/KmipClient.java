@@ -16,6 +16,7 @@ import io.craton.hsm.kms.KmsFixture;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -48,11 +49,20 @@ public record KmipClient(UnaryOperator<byte[]> transport, ProtocolVersion versio
 
     /** A client of the KMIP port. */
     public static KmipClient of(Socket socket) {
+        try {
+            return of(socket.getInputStream(), socket.getOutputStream());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public static KmipClient of(InputStream input, OutputStream output) {
         return new KmipClient(
                 message -> {
                     try {
-                        socket.getOutputStream().write(message);
-                        return read(socket.getInputStream());
+                        output.write(message);
+                        output.flush();
+                        return read(input);
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }

@@ -9,6 +9,7 @@ import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.core.tls.TlsRange;
 import io.craton.hsm.kmip.server.KmipAdapter;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
@@ -69,7 +70,8 @@ class KmipPortTest {
     }
 
     private static KmsListener.KmipPort at(int number, RenewableTls material, boolean allowsTls12) {
-        return new KmsListener.KmipPort(new ListenerSettings("127.0.0.1", number, material), allowsTls12);
+        TlsRange range = allowsTls12 ? TlsRange.TLS_1_2 : TlsRange.TLS_1_3;
+        return new KmsListener.KmipPort(new ListenerSettings("127.0.0.1", number, material), range);
     }
 
     @AfterEach

@@ -14,6 +14,7 @@ import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.value.BlockCipherMode;
 import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.CryptographicUsageMask;
+import io.craton.hsm.kmip.ttlv.value.EncodingOption;
 import io.craton.hsm.kmip.ttlv.value.HashingAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.KeyFormatType;
 import io.craton.hsm.kmip.ttlv.value.ObjectType;
@@ -22,6 +23,7 @@ import io.craton.hsm.kmip.ttlv.value.PaddingMethod;
 import io.craton.hsm.kmip.ttlv.value.RevocationReasonCode;
 import io.craton.hsm.kmip.ttlv.value.SecretDataType;
 import io.craton.hsm.kmip.ttlv.value.State;
+import io.craton.hsm.kmip.ttlv.value.WrappingMethod;
 import io.craton.hsm.kms.KmsFixture;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,20 +37,27 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Replays the calls that {@code docs/integrate/kmip-products.md} lists, with the profile and the rights of each product. */
 class ProductCallsTest {
-    private static final KmsFixture FIXTURE = new KmsFixture();
+
     private static final byte[] VALUE = "0123456789abcdef".repeat(2).getBytes(StandardCharsets.US_ASCII);
+    private static final int EXPORT_USAGE = 0x40;
     private static final Ttlv POLICY = Tag.OPERATION_POLICY_NAME.of("default");
 
-    private KmipClient client = KmipClient.of(FIXTURE);
-
-    private void connect(ClientProfile profile, ProtocolVersion version) {
-        connect(profile, version, "owner=" + profile.text());
+    /** Not started for a subclass that has a real node. */
+    private static final class InMemory {
+        static final KmsFixture FIXTURE = new KmsFixture();
     }
 
-    private void connect(ClientProfile profile, ProtocolVersion version, String keys) {
-        String grant = "slot=0 " + keys + " allow=" + String.join(",", Right.words(profile.rights()));
-        client = KmipClient.of(FIXTURE, FIXTURE.application(profile.text(), profile, grant))
-                .in(version);
+    @SuppressWarnings("NullAway.Init")
+    private KmipClient client;
+
+    private void connect(ClientProfile profile, ProtocolVersion version) {
+        client = clientOf(profile, profile).in(version);
+    }
+
+    /** The application that is named after a profile, with its rights on the objects of {@code owner}. */
+    KmipClient clientOf(ClientProfile profile, ClientProfile owner) {
+        String grant = "slot=0 owner=" + owner.text() + " allow=" + String.join(",", Right.words(profile.rights()));
+        return KmipClient.of(InMemory.FIXTURE, InMemory.FIXTURE.application(profile.text(), profile, grant));
     }
 
     @ParameterizedTest
@@ -62,7 +71,7 @@ class ProductCallsTest {
 
     @Test
     void otherClientsHaveNoQuirksAndSeeOnlyTheirOwnObjects() {
-        Ttlv foreign = client.createAes();
+        Ttlv foreign = clientOf(ClientProfile.PYKMIP, ClientProfile.PYKMIP).createAes();
         connect(ClientProfile.KMIP, ProtocolVersion.V1_4);
         Ttlv id = client.createAes();
 
@@ -71,6 +80,91 @@ class ProductCallsTest {
         assertThat(client.refused(Operation.DESTROY, id)).isEqualTo(ResultReason.PERMISSION_DENIED);
         assertThat(locate()).containsExactly(id);
         assertThat(client.refused(Operation.GET, foreign)).isEqualTo(ResultReason.ITEM_NOT_FOUND);
+    }
+
+    /** Rook states 256 bits for its keys of 1,024. */
+    @Test
+    void rookStoresAndFetchesALongDiskKey() {
+        connect(ClientProfile.KMIP, ProtocolVersion.V1_4);
+        assertThat(client.call(Operation.DISCOVER_VERSIONS, ProtocolVersion.V1_4.item())
+                        .items())
+                .containsExactly(ProtocolVersion.V1_4.item());
+        byte[] value = "a disk key of 1,024 random bits ".repeat(4).getBytes(StandardCharsets.US_ASCII);
+        Ttlv key = Tag.SYMMETRIC_KEY.of(Tag.KEY_BLOCK.of(
+                KeyFormatType.OPAQUE.item(),
+                Tag.KEY_VALUE.of(Tag.KEY_MATERIAL.of(value)),
+                CryptographicAlgorithm.AES.item(),
+                Tag.CRYPTOGRAPHIC_LENGTH.of(256)));
+
+        Ttlv id = register(ObjectType.SYMMETRIC_KEY, key, Tag.CRYPTOGRAPHIC_USAGE_MASK.of(EXPORT_USAGE));
+
+        assertThat(client.call(Operation.GET, id).get(Tag.SYMMETRIC_KEY)).isEqualTo(key);
+        client.call(Operation.DESTROY, id);
+    }
+
+    @Test
+    void aStorageArrayRegistersWithATemplateAndFetchesInOneBatch() {
+        connect(ClientProfile.KMIP, ProtocolVersion.V1_0);
+        Ttlv system = new AttributeName(Tag.ATTRIBUTE, "x", "SystemID").with(Tag.ATTRIBUTE_VALUE.of("351538"));
+        Ttlv template = register(
+                ObjectType.TEMPLATE,
+                Tag.TEMPLATE.of(KmipAttributes.write(client.version(), List.of(system, name("array")))));
+        Ttlv secret = Tag.SECRET_DATA.of(
+                SecretDataType.PASSWORD.item(), Tag.KEY_BLOCK.of(KeyFormatType.OPAQUE.item(), keyValue()));
+        Ttlv id = client.call(
+                        Operation.REGISTER,
+                        ObjectType.SECRET_DATA.item(),
+                        Tag.TEMPLATE_ATTRIBUTE.of(name("array")),
+                        secret)
+                .get(Tag.UNIQUE_IDENTIFIER);
+
+        List<Ttlv> results = client.batch(
+                List.of(),
+                KmipClient.item(
+                        Operation.QUERY,
+                        Stream.of(1, 2, 3, 4)
+                                .map(Tag.QUERY_FUNCTION::enumeration)
+                                .toArray(Ttlv[]::new)),
+                KmipClient.item(Operation.LOCATE, KmipAttributes.named(system, 0)),
+                KmipClient.item(Operation.GET, KeyFormatType.OPAQUE.item()),
+                KmipClient.item(Operation.GET_ATTRIBUTES, Tag.ATTRIBUTE_NAME.of("Initial Date")));
+
+        assertThat(results).hasSize(4).noneMatch(it -> it.has(Tag.RESULT_REASON));
+        assertThat(results.get(2).get(Tag.RESPONSE_PAYLOAD).items()).contains(id, secret);
+        Stream.of(id, template).forEach(it -> client.call(Operation.DESTROY, it));
+    }
+
+    @Test
+    void vastFetchesAKeyWrappedWithoutNamingAMode() {
+        connect(ClientProfile.VAST, ProtocolVersion.V1_4);
+        Ttlv wrapping = client.call(
+                        Operation.CREATE,
+                        ObjectType.SYMMETRIC_KEY.item(),
+                        client.attributes(
+                                CryptographicAlgorithm.AES.item(),
+                                Tag.CRYPTOGRAPHIC_LENGTH.of(256),
+                                mask(
+                                        CryptographicUsageMask.ENCRYPT,
+                                        CryptographicUsageMask.DECRYPT,
+                                        CryptographicUsageMask.WRAP_KEY,
+                                        CryptographicUsageMask.UNWRAP_KEY)))
+                .get(Tag.UNIQUE_IDENTIFIER);
+        Ttlv id = client.createAes();
+        Stream.of(wrapping, id).forEach(it -> client.call(Operation.ACTIVATE, it));
+
+        Ttlv wrapped = client.call(
+                Operation.GET,
+                id,
+                Tag.KEY_WRAPPING_SPECIFICATION.of(
+                        WrappingMethod.ENCRYPT.item(),
+                        Tag.ENCRYPTION_KEY_INFORMATION.of(wrapping),
+                        EncodingOption.NO_ENCODING.item()));
+
+        assertThat(wrapped.get(Tag.SYMMETRIC_KEY)
+                        .get(Tag.KEY_BLOCK)
+                        .get(Tag.KEY_VALUE)
+                        .bytes())
+                .hasSize(40);
     }
 
     @Test
@@ -201,11 +295,12 @@ class ProductCallsTest {
     @ParameterizedTest
     @EnumSource(names = {"V1_2", "V1_4"})
     void openBaoSealsWithKeysOfSomeoneElse(ProtocolVersion version) {
-        connect(ClientProfile.NONE, version);
+        connect(ClientProfile.MONGODB_DELEGATED, version);
         Ttlv aes = client.createAes();
         client.call(Operation.ACTIVATE, aes);
         List<Ttlv> rsa = activeRsaPair();
-        connect(ClientProfile.OPENBAO, version, "owner=none");
+        client =
+                clientOf(ClientProfile.OPENBAO, ClientProfile.MONGODB_DELEGATED).in(version);
 
         assertRoundTrip(
                 aes,

@@ -31,7 +31,7 @@ final class KmipConnector extends TlsConnector {
             OpenConnections open,
             KmsHandler handler,
             KmsExchange.Limits limits) {
-        super(server, port.settings(), open, IDLE, mutualTls(port.settings(), port.allowsTls12(), PROTOCOL));
+        super(server, port.settings(), open, IDLE, mutualTls(port.settings(), port.range(), PROTOCOL));
         this.handler = handler;
         this.limits = limits;
         addConnectionFactory(new AbstractConnectionFactory(PROTOCOL) {

@@ -2,6 +2,7 @@ package io.craton.hsm.kms;
 
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.tls.OpenConnections;
+import io.craton.hsm.core.tls.TlsRange;
 import io.craton.hsm.listener.AnonymousRequestHandler;
 import io.craton.hsm.listener.HttpsConnector;
 import io.craton.hsm.listener.ListenerSettings;
@@ -51,7 +52,7 @@ public final class KmsListener implements AutoCloseable {
     public record Count(String protocol, String outcome, long requests) {}
 
     /** The settings of the second port, which serves only KMIP. */
-    public record KmipPort(ListenerSettings settings, boolean allowsTls12) {}
+    public record KmipPort(ListenerSettings settings, TlsRange range) {}
 
     private final Server server;
     private final KmsExchange.Limits limits;

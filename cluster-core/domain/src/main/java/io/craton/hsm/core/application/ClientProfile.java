@@ -21,6 +21,7 @@ public enum ClientProfile {
             ClientKey.EC,
             pem(settings("pykmip.conf")),
             Quirk.READS_FEW_ATTRIBUTES,
+            Quirk.READS_NO_WRAPPED_BYTES,
             Quirk.SENDS_DEFAULT_NAMES),
     VSPHERE("VMware vSphere", Access.FETCHES_KEYS, ClientKey.RSA, pem(), Quirk.OMITS_ACTIVATE),
     SYNOLOGY("Synology DSM", Access.FETCHES_KEYS, ClientKey.RSA, pem()),
@@ -30,7 +31,7 @@ public enum ClientProfile {
             ClientKey.RSA,
             pem(new ClientFile("client.pfx", Content.PKCS12)),
             Quirk.OMITS_REVOKE),
-    VAST("VAST Data", Access.FETCHES_KEYS, ClientKey.RSA, pem()),
+    VAST("VAST Data", Access.FETCHES_WRAPPED_KEYS, ClientKey.RSA, pem()),
     FORTIGATE("FortiGate", Access.FETCHES_KEYS, ClientKey.RSA, pem(), Quirk.OMITS_REVOKE),
     MYSQL(
             "MySQL Enterprise",
@@ -56,6 +57,8 @@ public enum ClientProfile {
         OMITS_REVOKE,
         /** GetAttributes without names returns only the attributes that PyKMIP can decode. */
         READS_FEW_ATTRIBUTES,
+        /** A key that is wrapped with No Encoding is the Key Material of a structure, and not the Key Value itself. */
+        READS_NO_WRAPPED_BYTES,
         /** Register ignores the names that PyKMIP gives to all unnamed objects, such as "Secret Data". */
         SENDS_DEFAULT_NAMES
     }
@@ -84,6 +87,9 @@ public enum ClientProfile {
         static final String ENCRYPTS = "encrypt,decrypt";
         static final String USES_KEYS = ENCRYPTS + ",create,destroy,lifecycle";
         static final String FETCHES_KEYS = "export,create,destroy,lifecycle";
+        /** Wrapping with a key that also encrypts and decrypts needs those rights too. */
+        static final String FETCHES_WRAPPED_KEYS = USES_KEYS + ",wrap,export";
+
         static final String EVERYTHING = "use," + FETCHES_KEYS;
     }
 

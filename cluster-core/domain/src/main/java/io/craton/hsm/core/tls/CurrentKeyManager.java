@@ -5,7 +5,7 @@ import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
@@ -16,17 +16,18 @@ import org.jspecify.annotations.Nullable;
  * two versions. Thread-safe.
  */
 final class CurrentKeyManager extends X509ExtendedKeyManager {
-    private final Supplier<TlsMaterial> current;
+    /** Gets the types of key that the handshake can use. */
+    private final Function<List<String>, TlsMaterial> current;
 
     /** The last two versions chosen; handshakes with older ones have long ended. The list is immutable. */
     private volatile List<TlsMaterial> recent = List.of();
 
-    CurrentKeyManager(Supplier<TlsMaterial> current) {
+    CurrentKeyManager(Function<List<String>, TlsMaterial> current) {
         this.current = current;
     }
 
     private synchronized @Nullable String choose(String... keyTypes) {
-        TlsMaterial material = current.get();
+        TlsMaterial material = current.apply(List.of(keyTypes));
         if (recent.isEmpty() || recent.getFirst() != material) {
             recent = recent.isEmpty() ? List.of(material) : List.of(material, recent.getFirst());
         }

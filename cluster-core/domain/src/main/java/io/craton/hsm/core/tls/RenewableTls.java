@@ -77,13 +77,13 @@ public final class RenewableTls {
     private final InstantSource clock;
     private final LongSupplier nanos;
     private final NodeProfile profile;
-    private final X509ExtendedKeyManager keys = new CurrentKeyManager(this::current);
+    private final X509ExtendedKeyManager keys = new CurrentKeyManager(_ -> current());
     private final X509ExtendedTrustManager trust = new CurrentTrustManager(this::current, (_, _, _) -> true);
 
     private volatile Predicate<X509Certificate> enrolled = _ -> false;
     private volatile Consumer<X509Certificate> accepted = _ -> {};
-    /** Null unless certificates are {@linkplain #issueOwnCertificates issued}. Guarded by this. */
-    private @Nullable Consumer<X509Certificate> onIssue;
+    /** Null unless certificates are {@linkplain #issueOwnCertificates issued}. */
+    private volatile @Nullable Consumer<X509Certificate> onIssue;
 
     private volatile MemberKeys memberKeys = MemberKeys.NONE;
 
@@ -133,12 +133,13 @@ public final class RenewableTls {
     }
 
     private TlsMaterial fresh(TlsMaterial present) {
-        if (onIssue == null) {
+        Consumer<X509Certificate> report = onIssue;
+        if (report == null) {
             return present;
         }
         TlsMaterial next = present.withFreshCertificate(use, clock.instant());
         if (next != present) {
-            onIssue.accept(next.certificate());
+            report.accept(next.certificate());
         }
         return next;
     }
@@ -217,6 +218,14 @@ public final class RenewableTls {
     /** The context for a new connection. */
     public SSLContext context() {
         return current().context();
+    }
+
+    /**
+     * As {@link #context}. If the node {@linkplain #issueOwnCertificates issues its certificates}, it also issues one with an
+     * RSA key, as soon as a client asks for that.
+     */
+    public SSLContext contextWithRsa() {
+        return current().contextWithRsa(use, Objects.requireNonNullElse(onIssue, _ -> {}));
     }
 
     /** For libraries that never replace their context: presents the latest certificate in each handshake. */

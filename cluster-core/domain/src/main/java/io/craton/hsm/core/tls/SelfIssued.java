@@ -10,14 +10,17 @@ import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.security.auth.x500.X500Principal;
@@ -41,6 +44,8 @@ record SelfIssued(List<X509Certificate> chain, PrivateKey key, Instant issued) {
     private static final int DIGITAL_SIGNATURE = 0;
 
     private static final int CRL_SIGN = 6;
+    private static final int DNS_NAME = 2;
+    private static final Pattern COMMON_NAME = Pattern.compile("[A-Za-z0-9.-]{1,64}");
 
     /** Whether this is the certificate of a node that may issue its own, as opposed to that of an ordinary CA. */
     static boolean isIssuer(X509Certificate certificate) {
@@ -54,10 +59,9 @@ record SelfIssued(List<X509Certificate> chain, PrivateKey key, Instant issued) {
     }
 
     /** It has the names of {@code own}, and ends no later. */
-    static SelfIssued by(List<X509Certificate> own, PrivateKey signer, TlsUse use, Instant now)
+    static SelfIssued by(List<X509Certificate> own, PrivateKey signer, KeyPair keys, TlsUse use, Instant now)
             throws GeneralSecurityException {
         X509Certificate issuer = own.getFirst();
-        KeyPair keys = LocalIssuer.newKeyPair();
         byte[] publicKey = keys.getPublic().getEncoded();
         byte[] encoded = new LocalIssuer(
                         // The key is random, and is certified only once.
@@ -67,25 +71,36 @@ record SelfIssued(List<X509Certificate> chain, PrivateKey key, Instant issued) {
                                 now.minus(BACKDATING), issuer.getNotBefore().toInstant())),
                         Collections.min(
                                 List.of(now.plus(LIFETIME), issuer.getNotAfter().toInstant())))
-                .sign(
-                        // A subject that equals the issuer would make some clients take it for a root.
-                        new X500Principal(issuer.getSubjectX500Principal().getName() + ",OU=" + use.word()),
-                        keys.getPublic(),
-                        extensions(issuer, publicKey),
-                        signer);
+                .sign(subject(issuer, use), keys.getPublic(), extensions(issuer, keys.getPublic()), signer);
         var certificate = (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
         return new SelfIssued(
                 Stream.concat(Stream.of(certificate), own.stream()).toList(), keys.getPrivate(), now);
     }
 
-    private static List<Octets> extensions(X509Certificate issuer, byte[] publicKey) throws CertificateException {
+    /**
+     * Some products, such as Veeam, look for the server's DNS name in the subject. A subject that equals the issuer would make
+     * some clients take the certificate for a root.
+     */
+    private static X500Principal subject(X509Certificate issuer, TlsUse use) throws CertificateException {
+        X500Principal own = issuer.getSubjectX500Principal();
+        return issuer.getSubjectAlternativeNames().stream()
+                .filter(it -> it.getFirst().equals(DNS_NAME))
+                .map(it -> (String) it.getLast())
+                .filter(it -> COMMON_NAME.matcher(it).matches() && it.contains("."))
+                .map(it -> new X500Principal("CN=" + it))
+                .filter(it -> !it.equals(own))
+                .findFirst()
+                .orElseGet(() -> new X500Principal(own.getName() + ",OU=" + use.word()));
+    }
+
+    private static List<Octets> extensions(X509Certificate issuer, PublicKey key) throws CertificateException {
         try {
             return List.of(
                     Extensions.END_ENTITY,
-                    Extensions.SIGNS_DATA,
+                    key instanceof RSAKey ? Extensions.SIGNS_DATA_AND_RECEIVES_KEYS : Extensions.SIGNS_DATA,
                     Extensions.purposes(false, Extensions.SERVER_AUTH),
-                    Extensions.subjectKey(publicKey),
+                    Extensions.subjectKey(key.getEncoded()),
                     Extensions.authorityKey(value(issuer, Extensions.SUBJECT_KEY_ID)
                             .enter(Der.OCTET_STRING)
                             .rest()),

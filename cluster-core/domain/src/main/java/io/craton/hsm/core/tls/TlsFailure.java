@@ -5,8 +5,8 @@ import javax.net.ssl.SSLException;
 
 /** Explains in a log why a TLS connection from a client has failed. The JDK's own messages often do not. */
 public final class TlsFailure {
-    private static final Pattern ALERT_ABOUT_CERTIFICATE =
-            Pattern.compile("(?i)alert: (unknown_ca|bad_certificate|certificate_(unknown|expired|revoked))");
+    private static final Pattern ALERT_ABOUT_CERTIFICATE = Pattern.compile(
+            "(?i)alert: (unknown_ca|(bad|unsupported)_certificate|certificate_(unknown|expired|revoked))");
 
     private TlsFailure() {}
 
@@ -25,7 +25,12 @@ public final class TlsFailure {
                     + "); issue a new one from this cluster's CA";
         }
         if (message.contains("Unrecognized") || message.contains("protocol_version")) {
-            return "the client does not use TLS 1.3 (" + message + "); check that it is meant to connect to this port";
+            return "the client does not use TLS 1.3, or TLS 1.2 at the KMIP port (" + message
+                    + "); check that it is meant to connect to this port";
+        }
+        if (message.contains("no cipher suites in common")) {
+            return "the client offers no cipher suite that this port accepts with its certificate; an older KMIP product"
+                    + " may need the setting kmip.older-cipher-suites, or an RSA key in kmip.certificate";
         }
         return message;
     }

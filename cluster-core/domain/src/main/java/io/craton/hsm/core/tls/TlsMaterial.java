@@ -1,8 +1,10 @@
 package io.craton.hsm.core.tls;
 
+import io.craton.hsm.core.x509.LocalIssuer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateFactory;
@@ -19,6 +21,8 @@ import java.util.Date;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,7 +32,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** TLS material that was read completely and checked for consistency. Immutable. */
+/** TLS material that was read completely and checked for consistency. Thread-safe. */
 public final class TlsMaterial {
     /** Tolerance for a clock that is behind the clock of the machine that issued the certificate. */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
@@ -46,6 +50,11 @@ public final class TlsMaterial {
     private final SSLContext context;
     private final String alias = "tls-" + COUNT.incrementAndGet();
 
+    /** Both are made when they are first needed, because an RSA key would delay every start. Guarded by this. */
+    private @Nullable SSLContext contextWithRsa;
+
+    private @Nullable TlsMaterial rsa;
+
     private TlsMaterial(
             TlsFiles files,
             List<X509Certificate> chain,
@@ -61,7 +70,7 @@ public final class TlsMaterial {
         this.profile = profile;
         try {
             this.trust = extend.apply(new DatedTrust(this.authorities, revocationLists(files), clock));
-            this.context = newContext();
+            this.context = newContext(_ -> this);
         } catch (GeneralSecurityException | IOException e) {
             throw new TlsFilesException(
                     "cannot use the certificates in " + files.authorities() + ", or their revocation lists", e);
@@ -75,12 +84,12 @@ public final class TlsMaterial {
         this.issued = issued;
         this.profile = files.profile;
         this.trust = files.trust;
-        this.context = newContext();
+        this.context = newContext(_ -> this);
     }
 
-    private SSLContext newContext() throws GeneralSecurityException {
+    private SSLContext newContext(Function<List<String>, TlsMaterial> byKeyTypes) throws GeneralSecurityException {
         SSLContext created = SSLContext.getInstance("TLSv1.3");
-        created.init(new KeyManager[] {new CurrentKeyManager(() -> this)}, new TrustManager[] {trust}, null);
+        created.init(new KeyManager[] {new CurrentKeyManager(byKeyTypes)}, new TrustManager[] {trust}, null);
         return created;
     }
 
@@ -89,8 +98,13 @@ public final class TlsMaterial {
         if (issued == null ? !SelfIssued.isIssuer(chain.getFirst()) : !issued.isDue(now)) {
             return this;
         }
+        return withCertificate(false, use, now);
+    }
+
+    private TlsMaterial withCertificate(boolean isRsa, TlsUse use, Instant now) {
         try {
-            return new TlsMaterial(this, SelfIssued.by(chain, key, use, now));
+            KeyPair keys = isRsa ? LocalIssuer.newRsaKeyPair() : LocalIssuer.newKeyPair();
+            return new TlsMaterial(this, SelfIssued.by(chain, key, keys, use, now));
         } catch (GeneralSecurityException e) {
             throw new TlsFilesException("cannot issue a certificate with the node's key: " + e.getMessage(), e);
         }
@@ -180,6 +194,32 @@ public final class TlsMaterial {
     /** The context for incoming and outgoing connections. Its sessions cannot be resumed with other material. */
     public SSLContext context() {
         return context;
+    }
+
+    /** See {@link RenewableTls#contextWithRsa}. */
+    synchronized SSLContext contextWithRsa(TlsUse use, Consumer<X509Certificate> onIssue) {
+        if (issued == null) {
+            return context;
+        }
+        if (contextWithRsa == null) {
+            Instant begin = issued.issued();
+            try {
+                contextWithRsa = newContext(types -> types.contains("RSA") ? rsa(use, begin, onIssue) : this);
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("cannot set up TLS", e);
+            }
+        }
+        return contextWithRsa;
+    }
+
+    /** It has the dates of this certificate, and is replaced with it. */
+    private synchronized TlsMaterial rsa(TlsUse use, Instant begin, Consumer<X509Certificate> onIssue) {
+        if (rsa == null) {
+            TlsMaterial made = withCertificate(true, use, begin);
+            onIssue.accept(made.certificate());
+            rsa = made;
+        }
+        return rsa;
     }
 
     /** The CAs that it trusts. */

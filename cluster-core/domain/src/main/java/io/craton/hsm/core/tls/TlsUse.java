@@ -7,7 +7,10 @@ public enum TlsUse {
     /** For operators. The configured CAs issue the certificates of operators, and another CA may issue the node's. */
     ADMIN("admin"),
     /** For applications on other machines. Like {@link #ADMIN}, with the CAs of applications. */
-    GATEWAY("gateway");
+    GATEWAY("gateway"),
+
+    /** Like {@link #GATEWAY}, for a KMIP port that has a certificate of its own. */
+    KMIP("kmip");
 
     private final String word;
 

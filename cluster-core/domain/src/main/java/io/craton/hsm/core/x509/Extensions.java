@@ -35,6 +35,9 @@ public final class Extensions {
     /** The key usage digitalSignature. */
     public static final Octets SIGNS_DATA = keyUsage("0780");
 
+    /** The key usages digitalSignature and keyEncipherment. */
+    public static final Octets SIGNS_DATA_AND_RECEIVES_KEYS = keyUsage("05a0");
+
     /** The key usage keyCertSign. */
     public static final Octets SIGNS_CERTIFICATES = keyUsage("0204");
 

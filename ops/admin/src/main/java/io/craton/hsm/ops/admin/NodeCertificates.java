@@ -11,6 +11,7 @@ import io.craton.hsm.core.tls.TlsMaterial;
 import io.craton.hsm.core.tls.TlsUse;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.members.MemberKeysFile;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -25,8 +26,10 @@ import org.slf4j.LoggerFactory;
  * @param node presented to other nodes
  * @param admin presented to operators; empty if administration is disabled
  * @param gateway presented to remote applications; empty if the network gateway is disabled
+ * @param kmip presented at the KMIP port; empty unless that has a certificate of its own
  */
-public record NodeCertificates(RenewableTls node, Optional<RenewableTls> admin, Optional<RenewableTls> gateway) {
+public record NodeCertificates(
+        RenewableTls node, Optional<RenewableTls> admin, Optional<RenewableTls> gateway, Optional<RenewableTls> kmip) {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCertificates.class);
 
     private static final RenewableTls.Listener REPORT = new RenewableTls.Listener() {
@@ -53,20 +56,21 @@ public record NodeCertificates(RenewableTls node, Optional<RenewableTls> admin, 
                 REPORT);
         node.profile().setApproved(configuration.crypto().mechanisms().approvedOnly());
         node.adopt(new MemberKeysFile(configuration.node().dataDirectory()).read());
+        Optional<NodeConfiguration.Network> network = configuration.gateway().network();
         return new NodeCertificates(
                 node,
                 configuration.admin().map(NodeCertificates::open),
-                configuration.gateway().network().map(NodeCertificates::open));
+                network.map(it -> open(TlsUse.GATEWAY, it, it.certificate(), it.privateKey())),
+                configuration
+                        .kmip()
+                        .flatMap(NodeConfiguration.Kmip::own)
+                        .map(it -> open(TlsUse.KMIP, network.orElseThrow(), it.certificate(), it.privateKey())));
     }
 
-    private static RenewableTls open(NodeConfiguration.Network network) {
+    private static RenewableTls open(TlsUse use, NodeConfiguration.Network network, Path certificate, Path key) {
         return RenewableTls.open(
-                TlsUse.GATEWAY,
-                new TlsFiles(
-                        network.authorities().orElse(null),
-                        network.certificate(),
-                        network.privateKey(),
-                        network.revocationLists()),
+                use,
+                new TlsFiles(network.authorities().orElse(null), certificate, key, network.revocationLists()),
                 REPORT);
     }
 
@@ -77,9 +81,14 @@ public record NodeCertificates(RenewableTls node, Optional<RenewableTls> admin, 
                 REPORT);
     }
 
+    /** Those of the ports that applications use. */
+    public Stream<RenewableTls> ofApplications() {
+        return Stream.concat(gateway.stream(), kmip.stream());
+    }
+
     /** Lets the listeners for operators and applications renew their certificates, and records each one. */
     public void renewAndRecordIn(OperatorTrail trail) {
-        Stream.concat(admin.stream(), gateway.stream()).forEach(tls -> {
+        Stream.concat(admin.stream(), ofApplications()).forEach(tls -> {
             String use = tls.status().use().word();
             tls.issueOwnCertificates(it -> trail.byItself(AuditAction.of(
                     "IssueNodeCertificate",
@@ -90,7 +99,7 @@ public record NodeCertificates(RenewableTls node, Optional<RenewableTls> admin, 
     }
 
     List<Certificate> describe() {
-        return Stream.of(Stream.of(node), admin.stream(), gateway.stream())
+        return Stream.of(Stream.of(node), admin.stream(), ofApplications())
                 .flatMap(all -> all)
                 .map(RenewableTls::status)
                 .map(NodeCertificates::describe)

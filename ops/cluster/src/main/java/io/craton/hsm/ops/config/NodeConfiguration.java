@@ -13,6 +13,7 @@ import io.craton.hsm.auth.state.SessionTimeouts;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.secret.PasswordVerifier;
+import io.craton.hsm.core.tls.TlsRange;
 import io.craton.hsm.crypto.ApprovedProcess;
 import io.craton.hsm.crypto.BackendChoice;
 import io.craton.hsm.crypto.libcrypto.LibcryptoSettings;
@@ -204,8 +205,12 @@ public record NodeConfiguration(
         }
     }
 
-    /** The second port of the KMS listener. */
-    public record Kmip(String host, int port, boolean allowsTls12) {}
+    /**
+     * The second port of the KMS listener.
+     *
+     * @param own has the certificate of this port; empty if it shows that of the gateway
+     */
+    public record Kmip(String host, int port, TlsRange range, Optional<Tls> own) {}
 
     /** The node's status socket. */
     public record Status(Path socket) {}

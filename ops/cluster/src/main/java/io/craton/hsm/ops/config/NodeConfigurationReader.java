@@ -73,6 +73,11 @@ final class NodeConfigurationReader {
         Gateway gateway = GatewaySection.read(root.section("gateway"), tls, host(cluster, self));
         Optional<NodeConfiguration.Kms> kms =
                 root.has("kms") ? KmsSection.read(root.section("kms"), gateway) : Optional.empty();
+        var crypto = CryptoSection.read(root.optionalSection("crypto"));
+        Optional<NodeConfiguration.Kmip> kmip = root.has("kmip")
+                ? Optional.of(KmsSection.readKmip(
+                        root.section("kmip"), kms, tls, crypto.mechanisms().approvedOnly()))
+                : Optional.empty();
         NodeConfiguration configuration = new NodeConfiguration(
                 file,
                 cluster,
@@ -80,7 +85,7 @@ final class NodeConfigurationReader {
                 tls,
                 gateway,
                 kms,
-                root.has("kmip") ? Optional.of(KmsSection.readKmip(root.section("kmip"), kms)) : Optional.empty(),
+                kmip,
                 pkcs11(root.optionalSection("pkcs11")),
                 status(root.section("status")),
                 admin,
@@ -88,7 +93,7 @@ final class NodeConfigurationReader {
                 root.has("jmx") ? JmxSection.read(root.section("jmx"), admin.isPresent()) : Optional.empty(),
                 AuditSection.read(root.optionalSection("audit")),
                 approvals(root, admin, signIn),
-                CryptoSection.read(root.optionalSection("crypto")),
+                crypto,
                 ConfiguredDevice.readAll(root.optionalSection("devices")),
                 limits(root.optionalSection("limits")),
                 AlertSettings.read(root.optionalSection("alerts")),

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.tls.TlsRange;
 import io.craton.hsm.ops.config.NodeConfiguration.Kmip;
 import io.craton.hsm.ops.config.NodeConfiguration.Kms;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,13 +76,30 @@ class KmsSectionTest {
         NodeFiles files = withGateway().with("kms.port", "7110");
 
         assertThat(files.load().kmip()).isEmpty();
-        assertThat(files.with("kmip", "{}").load().kmip()).contains(new Kmip("192.0.2.11", 5696, true));
+        assertThat(files.with("kmip", "{}").load().kmip())
+                .contains(new Kmip("192.0.2.11", 5696, TlsRange.TLS_1_2, Optional.empty()));
         assertThat(files.with("kmip", "{ port = 1, min-tls-version = \"1.3\" }")
                         .load()
                         .kmip())
-                .contains(new Kmip("192.0.2.11", 1, false));
+                .contains(new Kmip("192.0.2.11", 1, TlsRange.TLS_1_3, Optional.empty()));
         assertThatThrownBy(files.with("kmip", "{ min-tls-version = \"1.1\" }")::load)
                 .hasMessageContaining("kmip.min-tls-version");
+    }
+
+    @Test
+    void olderCipherSuitesNeedTls12AndApprovedModeAllowsOnlyCbc() throws ConfigurationException {
+        NodeFiles files = withGateway().with("kms.port", "7110");
+
+        assertThat(files.with("kmip", "{ older-cipher-suites = all }").load().kmip())
+                .map(Kmip::range)
+                .contains(TlsRange.RSA_KEY_EXCHANGE);
+        assertThatThrownBy(files.with("crypto.profile", "fips")::load)
+                .hasMessageContaining("RSA key exchange is not approved");
+        assertThat(files.with("kmip", "{ older-cipher-suites = cbc }").load().kmip())
+                .map(Kmip::range)
+                .contains(TlsRange.CBC);
+        assertThatThrownBy(files.with("kmip", "{ older-cipher-suites = cbc, min-tls-version = \"1.3\" }")::load)
+                .hasMessageContaining("these suites need TLS 1.2");
     }
 
     @Test

@@ -46,7 +46,12 @@ final class KmsEndpoint {
         }
         NodeConfiguration.Kms address = configuration.kms().get();
         RenewableTls tls = foundation.certificates().gateway().orElseThrow();
-        tls.alsoTrust(certificate -> applications.admission().list().isEnrolled(certificate));
+        foundation
+                .certificates()
+                .ofApplications()
+                .forEach(it -> it.alsoTrust(
+                        certificate -> applications.admission().list().isEnrolled(certificate)));
+        RenewableTls ofKmip = foundation.certificates().kmip().orElse(tls);
         KmsAccess access = new KmsAccess(
                 applications.authenticator(tls.trustManager()),
                 audited,
@@ -55,8 +60,7 @@ final class KmsEndpoint {
                 foundation.audit().requests());
         Optional<KmsListener.KmipPort> kmip = configuration
                 .kmip()
-                .map(it ->
-                        new KmsListener.KmipPort(AdminEndpoint.listenOn(it.host(), it.port(), tls), it.allowsTls12()));
+                .map(it -> new KmsListener.KmipPort(AdminEndpoint.listenOn(it.host(), it.port(), ofKmip), it.range()));
         List<KmsAdapter> adapters = new ArrayList<>(Protocols.of(address.interfaces(), access, node));
         if (kmip.isPresent() || address.interfaces().contains(ApplicationInterface.KMIP)) {
             adapters.addFirst(new KmipAdapter(access, node));

@@ -154,7 +154,7 @@ public record NodeFoundation(
                 operatorSettings.certificates()::current,
                 () -> serving.get().map(parts -> parts.services().applications().current()));
         certificates.admin().ifPresent(tls -> tls.onClient(it -> clients.accepted(false, it)));
-        certificates.gateway().ifPresent(tls -> tls.onClient(it -> clients.accepted(true, it)));
+        certificates.ofApplications().forEach(tls -> tls.onClient(it -> clients.accepted(true, it)));
         return clients;
     }
 

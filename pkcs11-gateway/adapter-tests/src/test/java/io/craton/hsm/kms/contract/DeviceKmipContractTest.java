@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
+import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
+import io.craton.hsm.kmip.ttlv.value.KeyFormatType;
+import io.craton.hsm.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kmip.ttlv.value.Operation;
 import io.craton.hsm.kmip.ttlv.value.ProtectionStorageMask;
 import io.craton.hsm.kms.KmsFixture;
@@ -30,6 +33,18 @@ class DeviceKmipContractTest extends KmipContractTest {
                 .isEqualTo(ProtectionStorageMask.HARDWARE.item());
         owner.call(Operation.CREATE, aesIn(ProtectionStorageMask.HARDWARE));
         assertThat(owner.refused(Operation.CREATE, aesIn(ProtectionStorageMask.SOFTWARE)))
+                .isEqualTo(ResultReason.PROTECTION_STORAGE_UNAVAILABLE);
+    }
+
+    @Test
+    void doesNotPromiseHardwareForAKeyThatIsStoredAsData() {
+        Ttlv dsa = Tag.PRIVATE_KEY.of(Tag.KEY_BLOCK.of(
+                KeyFormatType.PKCS_8.item(),
+                Tag.KEY_VALUE.of(Tag.KEY_MATERIAL.of(new byte[300])),
+                CryptographicAlgorithm.DSA.item()));
+        Ttlv inHardware = Tag.PROTECTION_STORAGE_MASKS.of(ProtectionStorageMask.HARDWARE.item());
+
+        assertThat(owner.refused(Operation.REGISTER, ObjectType.PRIVATE_KEY.item(), dsa, inHardware))
                 .isEqualTo(ResultReason.PROTECTION_STORAGE_UNAVAILABLE);
     }
 

@@ -5,11 +5,20 @@ import static io.craton.hsm.kmip.KmipClient.name;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.core.Slice;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.ttlv.KmipError;
@@ -18,14 +27,19 @@ import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.value.BatchErrorContinuationOption;
 import io.craton.hsm.kmip.ttlv.value.BlockCipherMode;
+import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
+import io.craton.hsm.kmip.ttlv.value.CryptographicUsageMask;
+import io.craton.hsm.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kmip.ttlv.value.Operation;
 import io.craton.hsm.kmip.ttlv.value.RevocationReasonCode;
+import io.craton.hsm.kmip.ttlv.value.State;
 import io.craton.hsm.kms.KmsFixture;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -182,5 +196,40 @@ class KmipContractTest {
 
         assertThatThrownBy(() -> owner.call(Operation.ENCRYPT, id, GCM, DATA, NONCE))
                 .hasMessageContaining("limit");
+    }
+
+    @Test
+    void noInterfaceComputesWithAKeyThatIsOnlyStored() {
+        String xts = label + "-xts";
+        Ttlv first = owner.call(
+                        Operation.CREATE,
+                        ObjectType.SYMMETRIC_KEY.item(),
+                        owner.attributes(
+                                name(xts),
+                                CryptographicAlgorithm.AES.item(),
+                                Tag.CRYPTOGRAPHIC_LENGTH.of(512),
+                                State.ACTIVE.item(),
+                                Tag.CRYPTOGRAPHIC_USAGE_MASK.of(CryptographicUsageMask.UNRESTRICTED.code())))
+                .get(Tag.UNIQUE_IDENTIFIER);
+        Ttlv second = owner.call(Operation.REKEY, first).get(Tag.UNIQUE_IDENTIFIER);
+        KeyService keys = fixture.keys();
+        ObjectHandle handle = keys.find(KeySelector.name(xts)).current().handle();
+        OperationSpec hmac = new OperationSpec(Mechanism.SHA256_HMAC, MechanismParameters.None.NONE, handle);
+        ThrowingCallable asPkcs11 =
+                () -> keys.token().inSession(session -> new HsmRequest.Sign(session, hmac, Slice.of(new byte[16])));
+
+        assertThatThrownBy(() -> keys.operations().mac(xts, new byte[16])).isInstanceOf(Refusal.class);
+        assertThatThrownBy(asPkcs11)
+                .isInstanceOfSatisfying(
+                        Refusal.class, it -> assertThat(it.fault()).contains(Fault.KEY_FUNCTION_NOT_PERMITTED));
+        assertThat(keys.object(handle).attributes().mechanisms(AttributeType.ALLOWED_MECHANISMS))
+                .containsExactly(Mechanism.GENERIC_SECRET_KEY_GEN);
+        assertThat(owner.call(Operation.GET, second)
+                        .get(Tag.SYMMETRIC_KEY)
+                        .get(Tag.KEY_BLOCK)
+                        .get(Tag.KEY_VALUE)
+                        .get(Tag.KEY_MATERIAL)
+                        .bytes())
+                .hasSize(64);
     }
 }

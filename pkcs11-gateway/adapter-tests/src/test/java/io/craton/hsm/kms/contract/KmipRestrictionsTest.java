@@ -265,6 +265,17 @@ class KmipRestrictionsTest {
     }
 
     @Test
+    void anExpiredKeyCanStillBeExtendedAfterAnImport() {
+        Ttlv id = owner.createAes(name(label), ACTIVE, Tag.PROTECT_STOP_DATE.of(inDays(-1)));
+
+        exportAndImport(id);
+
+        assertThat(encrypt(Protocol.VAULT, 16)).isNotEqualTo(Status.DONE);
+        keys.edit(key(), List.of(new KeyEdit.Expires(inDays(1).toEpochMilli())));
+        assertThat(encrypt(Protocol.VAULT, 16)).isEqualTo(Status.DONE);
+    }
+
+    @Test
     void decryptsNowhereBeforeTheProcessStartDate() {
         owner.createAes(name(label), ACTIVE, Tag.PROCESS_START_DATE.of(inDays(1)));
 

@@ -75,6 +75,17 @@ record CryptoParameters(Ttlv fields, KmipObject object) {
                 object);
     }
 
+    /** With this mode, or with OAEP for an RSA key, unless the fields have chosen one. */
+    CryptoParameters orWrappingWith(BlockCipherMode mode) {
+        Ttlv usual = keyType() == KeyType.RSA ? PaddingMethod.OAEP.item() : mode.item();
+        return fields.has(usual.tag())
+                ? this
+                : new CryptoParameters(
+                        fields.withItems(Stream.concat(Stream.of(usual), fields.items().stream())
+                                .toList()),
+                        object);
+    }
+
     /** A copy of a byte string that is not secret; empty if it is missing. */
     static Octets octets(Ttlv holder, Tag tag) {
         return holder.find(tag).map(it -> Octets.copyOf(it.bytes())).orElse(Octets.EMPTY);
@@ -259,6 +270,10 @@ record CryptoParameters(Ttlv fields, KmipObject object) {
 
     /** Also checks that the fields name no algorithm of another type of key. */
     private KeyType keyType() {
+        if (object.isStoredOnly()) {
+            throw ResultReason.FEATURE_NOT_SUPPORTED.because(
+                    "The token only stores such objects, and cannot compute with them. Fetch the object with Get.");
+        }
         KeySpec spec = object.spec()
                 .orElseThrow(
                         () -> ResultReason.INVALID_OBJECT_TYPE.because("The object is not a key of a supported type."));

@@ -32,7 +32,6 @@ import io.craton.hsm.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kmip.ttlv.value.SecretDataType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,29 +71,25 @@ public final class DeriveKey {
     private static String create(KmipCall call, KmipObject base, Kdf how, ObjectType type, List<Ttlv> attributes) {
         Ttlv wanted = Tag.ATTRIBUTES.of(attributes);
         Ttlv length = wanted.get(Tag.CRYPTOGRAPHIC_LENGTH);
-        KeySpec spec = type == ObjectType.SYMMETRIC_KEY
-                ? KeyAlgorithms.spec(wanted.get(Tag.CRYPTOGRAPHIC_ALGORITHM), Optional.of(length), Optional.empty())
-                : null;
-        if (length.integer() % Byte.SIZE != 0
-                || (spec == null ? type != ObjectType.SECRET_DATA : !spec.type().isSecret())) {
+        KeySpec spec = type == ObjectType.SYMMETRIC_KEY ? KeyAlgorithms.secret(wanted) : null;
+        if (length.integer() % Byte.SIZE != 0 || (spec == null && type != ObjectType.SECRET_DATA)) {
             throw ResultReason.INVALID_FIELD.because(
                     "A derivation gives a symmetric key or secret data, with a multiple of 8 bits.");
         }
-        int bytes = length.integer() / Byte.SIZE;
+        int bytes = (spec == null ? length.integer() : Integer.parseInt(spec.size())) / Byte.SIZE;
 
         ExplicitEstablishment establishment = new ExplicitEstablishment(call.keys(), base.stored());
         if (spec != null && !establishment.isReadable()) {
             return ObjectCreation.create(
                     call,
-                    ObjectClass.SECRET_KEY,
-                    attributes,
+                    new ObjectCreation.Part(ObjectClass.SECRET_KEY, spec, attributes),
                     (label, properties) -> establishment.deriveKey(how, new NewKey(label, spec, properties)));
         }
         ManagedObjects.requireNotWithheld(base.stored());
         Ttlv form = spec == null
                 ? Tag.SECRET_DATA.of(SecretDataType.SEED.item(), Tag.KEY_BLOCK.of(KeyFormatType.OPAQUE.item()))
                 : Tag.SYMMETRIC_KEY.of(
-                        Tag.KEY_BLOCK.of(KeyFormatType.RAW.item(), wanted.get(Tag.CRYPTOGRAPHIC_ALGORITHM)));
+                        Tag.KEY_BLOCK.of(KeyFormatType.RAW.item(), wanted.get(Tag.CRYPTOGRAPHIC_ALGORITHM), length));
         try (ObjectValue material =
                 new ObjectValue(ObjectValue.kindOf(form), spec, establishment.deriveValue(how, bytes), form)) {
             return ObjectCreation.store(call, material, attributes);

@@ -1,5 +1,6 @@
 package io.craton.hsm.kmip.crypto;
 
+import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Algorithm;
@@ -7,9 +8,13 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.explicit.CipherChoice;
 import io.craton.hsm.keys.explicit.ExplicitEstablishment;
 import io.craton.hsm.keys.use.KeyEstablishment.NewKey;
+import io.craton.hsm.kmip.AttributeName;
+import io.craton.hsm.kmip.KmipAttributes;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.material.KeyAlgorithms;
 import io.craton.hsm.kmip.material.ObjectValue;
+import io.craton.hsm.kmip.material.VerbatimObject;
+import io.craton.hsm.kmip.object.AttributeTable;
 import io.craton.hsm.kmip.object.KmipObject;
 import io.craton.hsm.kmip.object.ObjectCreation;
 import io.craton.hsm.kmip.ttlv.ItemType;
@@ -18,11 +23,13 @@ import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.TtlvCodec;
+import io.craton.hsm.kmip.ttlv.value.BlockCipherMode;
 import io.craton.hsm.kmip.ttlv.value.EncodingOption;
 import io.craton.hsm.kmip.ttlv.value.KeyCompressionType;
 import io.craton.hsm.kmip.ttlv.value.KeyFormatType;
 import io.craton.hsm.kmip.ttlv.value.KeyWrapType;
 import io.craton.hsm.kmip.ttlv.value.LinkType;
+import io.craton.hsm.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kmip.ttlv.value.State;
 import io.craton.hsm.kmip.ttlv.value.WrappingMethod;
 import java.util.ArrayList;
@@ -40,6 +47,7 @@ public final class KeyWrapping {
     private static final Set<Algorithm> ALGORITHMS =
             Set.of(Algorithm.AES_KW, Algorithm.AES_KWP, Algorithm.AES_GCM, Algorithm.RSA_OAEP);
 
+    private final KmipCall call;
     private final Ttlv description;
     private final KmipObject key;
     private final ExplicitEstablishment establishment;
@@ -48,12 +56,16 @@ public final class KeyWrapping {
     /** Whether the whole Key Value is wrapped in its TTLV encoding, and not only the bytes of its Key Material. */
     private final boolean isEncoded;
 
-    /** @param description a Key Wrapping Specification, or Key Wrapping Data */
-    private KeyWrapping(KmipCall call, Ttlv description) {
+    /**
+     * @param description a Key Wrapping Specification, or Key Wrapping Data
+     * @param isSymmetric whether the wrapped object is a symmetric key
+     */
+    private KeyWrapping(KmipCall call, Ttlv description, boolean isSymmetric) {
         if (!description.get(Tag.WRAPPING_METHOD).is(WrappingMethod.ENCRYPT)) {
             throw CryptoParameters.unsupported(description.get(Tag.WRAPPING_METHOD));
         }
         Ttlv information = description.get(Tag.ENCRYPTION_KEY_INFORMATION);
+        this.call = call;
         this.description = description;
         this.key = KmipObject.lookUp(
                         call, information.get(Tag.UNIQUE_IDENTIFIER).text())
@@ -61,10 +73,13 @@ public final class KeyWrapping {
                         "There is no such wrapping key, or the application has no grant for it."));
         key.requireOnline();
         this.establishment = new ExplicitEstablishment(call.keys(), key.stored());
-        this.cipher = CryptoParameters.of(information, key)
-                .cipher(description, description.is(Tag.KEY_WRAPPING_SPECIFICATION));
         this.isEncoded = description.find(EncodingOption.class).orElse(EncodingOption.TTLV_ENCODING)
                 == EncodingOption.TTLV_ENCODING;
+        // The plain key wrap takes only multiples of eight bytes.
+        this.cipher = CryptoParameters.of(information, key)
+                .orWrappingWith(
+                        isSymmetric || isEncoded ? BlockCipherMode.NIST_KEY_WRAP : BlockCipherMode.AES_KEY_WRAP_PADDING)
+                .cipher(description, description.is(Tag.KEY_WRAPPING_SPECIFICATION));
         if (!ALGORITHMS.contains(cipher.algorithm())) {
             throw ResultReason.UNSUPPORTED_CRYPTOGRAPHIC_PARAMETERS.because(
                     "Wrapping needs NIST Key Wrap, AES Key Wrap Padding, GCM or OAEP.");
@@ -84,17 +99,31 @@ public final class KeyWrapping {
             throw ResultReason.KEY_COMPRESSION_TYPE_NOT_SUPPORTED.because("Public keys are returned uncompressed.");
         }
         if (isAsRegistered(payload)
+                && object.form().filter(it -> it.is(VerbatimObject.FORM)).isEmpty()
                 && object.attributes(Tag.LINK).stream()
                         .anyMatch(it -> it.get(Tag.LINK_TYPE).is(LinkType.WRAPPING_KEY_LINK))) {
-            throw notAsRegistered();
+            throw ResultReason.KEY_WRAP_TYPE_NOT_SUPPORTED.because(
+                    "The object was unwrapped when it arrived. To keep one wrapped, import it As Registered.");
         }
         Optional<Ttlv> format = payload.find(Tag.KEY_FORMAT_TYPE);
         if (!payload.has(Tag.KEY_WRAPPING_SPECIFICATION)) {
-            return plain(object, format);
+            Ttlv structure = plain(object, format);
+            if (payload.items().contains(KeyWrapType.NOT_WRAPPED.item())
+                    && wrappingData(structure).isPresent()) {
+                structure.wipe();
+                throw ResultReason.KEY_WRAP_TYPE_NOT_SUPPORTED.because(
+                        "The object was stored wrapped, as it was registered.");
+            }
+            return structure;
         }
         Ttlv specification = payload.get(Tag.KEY_WRAPPING_SPECIFICATION);
-        specification.allowOnly(Tag.WRAPPING_METHOD, Tag.ENCRYPTION_KEY_INFORMATION, Tag.ENCODING_OPTION);
-        return new KeyWrapping(call, specification).wrap(object, format);
+        specification.allowOnly(
+                Tag.WRAPPING_METHOD,
+                Tag.ENCRYPTION_KEY_INFORMATION,
+                Tag.ENCODING_OPTION,
+                Tag.ATTRIBUTE_NAME,
+                Tag.ATTRIBUTE_REFERENCE);
+        return new KeyWrapping(call, specification, object.type() == ObjectType.SYMMETRIC_KEY).wrap(object, format);
     }
 
     private static Ttlv plain(KmipObject object, Optional<Ttlv> format) {
@@ -105,6 +134,10 @@ public final class KeyWrapping {
 
     private Ttlv wrap(KmipObject object, Optional<Ttlv> chosen) {
         object.requireOnline();
+        List<AttributeName> names = AttributeName.readAll(description);
+        if (!names.isEmpty() && !isEncoded) {
+            throw ResultReason.ENCODING_OPTION_ERROR.because("Attributes are wrapped only with TTLV Encoding.");
+        }
         ObjectClass kind = object.stored().objectClass();
         Optional<Ttlv> format = chosen.or(() -> formatOfToken(kind));
         boolean fitsToken = format.isPresent() && format.equals(formatOfToken(kind));
@@ -127,7 +160,7 @@ public final class KeyWrapping {
                 throw ResultReason.ENCODING_OPTION_ERROR.because("A transparent key needs TTLV Encoding.");
             }
             bytes = isEncoded
-                    ? TtlvCodec.encode(value)
+                    ? TtlvCodec.encode(withAttributes(value, object, names))
                     : value.get(Tag.KEY_MATERIAL).bytes();
             return wrapped(plain, establishment.wrapValue(cipher, bytes));
         } finally {
@@ -136,11 +169,23 @@ public final class KeyWrapping {
         }
     }
 
+    private Ttlv withAttributes(Ttlv value, KmipObject object, List<AttributeName> names) {
+        if (names.isEmpty()) {
+            return value;
+        }
+        Set<AttributeName> wanted = Set.copyOf(names);
+        List<Ttlv> attributes = object.attributes().stream()
+                .filter(it -> wanted.contains(AttributeName.of(it)))
+                .toList();
+        return value.withItems(
+                Stream.concat(value.items().stream(), KmipAttributes.write(call.version(), attributes).stream())
+                        .toList());
+    }
+
     private static boolean isUnrestricted(KmipObject object) {
         return object.state() == State.ACTIVE && object.stored().constraints().equals(VersionConstraints.NONE);
     }
 
-    /** Without an encoding, the result takes the place of the Key Material, which is the only place where PyKMIP reads it. */
     private Ttlv wrapped(Ttlv structure, byte[] bytes) {
         List<Ttlv> data = new ArrayList<>(
                 List.of(description.get(Tag.WRAPPING_METHOD), description.get(Tag.ENCRYPTION_KEY_INFORMATION)));
@@ -148,36 +193,56 @@ public final class KeyWrapping {
             data.add(Tag.IV_COUNTER_NONCE.of(cipher.randomIv().toByteArray()));
         }
         description.find(Tag.ENCODING_OPTION).ifPresent(data::add);
-        Ttlv value = isEncoded ? Tag.KEY_VALUE.of(bytes) : Tag.KEY_VALUE.of(Tag.KEY_MATERIAL.of(bytes));
+        boolean isStructure =
+                !isEncoded && call.application().profile().has(ClientProfile.Quirk.READS_NO_WRAPPED_BYTES);
+        Ttlv value = isStructure ? Tag.KEY_VALUE.of(Tag.KEY_MATERIAL.of(bytes)) : Tag.KEY_VALUE.of(bytes);
         return replaced(structure, value, List.of(Tag.KEY_WRAPPING_DATA.of(data)));
     }
 
     /**
-     * Stores the structure of an object, and returns its identifier.
+     * Stores the structure of an object, and returns its identifier. An object stays wrapped if the request says so, or if
+     * the application has no such wrapping key here.
      *
      * @param payload of Register or Import
      */
     public static String store(KmipCall call, Ttlv payload, Ttlv structure, List<Ttlv> attributes) {
-        Optional<Ttlv> data = structure.find(Tag.KEY_BLOCK).flatMap(it -> it.find(Tag.KEY_WRAPPING_DATA));
+        Optional<Ttlv> data = wrappingData(structure);
         if (data.isEmpty()) {
-            return storePlain(call, structure, attributes);
+            return storePlain(call, payload, structure, attributes);
         }
-        if (isAsRegistered(payload)) {
-            throw notAsRegistered();
+        Optional<KmipObject> key = data.get()
+                .find(Tag.ENCRYPTION_KEY_INFORMATION)
+                .flatMap(it ->
+                        KmipObject.lookUp(call, it.get(Tag.UNIQUE_IDENTIFIER).text()));
+        if (isAsRegistered(payload) || key.isEmpty() || key.get().isStoredOnly()) {
+            ObjectCreation.checkStorage(call, payload, ObjectClass.DATA);
+            try (ObjectValue material = VerbatimObject.of(structure)) {
+                return ObjectCreation.store(call, material, attributes);
+            }
         }
         data.get()
                 .allowOnly(
                         Tag.WRAPPING_METHOD, Tag.ENCRYPTION_KEY_INFORMATION, Tag.IV_COUNTER_NONCE, Tag.ENCODING_OPTION);
-        return new KeyWrapping(call, data.get()).unwrap(call, structure, attributes);
+        return new KeyWrapping(call, data.get(), structure.is(Tag.SYMMETRIC_KEY))
+                .unwrap(payload, structure, attributes);
     }
 
-    private static String storePlain(KmipCall call, Ttlv structure, List<Ttlv> attributes) {
+    private static Optional<Ttlv> wrappingData(Ttlv structure) {
+        return structure.find(Tag.KEY_BLOCK).flatMap(it -> it.find(Tag.KEY_WRAPPING_DATA));
+    }
+
+    private static String storePlain(KmipCall call, Ttlv payload, Ttlv structure, List<Ttlv> attributes) {
+        List<Ttlv> inside = structure.find(Tag.KEY_BLOCK).flatMap(it -> it.find(Tag.KEY_VALUE)).stream()
+                .flatMap(it -> KmipAttributes.read(it).stream())
+                .filter(it -> AttributeTable.isOfClients(it.tag()))
+                .toList();
         try (ObjectValue material = ObjectValue.read(structure)) {
-            return ObjectCreation.store(call, material, attributes);
+            ObjectCreation.checkStorage(call, payload, material.kind());
+            return ObjectCreation.store(call, material, AttributeTable.merged(attributes, inside));
         }
     }
 
-    private String unwrap(KmipCall call, Ttlv structure, List<Ttlv> given) {
+    private String unwrap(Ttlv payload, Ttlv structure, List<Ttlv> given) {
         Ttlv block = structure.get(Tag.KEY_BLOCK);
         Ttlv value = block.get(Tag.KEY_VALUE);
         if (value.type() == ItemType.STRUCTURE) {
@@ -189,25 +254,27 @@ public final class KeyWrapping {
         if (establishment.isReadable()) {
             Ttlv plain = replaced(structure, keyValue(establishment.unwrapValue(cipher, wrapped)), List.of());
             try {
-                return storePlain(call, plain, attributes);
+                return storePlain(call, payload, plain, attributes);
             } finally {
                 plain.wipe();
             }
         }
         ObjectClass kind = ObjectValue.kindOf(structure);
+        ObjectCreation.checkStorage(call, payload, kind);
         if (!formatOfToken(kind).equals(Optional.of(block.get(Tag.KEY_FORMAT_TYPE)))) {
             throw ResultReason.ENCODING_OPTION_ERROR.because(
                     "A key that you cannot read unwraps only keys, with No Encoding and as Raw or PKCS#8.");
         }
-        KeySpec spec = KeyAlgorithms.spec(
-                block.get(Tag.CRYPTOGRAPHIC_ALGORITHM), block.find(Tag.CRYPTOGRAPHIC_LENGTH), Optional.empty());
+        KeySpec spec = kind == ObjectClass.SECRET_KEY
+                ? KeyAlgorithms.secret(block)
+                : KeyAlgorithms.spec(
+                        block.get(Tag.CRYPTOGRAPHIC_ALGORITHM), block.find(Tag.CRYPTOGRAPHIC_LENGTH), Optional.empty());
         if (spec.type().isSecret() != (kind == ObjectClass.SECRET_KEY)) {
             throw ResultReason.INVALID_FIELD.because("The algorithm does not fit the type of the object.");
         }
         return ObjectCreation.create(
                 call,
-                kind,
-                ObjectCreation.withForm(attributes, kind, ObjectValue.formOf(structure)),
+                ObjectCreation.Part.ofForm(kind, spec, attributes, ObjectValue.formOf(structure)),
                 (label, properties) -> establishment.unwrap(cipher, wrapped, new NewKey(label, spec, properties)));
     }
 
@@ -241,10 +308,5 @@ public final class KeyWrapping {
 
     private static boolean isAsRegistered(Ttlv payload) {
         return payload.find(KeyWrapType.class).orElse(KeyWrapType.NOT_WRAPPED) == KeyWrapType.AS_REGISTERED;
-    }
-
-    private static KmipError notAsRegistered() {
-        return ResultReason.KEY_WRAP_TYPE_NOT_SUPPORTED.because(
-                "Wrapped objects are unwrapped when they arrive, and not kept As Registered.");
     }
 }

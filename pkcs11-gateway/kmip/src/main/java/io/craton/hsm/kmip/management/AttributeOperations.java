@@ -60,10 +60,17 @@ public final class AttributeOperations {
         return Stream.concat(Stream.of(Tag.UNIQUE_IDENTIFIER.of(id)), items).toList();
     }
 
-    /** Only 1.x repeats the attribute. */
+    /** Only 1.x repeats the attribute. Usage Limits then have their count. */
     private static List<Ttlv> answer(KmipCall call, KmipObject object, Ttlv attribute, int index) {
-        return answer(
-                object.id(), call.version().is2() ? Stream.empty() : Stream.of(KmipAttributes.named(attribute, index)));
+        if (call.version().is2()) {
+            return List.of(object.identifier());
+        }
+        Ttlv shown = attribute.is(Tag.USAGE_LIMITS)
+                ? KmipObject.withId(call, object.id())
+                        .attribute(Tag.USAGE_LIMITS)
+                        .orElse(attribute)
+                : attribute;
+        return List.of(object.identifier(), KmipAttributes.named(shown, index));
     }
 
     public static List<Ttlv> add(KmipCall call, Ttlv payload) {

@@ -7,7 +7,6 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
-import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipAttributes;
 import io.craton.hsm.kmip.KmipCall;
@@ -21,15 +20,13 @@ import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.value.KeyFormatType;
 import io.craton.hsm.kmip.ttlv.value.ObjectType;
-import io.craton.hsm.kmip.ttlv.value.ProtectionStorageMask;
 import io.craton.hsm.kmip.ttlv.value.SecretDataType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Create, CreateKeyPair, ReKey and ReKeyKeyPair. */
@@ -39,22 +36,19 @@ public final class CreateOperations {
 
     private static final List<Tag> DATES =
             List.of(Tag.ACTIVATION_DATE, Tag.PROCESS_START_DATE, Tag.PROTECT_STOP_DATE, Tag.DEACTIVATION_DATE);
-    private static final Set<Tag> STORAGE = Set.of(
-            Tag.PROTECTION_STORAGE_MASKS,
-            Tag.COMMON_PROTECTION_STORAGE_MASKS,
-            Tag.PRIVATE_PROTECTION_STORAGE_MASKS,
-            Tag.PUBLIC_PROTECTION_STORAGE_MASKS);
     private static final int QUANTUM_SAFE_BITS = 256;
 
     private CreateOperations() {}
 
     public static List<Ttlv> create(KmipCall call, Ttlv payload) {
         ObjectType type = payload.get(ObjectType.class);
-        checkStorage(call, payload, type);
-        ObjectCreation.Part part = new ObjectCreation.Part(ObjectClass.SECRET_KEY, KmipAttributes.read(payload));
+        ObjectCreation.checkStorage(
+                call, payload, type == ObjectType.SYMMETRIC_KEY ? ObjectClass.SECRET_KEY : ObjectClass.DATA);
+        List<Ttlv> attributes = KmipAttributes.read(payload);
         String id = switch (type) {
-            case SYMMETRIC_KEY -> ManagedObject.uniqueId(generate(call, List.of(part)));
-            case SECRET_DATA -> seed(call, part.attributes());
+            case SYMMETRIC_KEY ->
+                ManagedObject.uniqueId(generate(call, List.of(part(ObjectClass.SECRET_KEY, attributes))));
+            case SECRET_DATA -> seed(call, attributes);
             default ->
                 throw ResultReason.INVALID_OBJECT_TYPE.because(
                         "Create makes symmetric keys and secret data. Use CreateKeyPair or Register.");
@@ -79,14 +73,12 @@ public final class CreateOperations {
     }
 
     public static List<Ttlv> createKeyPair(KmipCall call, Ttlv payload) {
-        checkStorage(call, payload, ObjectType.PRIVATE_KEY);
+        ObjectCreation.checkStorage(call, payload, ObjectClass.PRIVATE_KEY);
         return identifiers(generate(
                         call,
                         List.of(
-                                new ObjectCreation.Part(
-                                        ObjectClass.PRIVATE_KEY, ofHalf(payload, Tag.PRIVATE_KEY_ATTRIBUTES)),
-                                new ObjectCreation.Part(
-                                        ObjectClass.PUBLIC_KEY, ofHalf(payload, Tag.PUBLIC_KEY_ATTRIBUTES))))
+                                part(ObjectClass.PRIVATE_KEY, ofHalf(payload, Tag.PRIVATE_KEY_ATTRIBUTES)),
+                                part(ObjectClass.PUBLIC_KEY, ofHalf(payload, Tag.PUBLIC_KEY_ATTRIBUTES))))
                 .selectedVersion());
     }
 
@@ -100,25 +92,19 @@ public final class CreateOperations {
 
     /** The attributes of one half override the common ones. A common protection of the value is for the private key. */
     private static List<Ttlv> ofHalf(Ttlv payload, Tag half) {
-        List<Ttlv> own = KmipAttributes.read(payload, half);
-        Set<Tag> overridden = own.stream()
-                .map(Ttlv::tag)
-                .filter(it -> !AttributeTable.is(it, AttributeTable.Trait.MULTIPLE))
-                .collect(Collectors.toSet());
-        return Stream.concat(
-                        own.stream(),
-                        KmipAttributes.read(payload, Tag.COMMON_ATTRIBUTES).stream()
-                                .filter(it -> !overridden.contains(it.tag()))
-                                .filter(it -> half == Tag.PRIVATE_KEY_ATTRIBUTES
-                                        || !(it.is(Tag.SENSITIVE) || it.is(Tag.EXTRACTABLE))))
-                .toList();
+        return AttributeTable.merged(
+                KmipAttributes.read(payload, half),
+                KmipAttributes.read(payload, Tag.COMMON_ATTRIBUTES).stream()
+                        .filter(it ->
+                                half == Tag.PRIVATE_KEY_ATTRIBUTES || !(it.is(Tag.SENSITIVE) || it.is(Tag.EXTRACTABLE)))
+                        .toList());
     }
 
     private static Key generate(KmipCall call, List<ObjectCreation.Part> parts) {
         Ttlv main = Tag.ATTRIBUTES.of(parts.getFirst().attributes());
-        KeySpec spec = spec(main);
+        KeySpec spec = Objects.requireNonNull(parts.getFirst().spec());
         if (spec.type().isSecret() != (parts.size() == 1)
-                || !spec.equals(spec(Tag.ATTRIBUTES.of(parts.getLast().attributes())))) {
+                || !spec.equals(parts.getLast().spec())) {
             throw ResultReason.INVALID_FIELD.because(
                     "Create needs a symmetric algorithm, and CreateKeyPair the same asymmetric one for both keys.");
         }
@@ -130,25 +116,15 @@ public final class CreateOperations {
                 call, parts, (label, properties) -> call.keys().generate(label, spec, properties));
     }
 
-    private static KeySpec spec(Ttlv attributes) {
-        return KeyAlgorithms.spec(
-                attributes.get(Tag.CRYPTOGRAPHIC_ALGORITHM),
-                attributes.find(Tag.CRYPTOGRAPHIC_LENGTH),
-                attributes.find(Tag.CRYPTOGRAPHIC_DOMAIN_PARAMETERS));
-    }
-
-    /** The common masks of a pair are compared with its private key. */
-    static void checkStorage(KmipCall call, Ttlv payload, ObjectType type) {
-        boolean isInDevice = (type == ObjectType.PRIVATE_KEY || type == ObjectType.SYMMETRIC_KEY)
-                && call.keys().device().isPresent();
-        for (Ttlv item : payload.items()) {
-            ProtectionStorageMask actual =
-                    ProtectionStorageMask.of(isInDevice && !item.is(Tag.PUBLIC_PROTECTION_STORAGE_MASKS));
-            if (STORAGE.contains(item.tag()) && item.items().stream().noneMatch(it -> actual.isIn(it.integer()))) {
-                throw ResultReason.PROTECTION_STORAGE_UNAVAILABLE.because(
-                        "The token keeps such objects in " + KeyWording.word(actual) + ".");
-            }
-        }
+    private static ObjectCreation.Part part(ObjectClass kind, List<Ttlv> given) {
+        Ttlv attributes = Tag.ATTRIBUTES.of(given);
+        KeySpec spec = kind == ObjectClass.SECRET_KEY
+                ? KeyAlgorithms.secret(attributes)
+                : KeyAlgorithms.spec(
+                        attributes.get(Tag.CRYPTOGRAPHIC_ALGORITHM),
+                        attributes.find(Tag.CRYPTOGRAPHIC_LENGTH),
+                        attributes.find(Tag.CRYPTOGRAPHIC_DOMAIN_PARAMETERS));
+        return new ObjectCreation.Part(kind, spec, given);
     }
 
     public static List<Ttlv> rekey(KmipCall call, Ttlv payload) {
@@ -176,7 +152,7 @@ public final class CreateOperations {
 
     private static Key.Version rotate(KmipCall call, KmipObject old, ObjectType expected) {
         old.requireOnline();
-        if (old.type() != expected) {
+        if (old.type() != expected || !old.stored().object().isKey()) {
             throw ResultReason.ILLEGAL_OBJECT_TYPE.because(
                     "ReKey needs a symmetric key, and ReKeyKeyPair a private key.");
         }
@@ -190,7 +166,7 @@ public final class CreateOperations {
 
     /** What the new key gets besides the attributes that it inherits. It is checked before the key is made. */
     private static List<Ttlv> changes(KmipCall call, KmipObject old, Ttlv payload, List<Ttlv> given) {
-        checkStorage(call, payload, old.type());
+        ObjectCreation.checkStorage(call, payload, old.stored().objectClass());
         List<Ttlv> changes = new ArrayList<>(dates(call.keys().time().instant(), old, payload.find(Tag.OFFSET)));
         for (Ttlv attribute : given) {
             if (!old.attributes().contains(attribute)

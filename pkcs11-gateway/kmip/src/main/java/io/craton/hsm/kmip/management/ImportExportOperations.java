@@ -7,6 +7,7 @@ import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.kmip.KmipAttributes;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.crypto.KeyWrapping;
+import io.craton.hsm.kmip.material.VerbatimObject;
 import io.craton.hsm.kmip.object.AttributeTable;
 import io.craton.hsm.kmip.object.KmipObject;
 import io.craton.hsm.kmip.object.RecordedAttributes;
@@ -36,20 +37,10 @@ public final class ImportExportOperations {
         // Import of 1.4 has the type among the attributes.
         Ttlv type = payload.find(Tag.OBJECT_TYPE)
                 .orElseGet(() -> Tag.ATTRIBUTES.of(KmipAttributes.read(payload)).get(Tag.OBJECT_TYPE));
-        CreateOperations.checkStorage(call, payload, type.as(ObjectType.class));
-        Ttlv value = payload.get(
-                switch (type.as(ObjectType.class)) {
-                    case SYMMETRIC_KEY -> Tag.SYMMETRIC_KEY;
-                    case PRIVATE_KEY -> Tag.PRIVATE_KEY;
-                    case PUBLIC_KEY -> Tag.PUBLIC_KEY;
-                    case CERTIFICATE -> Tag.CERTIFICATE;
-                    case SECRET_DATA -> Tag.SECRET_DATA;
-                    case OPAQUE_DATA -> Tag.OPAQUE_OBJECT;
-                    default ->
-                        throw ResultReason.INVALID_OBJECT_TYPE.because(
-                                "Objects of the type " + type.valueName() + " are not supported.");
-                });
-        return KeyWrapping.store(call, payload, value, attributes);
+
+        Ttlv value = payload.get(VerbatimObject.tagOf(type.as(ObjectType.class)));
+        List<Ttlv> names = value.is(Tag.TEMPLATE) ? Templates.namesOf(value) : List.of();
+        return KeyWrapping.store(call, payload, value, AttributeTable.merged(attributes, names));
     }
 
     /** An object that is replaced goes last, so that a failure loses nothing. */

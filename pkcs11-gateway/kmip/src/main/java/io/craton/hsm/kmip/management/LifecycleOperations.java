@@ -57,8 +57,9 @@ public final class LifecycleOperations {
 
     public static List<Ttlv> destroy(KmipCall call, Ttlv payload, RecentObjectCache recent) {
         KmipObject object = KmipObject.of(call, payload);
-        // Opaque objects have no state in the standard.
+        // Opaque objects and templates have no state in the standard.
         if (object.type() != ObjectType.OPAQUE_DATA
+                && object.type() != ObjectType.TEMPLATE
                 && !call.application().profile().has(ClientProfile.Quirk.OMITS_REVOKE)) {
             object.requireState(
                     "be destroyed. Revoke it first", State.PRE_ACTIVE, State.DEACTIVATED, State.COMPROMISED);

@@ -16,9 +16,11 @@ import io.craton.hsm.kmip.ttlv.value.StorageStatusMask;
 import io.craton.hsm.kms.KmsRequest;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -31,7 +33,7 @@ public final class Locate {
 
     private Locate() {}
 
-    public static List<Ttlv> locate(KmipCall call, Ttlv payload) {
+    public static List<Ttlv> locate(KmipCall call, Ttlv payload, RecentObjectCache recent) {
         payload.allowOnly(
                 Tag.MAXIMUM_ITEMS,
                 Tag.OFFSET_ITEMS,
@@ -47,17 +49,14 @@ public final class Locate {
             throw ResultReason.INVALID_FIELD.because(
                     "Locate takes no negative numbers, and at most " + MAX_BYTES + " bytes of attributes.");
         }
-        if (criteria.stream().anyMatch(it -> it.is(Tag.DIGEST))) {
-            throw ResultReason.FEATURE_NOT_SUPPORTED.because("Locate cannot search by Digest.");
-        }
-        List<Ttlv> found = found(call, payload, criteria).reversed();
+        List<Ttlv> found = found(call, payload, criteria, recent).reversed();
         Stream<Ttlv> count = payload.has(Tag.OFFSET_ITEMS) || limit == 0
                 ? Stream.of(Tag.LOCATED_ITEMS.of(found.size()))
                 : Stream.empty();
         return Stream.concat(count, found.stream().skip(offset).limit(limit)).toList();
     }
 
-    private static List<Ttlv> found(KmipCall call, Ttlv payload, List<Ttlv> criteria) {
+    private static List<Ttlv> found(KmipCall call, Ttlv payload, List<Ttlv> criteria, RecentObjectCache recent) {
         int storage = payload.find(Tag.STORAGE_STATUS_MASK)
                 .map(Ttlv::integer)
                 .orElse(StorageStatusMask.ONLINE_STORAGE.code());
@@ -69,15 +68,20 @@ public final class Locate {
                 .flatMap(it -> AttributeTable.term(it).stream())
                 .findFirst()
                 .orElse("");
-        Collection<List<Ttlv>> byTag =
-                criteria.stream().collect(Collectors.groupingBy(Ttlv::tag)).values();
+        Map<Tag, List<Ttlv>> byTag = new HashMap<>(criteria.stream().collect(Collectors.groupingBy(Ttlv::tag)));
+        // They come last, because each digest is a read of an object.
+        List<Ttlv> digests = Objects.requireNonNullElse(byTag.remove(Tag.DIGEST), List.of());
         List<Ttlv> found = new ArrayList<>();
         long[] bytes = {0};
         Predicate<KmipObject> isWanted =
                 it -> (it.stored().isArchived() ? StorageStatusMask.ARCHIVAL_STORAGE : StorageStatusMask.ONLINE_STORAGE)
                                 .isIn(storage)
                         && (!onlyFresh || it.isFresh())
-                        && byTag.stream().allMatch(wanted -> meets(it, wanted));
+                        && byTag.values().stream().allMatch(wanted -> meets(it, wanted))
+                        && digests.stream()
+                                .allMatch(wanted -> recent.digest(call, it)
+                                        .filter(own -> matches(own, wanted))
+                                        .isPresent());
         boolean isByName = criteria.stream()
                 .anyMatch(it -> it.is(Tag.NAME) && AttributeTable.term(it).isPresent());
         (isByName ? named(call, term, isWanted) : KmipObject.search(call, term).filter(isWanted)).forEach(it -> {
@@ -89,7 +93,7 @@ public final class Locate {
     }
 
     /** Of several objects with a name, the one that has it as its label had it first. A secret hides no key. */
-    private static Stream<KmipObject> named(KmipCall call, String name, Predicate<KmipObject> isWanted) {
+    static Stream<KmipObject> named(KmipCall call, String name, Predicate<KmipObject> isWanted) {
         List<KmipObject> namesakes = KmipObject.lookUp(call, name, isWanted).toList();
         return new ManagedObjects(call.keys())
                 .nearest(namesakes, KmipObject::stored)

@@ -3,7 +3,11 @@ package io.craton.hsm.kmip.material;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.NamedCurve;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
@@ -12,6 +16,7 @@ import io.craton.hsm.kmip.ttlv.value.RecommendedCurve;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Translates between a {@link KeySpec} and KMIP's algorithm, length and curve. */
 public final class KeyAlgorithms {
@@ -57,14 +62,72 @@ public final class KeyAlgorithms {
             new Curve(RecommendedCurve.CURVE448, "ed448", 456),
             new Curve(RecommendedCurve.CURVE448, "x448", 448));
 
+    private static final KeySpec STORED_ONLY = KeySpec.named("generic-secret");
+    private static final List<CryptographicAlgorithm> OTHER_PAIRS =
+            List.of(CryptographicAlgorithm.DSA, CryptographicAlgorithm.DH);
+    private static final int LONGEST_CIPHER_BITS = 256;
+    private static final int DES_BITS = 56;
+
     private KeyAlgorithms() {}
+
+    /**
+     * A symmetric key with so many bytes. If the token cannot compute with it, it is a generic secret that {@linkplain
+     * #isStoredOnly is only stored}.
+     */
+    static KeySpec secret(Ttlv algorithm, int bytes) {
+        Optional<KeySpec> usual = usual(algorithm);
+        if (usual.isPresent()
+                ? !usual.get().type().isSecret()
+                : OTHER_PAIRS.stream().anyMatch(algorithm::is)) {
+            throw ResultReason.INVALID_FIELD.because(algorithm.valueName() + " is not a symmetric algorithm.");
+        }
+        return usual.filter(it -> it.type().hasSecretKeysOf(bytes))
+                .orElse(STORED_ONLY)
+                .family()
+                .spec(Long.toString((long) bytes * Byte.SIZE));
+    }
+
+    /** The symmetric key that the attributes of a request, or the items of a Key Block, ask for. */
+    public static KeySpec secret(Ttlv attributes) {
+        Ttlv algorithm = attributes.get(Tag.CRYPTOGRAPHIC_ALGORITHM);
+        Optional<Ttlv> length = attributes.find(Tag.CRYPTOGRAPHIC_LENGTH);
+        // A short AES key is a mistake, such as a length in bytes, and the token refuses it.
+        if (usual(algorithm).filter(it -> it.type().isSecret()).isPresent()
+                && length.map(Ttlv::integer).orElse(0) <= LONGEST_CIPHER_BITS) {
+            return spec(algorithm, length, Optional.empty());
+        }
+        int bits = attributes.get(Tag.CRYPTOGRAPHIC_LENGTH).integer();
+        boolean lacksParity = (algorithm.is(CryptographicAlgorithm.DES) || algorithm.is(CryptographicAlgorithm.DES3))
+                && bits % DES_BITS == 0;
+        if (bits % Byte.SIZE != 0) {
+            throw ResultReason.INVALID_FIELD.because("The length of a symmetric key must be a multiple of 8 bits.");
+        }
+        return secret(algorithm, lacksParity ? bits / (Byte.SIZE - 1) : bits / Byte.SIZE);
+    }
+
+    /** For a new key. HMAC keys have types of their own, so KMIP makes no other generic secrets. */
+    public static boolean isStoredOnly(@Nullable KeySpec spec) {
+        return spec != null && spec.type() == STORED_ONLY.type();
+    }
+
+    /** Whether the token can hold such a private or public key. */
+    static boolean isHeld(ObjectClass kind, KeySpec spec) {
+        return spec.type() != KeyType.RSA
+                || Mechanism.SHA256_RSA_PKCS.allows(
+                        kind == ObjectClass.PRIVATE_KEY ? Operation.SIGN : Operation.VERIFY,
+                        Integer.parseInt(spec.size()));
+    }
+
+    private static Optional<KeySpec> usual(Ttlv algorithm) {
+        return FAMILIES.stream()
+                .filter(it -> algorithm.is(it.algorithm))
+                .findFirst()
+                .map(it -> KeySpec.named(it.name));
+    }
 
     /** Without a length and a curve, the key has the default size of its family. */
     public static KeySpec spec(Ttlv algorithm, Optional<Ttlv> length, Optional<Ttlv> domainParameters) {
-        KeySpec usual = FAMILIES.stream()
-                .filter(it -> algorithm.is(it.algorithm))
-                .findFirst()
-                .map(it -> KeySpec.named(it.name))
+        KeySpec usual = usual(algorithm)
                 .orElseThrow(() -> ResultReason.FEATURE_NOT_SUPPORTED.because(
                         "The algorithm " + algorithm.valueName() + " is not supported."));
         if (usual.family().option() == KeySpec.Option.BITS) {

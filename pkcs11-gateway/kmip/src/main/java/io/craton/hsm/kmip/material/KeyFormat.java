@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,10 +74,22 @@ enum KeyFormat {
     }
 
     static KeyFormat of(ObjectClass kind, Ttlv name) {
+        return find(kind, name).orElseThrow(() -> unsupported(name));
+    }
+
+    private static Optional<KeyFormat> find(ObjectClass kind, Ttlv name) {
         return Stream.of(values())
                 .filter(it -> it.kind == kind && it.names.stream().anyMatch(name::is))
-                .findFirst()
-                .orElseThrow(() -> unsupported(name));
+                .findFirst();
+    }
+
+    /** Whether a Key Block has a known format, with all the fields that the token needs. */
+    static boolean isKnown(ObjectClass kind, Ttlv block) {
+        return find(kind, block.get(Tag.KEY_FORMAT_TYPE))
+                .filter(it -> it != PRIVATE_NUMBERS
+                        || RSA_NUMBERS.stream()
+                                .allMatch(block.get(Tag.KEY_VALUE).get(Tag.KEY_MATERIAL)::has))
+                .isPresent();
     }
 
     /** The first name in the first row that fits. */

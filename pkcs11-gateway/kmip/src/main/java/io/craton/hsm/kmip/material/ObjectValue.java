@@ -1,5 +1,6 @@
 package io.craton.hsm.kmip.material;
 
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.object.ObjectClass;
@@ -15,12 +16,14 @@ import io.craton.hsm.kmip.ttlv.TtlvCodec;
 import io.craton.hsm.kmip.ttlv.value.CertificateType;
 import io.craton.hsm.kmip.ttlv.value.HashingAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.KeyFormatType;
+import io.craton.hsm.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kmip.ttlv.value.SecretDataType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,9 +50,56 @@ public record ObjectValue(ObjectClass kind, @Nullable KeySpec spec, byte[] value
             Tag.OPAQUE_OBJECT,
             ObjectClass.DATA);
 
-    /** Copies the value from the structure of a managed object, which must not be wrapped. */
+    /**
+     * Copies the value from the structure of a managed object, which must not be wrapped. What the token cannot hold in a class
+     * of its own becomes a {@link VerbatimObject}. A damaged key of a supported kind is refused.
+     */
     public static ObjectValue read(Ttlv object) {
-        ObjectClass kind = kindOf(object);
+        ObjectClass kind = KINDS.get(object.tag());
+        if (kind == null
+                || (kind == ObjectClass.CERTIFICATE
+                        && !object.get(Tag.CERTIFICATE_TYPE).is(CertificateType.X_509))
+                || (object.has(Tag.KEY_BLOCK) && !KeyFormat.isKnown(kind, object.get(Tag.KEY_BLOCK)))) {
+            return VerbatimObject.of(object);
+        }
+        try {
+            ObjectValue read = converted(kind, object);
+            if (read.isHeld()) {
+                return read;
+            }
+            read.close();
+        } catch (KmipError | Refusal e) {
+            if (!declaresOtherPair(kind, object)) {
+                throw e;
+            }
+        }
+        return VerbatimObject.of(object);
+    }
+
+    private boolean isHeld() {
+        return spec == null
+                || (kind == ObjectClass.SECRET_KEY
+                        ? spec.type().hasSecretKeysOf(value.length)
+                        : KeyAlgorithms.isHeld(kind, spec));
+    }
+
+    /** Whether it says that it is a private or public key of an algorithm or size that the token does not have. */
+    private static boolean declaresOtherPair(ObjectClass kind, Ttlv object) {
+        if (kind != ObjectClass.PRIVATE_KEY && kind != ObjectClass.PUBLIC_KEY) {
+            return false;
+        }
+        Ttlv block = outline(object.get(Tag.KEY_BLOCK));
+        try {
+            return block.find(Tag.CRYPTOGRAPHIC_ALGORITHM)
+                    .map(it -> KeyAlgorithms.spec(it, block.find(Tag.CRYPTOGRAPHIC_LENGTH), Optional.empty()))
+                    .filter(it -> !KeyAlgorithms.isHeld(kind, it))
+                    .isPresent();
+        } catch (KmipError | Refusal _) {
+            return true;
+        }
+    }
+
+    private static ObjectValue converted(ObjectClass kind, Ttlv object) {
         Ttlv form = formOf(object);
         if (!form.has(Tag.KEY_BLOCK)) {
             return new ObjectValue(
@@ -62,7 +112,7 @@ public record ObjectValue(ObjectClass kind, @Nullable KeySpec spec, byte[] value
                 Tag.KEY_VALUE,
                 Tag.CRYPTOGRAPHIC_ALGORITHM,
                 Tag.CRYPTOGRAPHIC_LENGTH);
-        block.get(Tag.KEY_VALUE).allowOnly(Tag.KEY_MATERIAL);
+        block.get(Tag.KEY_VALUE).allowOnly(Tag.KEY_MATERIAL, Tag.ATTRIBUTE, Tag.ATTRIBUTES);
         byte[] value = {};
         try {
             value = KeyFormat.of(kind, block.get(Tag.KEY_FORMAT_TYPE))
@@ -85,19 +135,27 @@ public record ObjectValue(ObjectClass kind, @Nullable KeySpec spec, byte[] value
         if (object.is(Tag.OPAQUE_OBJECT)) {
             return Tag.OPAQUE_OBJECT.of(enumeration(object.get(Tag.OPAQUE_DATA_TYPE)));
         }
+        if (object.is(VerbatimObject.FORM)) {
+            return object.withItems(Stream.concat(
+                            Stream.of(object.get(ObjectType.class).item()),
+                            object.all(Tag.KEY_BLOCK).stream().map(ObjectValue::outline))
+                    .toList());
+        }
         if (object.is(Tag.CERTIFICATE)) {
-            if (!object.get(Tag.CERTIFICATE_TYPE).is(CertificateType.X_509)) {
-                throw ResultReason.FEATURE_NOT_SUPPORTED.because("Only X.509 certificates are supported.");
-            }
             return Tag.CERTIFICATE.of(CertificateType.X_509.item());
         }
-        Ttlv block = object.get(Tag.KEY_BLOCK);
+        Ttlv block = outline(object.get(Tag.KEY_BLOCK));
+        return object.is(Tag.SECRET_DATA)
+                ? object.tag().of(enumeration(object.get(Tag.SECRET_DATA_TYPE)), block)
+                : object.tag().of(block);
+    }
+
+    /** A Key Block with only its format, algorithm and length. */
+    static Ttlv outline(Ttlv block) {
         List<Ttlv> kept = new ArrayList<>(List.of(enumeration(block.get(Tag.KEY_FORMAT_TYPE))));
         block.find(Tag.CRYPTOGRAPHIC_ALGORITHM).ifPresent(it -> kept.add(enumeration(it)));
         block.find(Tag.CRYPTOGRAPHIC_LENGTH).ifPresent(it -> kept.add(it.tag().of(it.integer())));
-        return object.is(Tag.SECRET_DATA)
-                ? object.tag().of(enumeration(object.get(Tag.SECRET_DATA_TYPE)), Tag.KEY_BLOCK.of(kept))
-                : object.tag().of(Tag.KEY_BLOCK.of(kept));
+        return Tag.KEY_BLOCK.of(kept);
     }
 
     private static Ttlv enumeration(Ttlv item) {
@@ -107,11 +165,12 @@ public record ObjectValue(ObjectClass kind, @Nullable KeySpec spec, byte[] value
 
     private static KeySpec spec(ObjectClass kind, Ttlv block, byte[] value) throws Der.MalformedException {
         KeySpec spec = kind == ObjectClass.SECRET_KEY
-                ? KeyAlgorithms.spec(
-                        block.get(Tag.CRYPTOGRAPHIC_ALGORITHM),
-                        Optional.of(Tag.CRYPTOGRAPHIC_LENGTH.of(value.length * Byte.SIZE)),
-                        Optional.empty())
+                ? KeyAlgorithms.secret(block.get(Tag.CRYPTOGRAPHIC_ALGORITHM), value.length)
                 : KeyEncodings.spec(kind == ObjectClass.PRIVATE_KEY, value);
+        if (KeyAlgorithms.isStoredOnly(spec)) {
+            // Nothing depends on its length. That of 3DES leaves out the parity, and Rook calls 1,024 bits 256.
+            return spec;
+        }
         boolean hasLength = spec.family().option() != KeySpec.Option.BITS
                 || KeyAlgorithms.attributes(spec).containsAll(block.all(Tag.CRYPTOGRAPHIC_LENGTH));
         if (!hasLength
@@ -155,6 +214,9 @@ public record ObjectValue(ObjectClass kind, @Nullable KeySpec spec, byte[] value
 
     /** The structure of the managed object with a copy of the value, in the chosen KeyFormatType or else in its own. */
     public Ttlv write(Optional<Ttlv> chosen) {
+        if (form.is(VerbatimObject.FORM)) {
+            return VerbatimObject.structure(this, chosen);
+        }
         Ttlv format = chosen.orElseGet(this::format);
         Ttlv material = encoded(format);
         if (!form.has(Tag.KEY_BLOCK)) {
@@ -172,8 +234,9 @@ public record ObjectValue(ObjectClass kind, @Nullable KeySpec spec, byte[] value
                 .find(Tag.CRYPTOGRAPHIC_ALGORITHM)
                 .or(() -> actual.find(Tag.CRYPTOGRAPHIC_ALGORITHM))
                 .ifPresent(block::add);
-        actual.find(Tag.CRYPTOGRAPHIC_LENGTH)
-                .or(() -> registered.find(Tag.CRYPTOGRAPHIC_LENGTH))
+        (KeyAlgorithms.isStoredOnly(spec) ? Stream.of(registered, actual) : Stream.of(actual, registered))
+                .flatMap(it -> it.find(Tag.CRYPTOGRAPHIC_LENGTH).stream())
+                .findFirst()
                 .ifPresent(block::add);
         return withBlock(form, block);
     }
@@ -187,7 +250,7 @@ public record ObjectValue(ObjectClass kind, @Nullable KeySpec spec, byte[] value
 
     /** The attribute Digest: SHA-256 of the bytes, or of the encoding of a transparent key (KMIP 1.4, section 3.17). */
     public Ttlv digest(KeyOperations token) {
-        Ttlv material = encoded(format());
+        Ttlv material = form.is(VerbatimObject.FORM) ? VerbatimObject.material(this) : encoded(format());
         byte[] bytes = material.type() == ItemType.STRUCTURE ? TtlvCodec.encode(material) : material.bytes();
         try {
             return Tag.DIGEST.of(

@@ -4,15 +4,18 @@ import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
+import io.craton.hsm.kmip.ttlv.TagRegistry;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.value.NameType;
 import io.craton.hsm.kmip.ttlv.value.UsageLimitsUnit;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What clients may do with each attribute (KMIP 2.1, section 4). Only the server sets those that are not listed. */
@@ -39,6 +42,18 @@ public final class AttributeTable {
             Tag.UNIQUE_IDENTIFIER, Tag.UNIQUE_IDENTIFIER,
             RecordedAttributes.IMPORTED_ID, RecordedAttributes.IMPORTED_ID);
 
+    private static final Set<Tag> DESCRIPTIVE = EnumSet.of(
+            Tag.OBJECT_TYPE,
+            Tag.OPAQUE_DATA_TYPE,
+            Tag.DIGEST,
+            Tag.DIGITAL_SIGNATURE_ALGORITHM,
+            Tag.KEY_VALUE_PRESENT,
+            Tag.INITIAL_DATE,
+            Tag.LAST_CHANGE_DATE,
+            Tag.LEASE_TIME,
+            Tag.ALWAYS_SENSITIVE,
+            Tag.NEVER_EXTRACTABLE);
+
     static {
         row(
                 EnumSet.allOf(Trait.class),
@@ -57,7 +72,11 @@ public final class AttributeTable {
                 Tag.OPERATION_POLICY_NAME,
                 Tag.PKCS12_FRIENDLY_NAME,
                 Tag.PROTECTION_LEVEL,
-                Tag.PROTECTION_PERIOD);
+                Tag.PROTECTION_PERIOD,
+                Tag.ROTATE_AUTOMATIC,
+                Tag.ROTATE_INTERVAL,
+                Tag.ROTATE_OFFSET,
+                Tag.ROTATE_NAME);
         row(Set.of(Trait.CHANGEABLE, Trait.DELETABLE, Trait.MULTIPLE), Tag.LINK);
         row(
                 Set.of(Trait.CHANGEABLE),
@@ -94,6 +113,22 @@ public final class AttributeTable {
         return OF_CLIENTS.getOrDefault(tag, Set.of()).contains(trait);
     }
 
+    /** The attributes, followed by those of {@code defaults} that they do not override. */
+    public static List<Ttlv> merged(List<Ttlv> attributes, List<Ttlv> defaults) {
+        Set<Tag> overridden = attributes.stream()
+                .map(Ttlv::tag)
+                .filter(it -> !is(it, Trait.MULTIPLE))
+                .collect(Collectors.toSet());
+        return Stream.concat(attributes.stream(), defaults.stream().filter(it -> !overridden.contains(it.tag())))
+                .toList();
+    }
+
+    /** Whether it only describes an object. A client may give it to a new one, and the server works it out anew. */
+    static boolean isDescriptive(Tag tag) {
+        return DESCRIPTIVE.contains(tag)
+                || (TagRegistry.attributeType(tag).isPresent() && tag.name().contains("CERTIFICATE_"));
+    }
+
     /** The text under which the token indexes an attribute, if it does. */
     public static Optional<String> term(Ttlv attribute) {
         return Optional.ofNullable(INDEXED.get(attribute.tag()))
@@ -107,6 +142,9 @@ public final class AttributeTable {
         AttributeName name = AttributeName.of(attribute);
         if (!isOfClients(attribute.tag()) || name.vendor().equals("y")) {
             throw ResultReason.ATTRIBUTE_READ_ONLY.because("A client cannot set " + name + ".");
+        }
+        if (attribute.is(Tag.ROTATE_AUTOMATIC) && attribute.bool()) {
+            throw ResultReason.FEATURE_NOT_SUPPORTED.because("Call ReKey, or ask an operator for a rotation schedule.");
         }
         boolean isValid = switch (attribute.tag()) {
             case NAME ->

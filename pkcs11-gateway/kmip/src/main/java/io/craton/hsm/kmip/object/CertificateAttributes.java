@@ -1,13 +1,20 @@
 package io.craton.hsm.kmip.object;
 
+import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
+import io.craton.hsm.kmip.material.KeyAlgorithms;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.TagRegistry;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.value.CertificateType;
+import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.DigitalSignatureAlgorithm;
+import java.security.PublicKey;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPublicKey;
+import java.security.interfaces.EdECPublicKey;
+import java.security.interfaces.RSAPublicKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,9 +57,27 @@ final class CertificateAttributes {
         Stream.of(DigitalSignatureAlgorithm.values())
                 .filter(it -> TagRegistry.folded(it.name()).equals(signature))
                 .forEach(it -> all.add(it.item()));
+        all.addAll(ofKey(x509.getPublicKey()));
         all.addAll(parts("Certificate Subject ", subject));
         all.addAll(parts("Certificate Issuer ", issuer));
         return all;
+    }
+
+    /** The algorithm and the length of a certificate are those of its key (KMIP 1.4, sections 3.4 and 3.5). */
+    private static List<Ttlv> ofKey(PublicKey key) {
+        return switch (key) {
+            case RSAPublicKey it ->
+                sized(CryptographicAlgorithm.RSA, it.getModulus().bitLength());
+            case ECPublicKey it ->
+                sized(CryptographicAlgorithm.EC, it.getParams().getOrder().bitLength());
+            case EdECPublicKey it ->
+                KeyAlgorithms.attributes(KeySpec.named(it.getParams().getName()));
+            default -> List.of();
+        };
+    }
+
+    private static List<Ttlv> sized(CryptographicAlgorithm algorithm, int bits) {
+        return List.of(algorithm.item(), Tag.CRYPTOGRAPHIC_LENGTH.of(bits));
     }
 
     private static List<Ttlv> parts(String prefix, X500Principal name) {

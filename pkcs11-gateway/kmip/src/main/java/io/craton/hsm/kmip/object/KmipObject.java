@@ -9,16 +9,19 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.material.KeyAlgorithms;
 import io.craton.hsm.kmip.material.ObjectValue;
+import io.craton.hsm.kmip.material.VerbatimObject;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.value.CryptographicUsageMask;
+import io.craton.hsm.kmip.ttlv.value.KeyFormatType;
 import io.craton.hsm.kmip.ttlv.value.LinkType;
 import io.craton.hsm.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kmip.ttlv.value.State;
@@ -44,7 +47,13 @@ public final class KmipObject {
     private static final int MAX_ATTEMPTS = 64;
 
     private static final Set<Tag> FORMS = Set.of(
-            Tag.SYMMETRIC_KEY, Tag.PRIVATE_KEY, Tag.PUBLIC_KEY, Tag.CERTIFICATE, Tag.SECRET_DATA, Tag.OPAQUE_OBJECT);
+            Tag.SYMMETRIC_KEY,
+            Tag.PRIVATE_KEY,
+            Tag.PUBLIC_KEY,
+            Tag.CERTIFICATE,
+            Tag.SECRET_DATA,
+            Tag.OPAQUE_OBJECT,
+            VerbatimObject.FORM);
 
     private final KmipCall call;
     private final ManagedObjects objects;
@@ -113,9 +122,7 @@ public final class KmipObject {
         if (name.isPresent()
                 && search(call, name.get())
                         .filter(it -> !it.id().equals(replacedId))
-                        .flatMap(it -> it.recorded.stream())
-                        .anyMatch(
-                                it -> it.is(Tag.NAME) && AttributeTable.term(it).equals(name))) {
+                        .anyMatch(it -> it.hasName(name.get()))) {
             throw ResultReason.NON_UNIQUE_NAME_ATTRIBUTE.because(
                     "An object already has the name " + Wording.quote(Printable.shortened(name.get())) + ".");
         }
@@ -128,6 +135,11 @@ public final class KmipObject {
     /** Links to an imported object have the identifier that the token gave it. */
     public boolean hasId(String id) {
         return id().equals(id) || stored.uniqueId().equals(id);
+    }
+
+    public boolean hasName(String name) {
+        return recorded.stream()
+                .anyMatch(it -> it.is(Tag.NAME) && AttributeTable.term(it).equals(Optional.of(name)));
     }
 
     public Ttlv identifier() {
@@ -144,7 +156,12 @@ public final class KmipObject {
             case PRIVATE_KEY -> ObjectType.PRIVATE_KEY;
             case PUBLIC_KEY -> ObjectType.PUBLIC_KEY;
             case CERTIFICATE -> ObjectType.CERTIFICATE;
-            default -> recorded(Tag.OPAQUE_OBJECT).isPresent() ? ObjectType.OPAQUE_DATA : ObjectType.SECRET_DATA;
+            default ->
+                recorded(VerbatimObject.FORM)
+                        .map(it -> it.get(ObjectType.class))
+                        .orElseGet(() -> recorded(Tag.OPAQUE_OBJECT).isPresent()
+                                ? ObjectType.OPAQUE_DATA
+                                : ObjectType.SECRET_DATA);
         };
     }
 
@@ -224,9 +241,25 @@ public final class KmipObject {
         return KeyAlgorithms.specOf(new Key.Part(stored.handle(), stored.attributes()));
     }
 
+    /** Whether the token keeps the value for its clients, and computes nothing with it. */
+    public boolean isStoredOnly() {
+        return stored.isStoredOnly()
+                || (stored.objectClass() == ObjectClass.DATA
+                        && recorded(VerbatimObject.FORM).isPresent());
+    }
+
     /** The structure in which it was registered, without the value. */
     public Optional<Ttlv> form() {
-        return recorded.stream().filter(it -> FORMS.contains(it.tag())).findFirst();
+        Optional<Ttlv> registered =
+                recorded.stream().filter(it -> FORMS.contains(it.tag())).findFirst();
+        if (registered.isPresent() || !stored.isStoredOnly()) {
+            return registered;
+        }
+        // The token does not know what kind of key it has generated.
+        Stream<Ttlv> declared =
+                Stream.of(Tag.CRYPTOGRAPHIC_ALGORITHM, Tag.CRYPTOGRAPHIC_LENGTH).flatMap(it -> recorded(it).stream());
+        return Optional.of(Tag.SYMMETRIC_KEY.of(Tag.KEY_BLOCK.of(
+                Stream.concat(Stream.of(KeyFormatType.RAW.item()), declared).toList())));
     }
 
     /** Reads the value, which the audit log records. The caller closes it. */
@@ -257,6 +290,9 @@ public final class KmipObject {
         if (state() == State.ACTIVE && constraints.notBeforeMillis() > now.toEpochMilli()) {
             stricter.add(State.PRE_ACTIVE.item());
             stricter.add(Tag.ACTIVATION_DATE.of(Instant.ofEpochMilli(constraints.notBeforeMillis())));
+        } else if (stored.object().isKey()) {
+            // The Protect Stop Date restricts an expired key. As Deactivated, it could never be extended again.
+            stricter.add(state().item());
         }
         if (constraints.minimum() != VersionConstraints.Minimum.MET
                 && constraints.expiresMillis() > now.toEpochMilli()) {

@@ -3,6 +3,7 @@ package io.craton.hsm.kmip.object;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.managed.ManagedObject;
@@ -83,13 +84,12 @@ record ServerAttributes(KeyService keys, KmipObject object) {
             facts.add(date(Tag.PROCESS_START_DATE, constraints.processStartMillis()));
         }
         if (stored.object().isKey()) {
-            facts.add(Tag.CRYPTOGRAPHIC_USAGE_MASK.of(UsageMask.of(
-                    stored,
-                    object.recorded(Tag.CRYPTOGRAPHIC_USAGE_MASK)
-                            .map(Ttlv::integer)
-                            .orElse(0))));
+            int given = object.recorded(Tag.CRYPTOGRAPHIC_USAGE_MASK)
+                    .map(Ttlv::integer)
+                    .orElse(0);
+            facts.add(Tag.CRYPTOGRAPHIC_USAGE_MASK.of(stored.isStoredOnly() ? given : UsageMask.of(stored, given)));
         }
-        if (object.type() == ObjectType.CERTIFICATE) {
+        if (stored.objectClass() == ObjectClass.CERTIFICATE) {
             ParsedCertificate.of(keys.object(stored.handle()))
                     .ifPresent(it -> facts.addAll(CertificateAttributes.of(it)));
         }

@@ -11,6 +11,7 @@ import io.craton.hsm.kmip.management.ImportExportOperations;
 import io.craton.hsm.kmip.management.LifecycleOperations;
 import io.craton.hsm.kmip.management.Locate;
 import io.craton.hsm.kmip.management.RecentObjectCache;
+import io.craton.hsm.kmip.management.Templates;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
@@ -35,7 +36,7 @@ final class Operations {
         // The server itself.
         ServerOperations server = new ServerOperations(node, table.keySet());
         table.put(Operation.DISCOVER_VERSIONS, (_, payload) -> ServerOperations.discoverVersions(payload));
-        table.put(Operation.QUERY, (_, payload) -> server.query(payload));
+        table.put(Operation.QUERY, (call, payload) -> server.query(call.version(), payload));
         table.put(Operation.INTEROP, (_, payload) -> ServerOperations.interop(payload));
         table.put(Operation.LOG, server::log);
         table.put(Operation.PING, (_, _) -> List.of());
@@ -49,7 +50,7 @@ final class Operations {
         table.put(Operation.IMPORT, ImportExportOperations::importObject);
         table.put(Operation.GET, ImportExportOperations::get);
         table.put(Operation.EXPORT, ImportExportOperations::export);
-        table.put(Operation.LOCATE, Locate::locate);
+        table.put(Operation.LOCATE, (call, payload) -> Locate.locate(call, payload, recent));
         table.put(Operation.GET_ATTRIBUTES, (call, payload) -> AttributeOperations.get(call, payload, recent));
         table.put(Operation.GET_ATTRIBUTE_LIST, (call, payload) -> AttributeOperations.list(call, payload, recent));
         table.put(Operation.ADD_ATTRIBUTE, AttributeOperations::add);
@@ -92,7 +93,7 @@ final class Operations {
     private Handler explaining(Handler handler) {
         return (call, payload) -> {
             try {
-                return handler.handle(call, payload);
+                return handler.handle(call, Templates.expanded(call, payload));
             } catch (KmipError error) {
                 throw recent.explained(call, payload, error);
             }

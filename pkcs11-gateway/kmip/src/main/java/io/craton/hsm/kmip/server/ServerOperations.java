@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,13 +24,6 @@ import org.slf4j.LoggerFactory;
 final class ServerOperations {
     private static final Logger LOG = LoggerFactory.getLogger(ServerOperations.class);
     private static final String PRODUCT = "Craton HSM";
-    private static final List<ObjectType> OBJECT_TYPES = List.of(
-            ObjectType.CERTIFICATE,
-            ObjectType.SYMMETRIC_KEY,
-            ObjectType.PUBLIC_KEY,
-            ObjectType.PRIVATE_KEY,
-            ObjectType.SECRET_DATA,
-            ObjectType.OPAQUE_DATA);
 
     /** For all applications together, so that they cannot fill the disk. */
     static final int MAX_LOG_LINES_PER_MINUTE = 60;
@@ -53,14 +47,14 @@ final class ServerOperations {
     }
 
     /** The other functions ask for lists that are empty here. The standard fixes the order of the answers. */
-    List<Ttlv> query(Ttlv payload) {
+    List<Ttlv> query(ProtocolVersion version, Ttlv payload) {
         List<Ttlv> asked = payload.all(Tag.QUERY_FUNCTION);
         List<Ttlv> result = new ArrayList<>();
         if (asked.contains(QueryFunction.QUERY_OPERATIONS.item())) {
             offered.forEach(it -> result.add(it.item()));
         }
         if (asked.contains(QueryFunction.QUERY_OBJECTS.item())) {
-            OBJECT_TYPES.forEach(it -> result.add(it.item()));
+            Stream.of(ObjectType.values()).filter(version::knows).forEach(it -> result.add(it.item()));
         }
         if (asked.contains(QueryFunction.QUERY_SERVER_INFORMATION.item())) {
             result.add(Tag.VENDOR_IDENTIFICATION.of(PRODUCT));

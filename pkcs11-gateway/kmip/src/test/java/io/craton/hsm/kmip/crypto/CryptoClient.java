@@ -70,6 +70,10 @@ record CryptoClient(KmipClient kmip) {
         return structure.get(Tag.KEY_BLOCK).get(Tag.KEY_VALUE).get(Tag.KEY_MATERIAL);
     }
 
+    static byte[] wrappedBytes(Ttlv structure) {
+        return structure.get(Tag.KEY_BLOCK).get(Tag.KEY_VALUE).bytes();
+    }
+
     static byte[] jdk(String transformation, Key key, @Nullable AlgorithmParameterSpec parameters, byte[] plaintext)
             throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance(transformation);

@@ -10,10 +10,12 @@ import static io.craton.hsm.kmip.crypto.CryptoClient.mask;
 import static io.craton.hsm.kmip.crypto.CryptoClient.material;
 import static io.craton.hsm.kmip.crypto.CryptoClient.pair;
 import static io.craton.hsm.kmip.crypto.CryptoClient.with;
+import static io.craton.hsm.kmip.crypto.CryptoClient.wrappedBytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.object.KmipObject;
 import io.craton.hsm.kmip.ttlv.KmipError;
@@ -48,6 +50,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import javax.crypto.KDF;
 import javax.crypto.KeyAgreement;
 import javax.crypto.SecretKeyFactory;
@@ -146,12 +149,52 @@ class KmipKeyMaterialTest {
         byte[] encoded = TtlvCodec.encode(Tag.KEY_VALUE.of(Tag.KEY_MATERIAL.of(CARGO.getEncoded())));
         Ttlv wrapped = client.get(key, wrapping(kek, how, EncodingOption.TTLV_ENCODING));
 
-        assertThat(material(client.get(key, wrapping(kek, how, EncodingOption.NO_ENCODING)))
-                        .bytes())
+        assertThat(wrappedBytes(client.get(key, wrapping(kek, how, EncodingOption.NO_ENCODING))))
                 .isEqualTo(jdk("AES/KW/NoPadding", KEY, null, CARGO.getEncoded()));
         assertThat(wrapped.get(Tag.KEY_BLOCK).get(Tag.KEY_VALUE).bytes())
                 .isEqualTo(jdk("AES/KW/NoPadding", KEY, null, encoded));
         assertThatThrownBy(() -> client.register(wrapped)).hasMessageContaining("Usage Mask");
+    }
+
+    @Test
+    void onlyPyKmipGetsAWrappedKeyInsideAStructure() throws Exception {
+        Ttlv how = wrapping(client.register(KEY, TRANSPORT), KWP, EncodingOption.NO_ENCODING);
+        Ttlv key = client.register(CARGO);
+        CryptoClient python = new CryptoClient(KmipClient.of(
+                FIXTURE, FIXTURE.application("python", ClientProfile.PYKMIP, "slot=0 keys=all allow=use,export")));
+
+        assertThat(material(python.get(key, how)).bytes()).isEqualTo(wrappedBytes(client.get(key, how)));
+    }
+
+    @Test
+    void wrapsAndUnwrapsWithoutANamedMode() throws Exception {
+        Ttlv kek = client.register(KEY, TRANSPORT);
+        Ttlv how = wrapping(kek, with(), EncodingOption.NO_ENCODING);
+        Ttlv key = client.register(CARGO);
+        Ttlv privateKey = client.register(pair("EC").getPrivate());
+        Ttlv publicKey = client.register(pair("RSA").getPublic(), mask("WRAP_KEY"));
+
+        assertThat(wrappedBytes(client.get(key, how)))
+                .isEqualTo(jdk("AES/KW/NoPadding", KEY, null, CARGO.getEncoded()));
+        assertThat(List.of(key, privateKey))
+                .allSatisfy(it -> assertThat(client.get(client.register(client.get(it, how))))
+                        .isEqualTo(client.get(it)));
+        assertThat(wrappedBytes(client.get(key, wrapping(publicKey, with(), EncodingOption.NO_ENCODING))))
+                .hasSize(256);
+    }
+
+    @Test
+    void carriesAttributesInsideAWrappedKeyValue() throws Exception {
+        Ttlv how = wrapping(client.register(KEY, TRANSPORT), KWP, EncodingOption.TTLV_ENCODING);
+        Ttlv contact = Tag.CONTACT_INFORMATION.of("storage team");
+        Ttlv key = client.register(CARGO, contact, Tag.DESCRIPTION.of("stays here"));
+        Ttlv asking = how.withItems(
+                Stream.concat(how.items().stream(), Stream.of(Tag.ATTRIBUTE_NAME.of("Contact Information")))
+                        .toList());
+
+        Ttlv copy = kmip.attributesOf(client.register(client.get(key, asking)));
+
+        assertThat(copy.items()).contains(contact).noneMatch(it -> it.is(Tag.DESCRIPTION));
     }
 
     @ParameterizedTest
@@ -178,9 +221,8 @@ class KmipKeyMaterialTest {
         Ttlv publicKey = client.register(pair("RSA").getPublic(), mask("WRAP_KEY"));
         Ttlv privateKey =
                 client.register(pair("RSA").getPrivate(), mask("UNWRAP_KEY"), Tag.EXTRACTABLE.of(isExtractable));
-        byte[] wrapped = material(
-                        client.get(client.register(KEY), wrapping(publicKey, how, EncodingOption.NO_ENCODING)))
-                .bytes();
+        byte[] wrapped =
+                wrappedBytes(client.get(client.register(KEY), wrapping(publicKey, how, EncodingOption.NO_ENCODING)));
         Ttlv data = wrapping(privateKey, how, EncodingOption.NO_ENCODING).under(Tag.KEY_WRAPPING_DATA);
         IntFunction<Ttlv> ofBits = bits -> Tag.SYMMETRIC_KEY.of(block(
                 KeyFormatType.RAW,

@@ -17,6 +17,8 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
+import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.keys.managed.ObjectSettings;
@@ -32,6 +34,7 @@ import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.TtlvCodec;
 import io.craton.hsm.kmip.ttlv.value.AdjustmentType;
+import io.craton.hsm.kmip.ttlv.value.CertificateType;
 import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.CryptographicUsageMask;
 import io.craton.hsm.kmip.ttlv.value.DerivationMethod;
@@ -44,6 +47,7 @@ import io.craton.hsm.kmip.ttlv.value.State;
 import io.craton.hsm.kmip.ttlv.value.StorageStatusMask;
 import io.craton.hsm.kmip.ttlv.value.UsageLimitsUnit;
 import io.craton.hsm.kms.KmsFixture;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,6 +59,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Objects and attributes where they meet grants, states, versions and the other interfaces. */
 class ManagementTest {
@@ -116,6 +121,53 @@ class ManagementTest {
         assertThat(user.refused(Operation.GET, readable)).isEqualTo(ResultReason.PERMISSION_DENIED);
         assertThat(user.attributesOf(readable).get(Tag.DIGEST).has(Tag.DIGEST_VALUE))
                 .isFalse();
+    }
+
+    @Test
+    void registersACertificateWithAttributesThatTheServerSets(@TempDir Path directory) throws Exception {
+        byte[] der = PemFiles.certificates(TestAuthority.create(directory, "ca").certificate())
+                .getFirst()
+                .getEncoded();
+        Ttlv certificate = Tag.CERTIFICATE.of(CertificateType.X_509.item(), Tag.CERTIFICATE_VALUE.of(der));
+        Ttlv type = ObjectType.CERTIFICATE.item();
+        Ttlv[] known = {type, CertificateType.X_509.item(), Tag.CERTIFICATE_LENGTH.of(der.length), State.ACTIVE.item()};
+
+        Ttlv id = client.call(Operation.REGISTER, type, client.attributes(known), certificate)
+                .get(Tag.UNIQUE_IDENTIFIER);
+
+        assertThat(client.attributesOf(id).items()).contains(known).contains(Tag.CRYPTOGRAPHIC_LENGTH.of(256));
+        assertThat(client.refused(Operation.REGISTER, type, client.attributes(State.COMPROMISED.item()), certificate))
+                .isEqualTo(ResultReason.ATTRIBUTE_READ_ONLY);
+    }
+
+    @Test
+    void storesTheAttributesOfRotationUnlessTheyAskForOne() {
+        Ttlv[] manual = {Tag.ROTATE_AUTOMATIC.of(false), Tag.ROTATE_INTERVAL.of(Duration.ofDays(30))};
+
+        assertThat(client.attributesOf(client.createAes(manual)).items()).contains(manual);
+        assertThatThrownBy(() -> client.createAes(Tag.ROTATE_AUTOMATIC.of(true)))
+                .hasMessageContaining("rotation schedule");
+    }
+
+    @Test
+    void repeatsUsageLimitsWithTheirCount() {
+        Ttlv limit = Tag.USAGE_LIMITS.of(Tag.USAGE_LIMITS_TOTAL.longInteger(7), UsageLimitsUnit.OBJECT.item());
+
+        Ttlv answer = client.in(ProtocolVersion.V1_2)
+                .call(Operation.ADD_ATTRIBUTE, client.createAes(), KmipAttributes.named(limit, 0));
+
+        assertThat(KmipAttributes.read(answer).getFirst().items()).contains(Tag.USAGE_LIMITS_COUNT.longInteger(7));
+    }
+
+    @Test
+    void locatesWithAttributeNamesThatLackTheirSpaces() {
+        Ttlv id = client.createAes();
+        Ttlv length = Tag.ATTRIBUTE.of(Tag.ATTRIBUTE_NAME.of("CryptographicLength"), Tag.ATTRIBUTE_VALUE.of(256));
+
+        assertThat(client.in(ProtocolVersion.V1_2)
+                        .call(Operation.LOCATE, length)
+                        .items())
+                .containsExactly(id);
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -79,7 +78,7 @@ public final class CasePlayer {
     }
 
     private void play(Path file) {
-        Optional<String> exclusion = Optional.empty();
+
         int step = 0;
         try {
             List<XmlItem> messages = XmlItem.read(file);
@@ -92,27 +91,22 @@ public final class CasePlayer {
             }
             playback.beginCase();
             for (; 2 * step < messages.size(); step++) {
-                XmlItem request = messages.get(2 * step);
-                XmlItem expected = messages.get(2 * step + 1);
-                // Everything before the first use of what is not offered must pass.
-                exclusion = exclusion.or(() -> Exclusions.of(request, expected));
-                playback.exchange(request, expected);
+                playback.exchange(messages.get(2 * step), messages.get(2 * step + 1));
             }
+            playback.compareDigests();
             results.passed.add(file);
+        } catch (Exclusions.Excused e) {
+            results.excluded.put(file, e.reason);
         } catch (AssertionError | RuntimeException e) {
-            if (exclusion.isPresent()) {
-                results.excluded.put(file, exclusion.get());
-            } else {
-                results.failed.put(
-                        file,
-                        "request " + (step + 1) + ": "
-                                + (e instanceof AssertionError
-                                        ? e.getMessage()
-                                        : e + " at "
-                                                + Stream.of(e.getStackTrace())
-                                                        .limit(4)
-                                                        .toList()));
-            }
+            results.failed.put(
+                    file,
+                    "request " + (step + 1) + ": "
+                            + (e instanceof AssertionError
+                                    ? e.getMessage()
+                                    : e + " at "
+                                            + Stream.of(e.getStackTrace())
+                                                    .limit(4)
+                                                    .toList()));
         }
     }
 

@@ -7,6 +7,7 @@ import io.craton.hsm.kms.KmsFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -98,5 +99,50 @@ class CasePlayerTest {
         assertThat(CasePlayer.play(List.of(write(1, List.of(REGISTER), it -> it), changed), CLIENT)
                         .failed())
                 .containsOnlyKeys(changed);
+    }
+
+    @Test
+    void comparesTheDigestOfAGeneratedKeyWithTheKey() throws IOException {
+        String digest = "<Digest> HashingAlgorithm:Enumeration=SHA_256 DigestValue:ByteString=" + ZEROS + ZEROS
+                + " KeyFormatType:Enumeration=Raw </Digest>";
+        Path file = write(
+                1,
+                List.of(
+                        create("AES", 256),
+                        new Step(
+                                "GetAttributes",
+                                ID + "AttributeReference:Enumeration=Digest",
+                                ID + "<Attributes>" + digest + "</Attributes>")),
+                it -> it);
+        KmipClient lying = new KmipClient(
+                request -> {
+                    String response =
+                            HexFormat.of().formatHex(CLIENT.transport().apply(request));
+                    return HexFormat.of().parseHex(response.replaceFirst("(4200350800000020).{32}", "$1" + ZEROS));
+                },
+                CLIENT.version());
+
+        assertThat(CasePlayer.play(List.of(file), CLIENT).passed()).containsExactly(file);
+        assertThat(CasePlayer.play(List.of(file), lying).failed().get(file))
+                .contains("the digest of the fetched object");
+    }
+
+    @Test
+    void excusesOnlyTheRefusalThatAnExclusionNames() throws IOException {
+        Path named = write(1, List.of(create("DES3", 168), USES.getLast()), it -> it);
+        Path other = write(3, List.of(create("DES3", 168), USES.get(2)), it -> it);
+
+        CasePlayer.Results results = CasePlayer.play(List.of(named, other), CLIENT);
+
+        assertThat(results.excluded()).containsOnlyKeys(named);
+        assertThat(results.failed()).containsOnlyKeys(other);
+    }
+
+    private static Step create(String algorithm, int bits) {
+        return new Step(
+                "Create",
+                TYPE + "<Attributes> CryptographicAlgorithm:Enumeration=" + algorithm + " CryptographicLength:Integer="
+                        + bits + " </Attributes>",
+                TYPE + ID);
     }
 }

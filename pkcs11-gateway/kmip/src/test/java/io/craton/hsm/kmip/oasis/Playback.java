@@ -3,7 +3,9 @@ package io.craton.hsm.kmip.oasis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.kmip.AttributeName;
+import io.craton.hsm.kmip.KmipAttributes;
 import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.ttlv.ItemType;
 import io.craton.hsm.kmip.ttlv.Tag;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Sends the requests of a case, and of those that continue it, and compares the responses. They must be as expected,
@@ -60,12 +63,19 @@ final class Playback {
     private final Set<String> generated = new HashSet<>();
     private final Set<String> sentTimes = new HashSet<>();
     private final Set<Ttlv> ciphertexts = new HashSet<>();
+
     private final Map<Tag, Ttlv> latest = new EnumMap<>(Tag.class);
 
     /** What the server has answered for variables, and for literal values that it is free to choose. */
     private final Map<String, Ttlv> bound = new HashMap<>();
 
     private final List<XmlItem> requests = new ArrayList<>();
+
+    /** The Digest Values that are known to be true, by the identifier of the object that was fetched for that. */
+    private final Map<Ttlv, Ttlv> compared = new HashMap<>();
+
+    /** The Digests that the server has shown and that were not compared yet, by the identifier of their object. */
+    private final Map<Ttlv, Ttlv> digests = new HashMap<>();
 
     Playback(KmipClient client) {
         this.client = client;
@@ -78,6 +88,9 @@ final class Playback {
     void exchange(XmlItem request, XmlItem expected) {
         requests.add(request);
         Ttlv sent = filled(request);
+        if (request.mentions(Tag.OPERATION, "Destroy")) {
+            compareDigests();
+        }
         Ttlv response = client.send(sent);
         List<Ttlv> results = response.all(Tag.BATCH_ITEM);
         List<Comparison> comparisons = IntStream.range(0, results.size())
@@ -90,6 +103,7 @@ final class Playback {
         List<XmlItem> wanted = expected.all(Tag.BATCH_ITEM);
         for (int i = 0; i < Math.min(wanted.size(), results.size()); i++) {
             comparisons.get(i).require(wanted.get(i), results.get(i));
+            comparisons.get(i).requireTrueDigests();
         }
         assertThat(results).hasSameSizeAs(wanted);
         // Not the version in the file, which can be mistyped.
@@ -100,7 +114,32 @@ final class Playback {
                 .anyMatch(it -> it.is(Tag.TIME_STAMP));
     }
 
+    /** Fetches the objects whose Digest was shown. That ends their freshness, so it is done as late as possible. */
+    void compareDigests() {
+        digests.forEach((id, digest) -> {
+            Ttlv[] payload = Stream.concat(Stream.of(id), digest.all(Tag.KEY_FORMAT_TYPE).stream())
+                    .toArray(Ttlv[]::new);
+            if (!digest.get(Tag.DIGEST_VALUE).equals(compared.get(id))) {
+                Ttlv object = client.call(Operation.GET, payload).items().getLast();
+                Ttlv value = object.find(Tag.KEY_BLOCK)
+                        .map(it -> it.get(Tag.KEY_VALUE).get(Tag.KEY_MATERIAL))
+                        .orElseGet(() -> object.items().getLast());
+                assertThat(digest.get(Tag.DIGEST_VALUE).bytes())
+                        .as("the digest of the fetched object")
+                        .isEqualTo(Sha256.newDigest()
+                                .digest(value.type() == ItemType.STRUCTURE ? TtlvCodec.encode(value) : value.bytes()));
+                compared.put(id, digest.get(Tag.DIGEST_VALUE));
+            }
+        });
+        digests.clear();
+    }
+
     private Ttlv filled(XmlItem item) {
+        if (item.tag() == Tag.BATCH_ITEM
+                && item.all(Tag.OPERATION).getFirst().value().matches(Exclusions.OPERATIONS)) {
+            // The server has no names for the values in such a payload.
+            return item.tag().of(item.all(Tag.OPERATION).getFirst().literal(), Tag.REQUEST_PAYLOAD.of());
+        }
         if (item.isStructure()) {
             return item.tag().of(item.items().stream().map(this::filled).toList());
         }
@@ -132,12 +171,14 @@ final class Playback {
 
     /** Judges the result of one operation. */
     private final class Comparison {
+        private final XmlItem written;
         private final String operation;
         private final Ttlv request;
         private final Ttlv result;
         private final Ttlv payload;
 
         Comparison(XmlItem written, Ttlv sent, Ttlv result) {
+            this.written = written;
             this.operation = written.all(Tag.OPERATION).getFirst().value();
             this.request = sent.get(Tag.REQUEST_PAYLOAD);
             this.result = result;
@@ -168,8 +209,24 @@ final class Playback {
                             && generated.contains(item.text());
         }
 
+        /** The files cannot know the digest of a generated key, so it is compared with the key later. */
+        void requireTrueDigests() {
+            for (Ttlv digest : operation.equals("GetAttributes") ? KmipAttributes.read(payload) : List.<Ttlv>of()) {
+                if (digest.is(Tag.DIGEST) && digest.has(Tag.DIGEST_VALUE)) {
+                    digests.putIfAbsent(payload.get(Tag.UNIQUE_IDENTIFIER), digest);
+                    assertThat(digest.get(Tag.DIGEST_VALUE))
+                            .as("the digest, as before")
+                            .isEqualTo(digests.get(payload.get(Tag.UNIQUE_IDENTIFIER))
+                                    .get(Tag.DIGEST_VALUE));
+                }
+            }
+        }
+
         void require(XmlItem expected, Ttlv actual) {
             difference(expected, actual).ifPresent(it -> {
+                Exclusions.of(written, expected, actual).ifPresent(reason -> {
+                    throw new Exclusions.Excused(reason);
+                });
                 throw new AssertionError(operation + ": " + it
                         + result.find(Tag.RESULT_MESSAGE)
                                 .map(text -> " (" + text.text() + ")")
@@ -229,9 +286,7 @@ final class Playback {
 
         private boolean mayBeMissing(XmlItem item, Ttlv parent) {
             if (operation.equals("Query") && parent.is(Tag.RESPONSE_PAYLOAD)) {
-                return item.tag() == Tag.APPLICATION_NAMESPACE
-                        || item.mentions(Tag.OPERATION, Exclusions.OPERATIONS)
-                        || item.mentions(Tag.OBJECT_TYPE, Exclusions.OBJECT_TYPES);
+                return item.tag() == Tag.APPLICATION_NAMESPACE || item.mentions(Tag.OPERATION, Exclusions.OPERATIONS);
             }
             return OPTIONAL.contains(item.tag())
                     || (item.tag() == Tag.ATTRIBUTE_INDEX && item.value().equals("0"))
@@ -251,6 +306,10 @@ final class Playback {
             if (expected.meaning() == Tag.LEASE_TIME
                     || (operation.equals("Query") && actual.is(Tag.VENDOR_IDENTIFICATION))) {
                 return true;
+            }
+            if (expected.meaning() == Tag.FRESH
+                    && payload.all(Tag.UNIQUE_IDENTIFIER).stream().anyMatch(compared::containsKey)) {
+                return !actual.bool();
             }
             Ttlv earlier = bound.get(expected.value());
             boolean isUnpredictable = isUnpredictable(actual);

@@ -109,6 +109,11 @@ public record ManagedObject(SearchPage.Hit hit) {
         return status().record().holds().contains(KeyHold.ARCHIVE);
     }
 
+    /** Whether it is a key that was made with {@link ObjectSettings#storeOnly}. */
+    public boolean isStoredOnly() {
+        return attributes().mechanisms(AttributeType.ALLOWED_MECHANISMS).equals(ObjectSettings.NO_USE);
+    }
+
     /** Whether a token generated it. */
     public boolean isGenerated() {
         return attributes().flag(AttributeType.LOCAL);

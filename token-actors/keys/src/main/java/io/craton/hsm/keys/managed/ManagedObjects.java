@@ -155,6 +155,12 @@ public record ManagedObjects(KeyService keys) {
                     .put(AttributeType.TOKEN, true)
                     .put(AttributeType.LABEL, KeyWording.utf8(label));
             token().policy().ownerOfNewObjects(keys.slot()).ifPresent(it -> part.put(AttributeType.VENDOR_OWNER, it));
+            if (settings.isStoredOnly() && exposure(part.build()) != KeyProperties.Exposure.READABLE) {
+                throw new Refusal(
+                        ProblemKind.NOT_ALLOWED,
+                        "The token cannot compute with such an object, and can only store it for its application. So the"
+                                + " object must be extractable and not sensitive, and the application needs the right export.");
+            }
             if (settings.objectClass().holdsKeyMaterial()) {
                 properties = properties.withExposure(exposure(part.build()));
             }

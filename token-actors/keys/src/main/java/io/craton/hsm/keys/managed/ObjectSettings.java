@@ -7,8 +7,10 @@ import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
@@ -25,9 +27,13 @@ public final class ObjectSettings {
     private static final Map<Operation, AttributeType> USAGES = KeyPurpose.USAGES.stream()
             .collect(Collectors.toUnmodifiableMap(it -> Operation.valueOf(it.name()), it -> it));
 
+    /** An empty list would allow every mechanism. */
+    static final List<Mechanism> NO_USE = List.of(Mechanism.GENERIC_SECRET_KEY_GEN);
+
     private final ObjectClass objectClass;
     private final Attributes.Builder attributes = Attributes.builder();
     private final List<KeyEdit> edits = new ArrayList<>();
+    private boolean isStoredOnly;
 
     public ObjectSettings(ObjectClass objectClass) {
         this.objectClass = objectClass;
@@ -49,6 +55,22 @@ public final class ObjectSettings {
                 attributes.put(usage, permitted.contains(operation));
             }
         });
+    }
+
+    /**
+     * For a value of a kind that the token does not know, such as a 3DES key. It gets no usage. A key also allows no mechanism
+     * that takes a key, which stays so for ever and in all its versions.
+     */
+    public void storeOnly() {
+        isStoredOnly = true;
+        usages(Set.of());
+        if (objectClass == ObjectClass.SECRET_KEY) {
+            attributes.put(AttributeType.ALLOWED_MECHANISMS, AttributeValue.of(NO_USE));
+        }
+    }
+
+    boolean isStoredOnly() {
+        return isStoredOnly;
     }
 
     /** @param millis {@link KeyDates#NEVER} to wait for an activation */

@@ -100,6 +100,15 @@ class SelfIssuedCertificatesTest {
         tls.trustManager().checkServerTrusted(chain(name, file), "UNKNOWN");
     }
 
+    @Test
+    void theSubjectIsTheDnsNameOfTheNodeIfItHasOne() {
+        RenewableTls tls = tls(TlsUse.GATEWAY, "n2");
+        tls.issueOwnCertificates(_ -> {});
+
+        assertThat(tls.current().certificate().getSubjectX500Principal().getName())
+                .isEqualTo("CN=b.example.org");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "n1, DNS:n2",
