@@ -11,6 +11,7 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.ObjectClass;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -145,6 +146,16 @@ public final class KeyProperties {
         Map<ObjectClass, Attributes> changed = new HashMap<>(ofParts);
         changed.put(part, own);
         return new KeyProperties(common, purposes, exposure, changed, binding, edits);
+    }
+
+    /** For a generated RSA key. The token decides which exponents it generates. */
+    public KeyProperties withPublicExponent(int exponent) {
+        Octets bytes = Octets.wrap(BigInteger.valueOf(exponent).toByteArray());
+        return withPart(
+                ObjectClass.PUBLIC_KEY,
+                ofPart(ObjectClass.PUBLIC_KEY).toBuilder()
+                        .put(AttributeType.PUBLIC_EXPONENT, bytes)
+                        .build());
     }
 
     public Attributes ofPart(ObjectClass part) {

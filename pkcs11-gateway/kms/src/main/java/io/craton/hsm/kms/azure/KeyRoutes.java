@@ -2,7 +2,6 @@ package io.craton.hsm.kms.azure;
 
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Availability;
@@ -15,13 +14,9 @@ import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Operation;
-import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.lifecycle.SuppliedKey;
 import io.craton.hsm.keys.use.VersionDetails;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,17 +70,9 @@ final class KeyRoutes {
                         it -> call.keys().generate(call.name(), spec, withExponent(it, spec, request))));
     }
 
-    /** The token decides which exponents it generates. */
     private static KeyProperties withExponent(KeyProperties properties, KeySpec spec, Create request) {
         int exponent = Objects.requireNonNullElse(request.publicExponent(), 0);
-        Octets bytes = Octets.wrap(BigInteger.valueOf(exponent).toByteArray());
-        return spec.type() != KeyType.RSA || exponent <= 0
-                ? properties
-                : properties.withPart(
-                        ObjectClass.PUBLIC_KEY,
-                        Attributes.builder()
-                                .put(AttributeType.PUBLIC_EXPONENT, bytes)
-                                .build());
+        return spec.type() == KeyType.RSA && exponent > 0 ? properties.withPublicExponent(exponent) : properties;
     }
 
     /** The token generates each version like the one before. */
