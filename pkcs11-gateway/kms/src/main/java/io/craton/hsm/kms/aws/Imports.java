@@ -1,5 +1,6 @@
 package io.craton.hsm.kms.aws;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
@@ -51,6 +52,7 @@ final class Imports {
             @Required Wrapping wrappingAlgorithm,
             @Required AwsKeySpec wrappingKeySpec) implements AwsMessage {}
 
+    @JsonIgnoreProperties("KeyMaterialDescription")
     record Import(
             @Required String keyId,
             @Required byte[] importToken,
@@ -85,10 +87,10 @@ final class Imports {
         if (spec.type() != KeyType.RSA) {
             throw Refusal.malformed("WrappingKeySpec must be RSA_2048, RSA_3072 or RSA_4096.");
         }
-        AwsError.unsupportedIf(
-                wrapping.mechanism == Mechanism.RSA_PKCS_OAEP
-                        && !key.spec().spec.type().isSecret(),
-                wrapping + " for a private key");
+        if (wrapping.mechanism == Mechanism.RSA_PKCS_OAEP && key.spec().spec.type() == KeyType.RSA) {
+            throw AwsError.UNSUPPORTED_OPERATION.because(
+                    "An RSA key is too long for " + wrapping + ". Use RSA_AES_KEY_WRAP_SHA_256.");
+        }
         int bits = Integer.parseInt(spec.size());
         Key wrappingKey = new DeferredImport(call.keys(), key.id()).wrappingKey(wrapping.mechanism, bits);
         Octets info = call.keys().publicKey(wrappingKey, KeyOperations.CURRENT).info();

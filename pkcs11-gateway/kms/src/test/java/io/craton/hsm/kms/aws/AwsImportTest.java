@@ -181,6 +181,19 @@ class AwsImportTest {
     }
 
     @Test
+    void importsAnEcKeyUnderPlainOaep() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "'KeySpec':'ECC_NIST_P256','KeyUsage':'SIGN_VERIFY',", OAEP);
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        KeyPair pair = generator.generateKeyPair();
+
+        importValue(parameters, pair.getPrivate().getEncoded()).ok();
+
+        assertThat(client.on("k", "GetPublicKey").bytes("PublicKey"))
+                .isEqualTo(pair.getPublic().getEncoded());
+    }
+
+    @Test
     void importsAPrivateKey() throws GeneralSecurityException {
         Reply parameters = announce(
                 client, "k", "'KeySpec':'ECC_NIST_P384','KeyUsage':'SIGN_VERIFY',", "RSA_AES_KEY_WRAP_SHA_256");
@@ -238,7 +251,7 @@ class AwsImportTest {
                         fields,
                         token,
                         wrapped,
-                        "'ImportType':'NEW_KEY_MATERIAL','ValidTo':" + end + ".5")
+                        "'ImportType':'NEW_KEY_MATERIAL','KeyMaterialDescription':'a','ValidTo':" + end + ".5")
                 .ok();
         byte[] blob = client.encrypt("k").bytes("CiphertextBlob");
         assertThat(client.on("k", "DescribeKey").body()).contains("KEY_MATERIAL_EXPIRES", "\"ValidTo\":" + end);
