@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.application;
 
+import io.craton.hsm.core.application.SignInEnds;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ApplicationRegistry;
@@ -54,9 +55,11 @@ public final class AllowList {
     private final List<Entry> local = new ArrayList<>();
 
     private final BearerCredentials bearers;
+    private final SignInEnds signIns;
 
     public AllowList(ApplicationRegistry registry) {
         bearers = new BearerCredentials(registry.applications(), registry.issuers());
+        signIns = registry.signIns();
         List<Entry> all = new ArrayList<>();
         for (RegisteredApplication application : registry.applications()) {
             application.credentials().forEach(it -> all.add(new Entry(it, application, false)));
@@ -73,6 +76,10 @@ public final class AllowList {
 
     BearerCredentials bearers() {
         return bearers;
+    }
+
+    SignInEnds signIns() {
+        return signIns;
     }
 
     /** Whether an application has a Unix user other than root, or a group, so that all users need the socket. */

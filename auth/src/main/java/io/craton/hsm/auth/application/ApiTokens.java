@@ -40,6 +40,12 @@ public final class ApiTokens {
         return BearerCredentials.digest(token).toHex().substring(0, 2 * ID_BYTES);
     }
 
+    static boolean isChosen(Credential credential) {
+        return credential instanceof Credential.Generated it
+                && it.kind() == SecretKind.API_TOKEN
+                && it.verifier().toHex().startsWith(it.id());
+    }
+
     static String text(String id, String secret) {
         return PREFIX + id + "_" + secret;
     }

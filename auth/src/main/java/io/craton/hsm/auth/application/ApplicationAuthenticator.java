@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.application;
 
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ClientProfile;
@@ -50,6 +51,7 @@ public interface ApplicationAuthenticator {
      * @param expires when the proof stops being valid; null if it does not say
      * @param credential what the audit log calls the credential, such as {@code token:ID}
      * @param subject of a JWT; empty for other credentials
+     * @param isRenewable whether it is a sign-in token for which {@link #extend} is meant to be called
      */
     record Authenticated(
             Peer.Named peer,
@@ -57,9 +59,23 @@ public interface ApplicationAuthenticator {
             @Nullable Instant expires,
             ClientProfile profile,
             String credential,
-            String subject) {}
+            String subject,
+ boolean isRenewable) {}
 
-    /** A short-lived bearer token that every node accepts while the credential that obtained it stays valid. */
+    /**
+     * How long a sign-in token lasts, unless its parent or credential ends earlier.
+     *
+     * @param first from its issue
+     * @param renewal the most that a renewal gives, from its own time; zero if there are no renewals
+     * @param total from its issue, with all renewals
+     */
+    record Lifetime(Duration first, Duration renewal, Duration total) {}
+
+    /**
+     * A short-lived bearer token that every node accepts while the credential that obtained it stays valid.
+     *
+     * @param application as the token proves it
+     */
     record SignInToken(String token, Authenticated application, Instant expires) {
         @Override
         public String toString() {
@@ -83,12 +99,29 @@ public interface ApplicationAuthenticator {
     SignInToken signIn(Proof proof, ApplicationInterface used, String address);
 
     /**
-     * Makes a token with the rights of a proof, which may be a sign-in token. It ends after {@code lifetime}, or earlier
-     * if the proof expires or is revoked.
+     * Makes a child: a token with the rights of a proof, which may be a sign-in token. It ends with that proof at the latest.
      *
-     * @throws Refusal as {@link #authenticate}
+     * @throws Refusal as {@link #authenticate}, and if the proof has too many ancestors
      */
-    SignInToken delegate(Proof proof, Duration lifetime, ApplicationInterface used, String address);
+    SignInToken delegate(Proof proof, Lifetime lifetime, ApplicationInterface used, String address);
+
+    /**
+     * Lets a sign-in token last for {@code wanted} from now, as far as its {@link Lifetime}, its ancestors and the registry
+     * allow. It never shortens a token, and changes no other proof.
+     *
+     * @param wanted zero for the token's first lifetime
+     * @return the proof's application, with its new expiry
+     * @throws Refusal as {@link #authenticate} and {@link RenewalStore#change}
+     */
+    Authenticated extend(Proof proof, Duration wanted, ApplicationInterface used, String address);
+
+    /**
+     * Ends a sign-in token or an API token on every node, with all its descendants.
+     *
+     * @return what the audit log needs to repeat that
+     * @throws Refusal as {@link #authenticate} and {@link RenewalStore#change}, and for any other proof
+     */
+    AuditAction revoke(Proof proof, ApplicationInterface used, String address);
 
     /**
      * The secret that a client should use from now on.

@@ -36,6 +36,9 @@ final class BearerCredentials {
     /** By the name of the issuer. Includes those of revoked applications, which must not fall back to a wider match. */
     private final Map<String, List<Held>> jwts = new HashMap<>();
 
+    /** Only a node in development mode has such tokens. Other nodes need not hash what they are shown. */
+    private final boolean hasChosenTokens;
+
     BearerCredentials(List<RegisteredApplication> applications, List<JwtIssuer> issuers) {
         this.issuers = issuers;
         Map<String, Long> generations = new HashMap<>();
@@ -55,6 +58,7 @@ final class BearerCredentials {
                 }
             }
         }
+        hasChosenTokens = byBinding.values().stream().map(Held::credential).anyMatch(ApiTokens::isChosen);
     }
 
     private Held hold(Credential credential, RegisteredApplication application, String basis) {
@@ -76,8 +80,20 @@ final class BearerCredentials {
         return issuers;
     }
 
-    boolean hasGenerated(String id) {
-        return generatedById.containsKey(id);
+    /** The ID of a registered API token that a person has chosen. */
+    Optional<String> idOfChosenToken(String token) {
+        return hasChosenTokens
+                ? Optional.of(ApiTokens.idOfChosen(token)).filter(generatedById::containsKey)
+                : Optional.empty();
+    }
+
+    /** The ID under which an access key is registered. It differs if a person has chosen the key. */
+    String idOfAccessKey(String shown) {
+        return generatedById.containsKey(shown)
+                ? shown
+                : Optional.of(AccessKeys.idOfChosen(shown))
+                        .filter(generatedById::containsKey)
+                        .orElse(shown);
     }
 
     /** The result has the secret that was shown: the present one of the credential, or the one that it has replaced. */

@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.application;
 
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.auth.application.BearerCredentials.Held;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
@@ -14,7 +15,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -22,13 +22,11 @@ import javax.net.ssl.X509TrustManager;
 
 /** Authenticates applications by this node's copy of the registry ({@code docs/adr/0043}). Thread-safe. */
 public final class RegistryAuthenticator implements ApplicationAuthenticator {
-    static final Duration SIGN_IN_LIFETIME = Duration.ofHours(1);
+    /** A sign-in can outlast its JWT, so the client must show its credential again every day. */
+    static final Lifetime SIGN_IN_LIFETIME = new Lifetime(Duration.ofHours(1), Duration.ofDays(1), Duration.ofDays(1));
 
     /** JWTs with many groups have several KiB. */
     static final int MAX_TOKEN_CHARS = 16 * 1024;
-
-    /** @param signIn what a sign-in token for this proof would contain, with the latest possible expiry */
-    private record Proven(Authenticated application, SignInTokens.Content signIn) {}
 
     private final AdmissionControl admission;
     private final SignInTokens signInTokens;
@@ -69,25 +67,28 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
             throw refused(new InvalidProof("a sign-in token cannot sign in"), address);
         }
         Proven proven = prove(proof, used, address);
-        return issue(proven, SIGN_IN_LIFETIME, proven.signIn().expires());
+        return proven.issue(SIGN_IN_LIFETIME, proven.content().latest(), clock.instant(), signInTokens);
     }
 
     @Override
-    public SignInToken delegate(Proof proof, Duration lifetime, ApplicationInterface used, String address) {
-        Proven proven = prove(proof, used, address);
-        return issue(
-                proven, lifetime, Objects.requireNonNull(proven.application().expires()));
+    public SignInToken delegate(Proof proof, Lifetime lifetime, ApplicationInterface used, String address) {
+        return prove(proof, used, address).child(lifetime, clock.instant(), signInTokens);
     }
 
-    private SignInToken issue(Proven proven, Duration lifetime, Instant limit) {
-        SignInTokens.Content latest = proven.signIn();
-        Instant wanted = Instant.ofEpochMilli(clock.millis()).plus(lifetime);
-        Instant expires = wanted.isBefore(limit) ? wanted : limit;
-        return new SignInToken(
-                signInTokens.write(
-                        new SignInTokens.Content(expires, latest.binding(), latest.subject(), latest.chain())),
-                proven.application(),
-                expires);
+    @Override
+    public Authenticated extend(Proof proof, Duration wanted, ApplicationInterface used, String address) {
+        return prove(proof, used, address).extendedIn(store(), wanted, clock.instant(), admission.list().signIns());
+    }
+
+    @Override
+    public AuditAction revoke(Proof proof, ApplicationInterface used, String address) {
+        return prove(proof, used, address).revokeIn(store());
+    }
+
+    private RenewalStore store() {
+        return admission
+                .renewals()
+                .orElseThrow(() -> new Refusal(ProblemKind.UNAVAILABLE, "This node is starting. Try another node."));
     }
 
     @Override
@@ -108,8 +109,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
                 case Proof.SignedRequest request ->
                     ofGenerated(
                             SecretKind.ACCESS_KEY,
-                            registered(AccessKeys.idOfChosen(request.accessKeyId()))
-                                    .orElse(request.accessKeyId()),
+                            admission.list().bearers().idOfAccessKey(request.accessKeyId()),
                             it -> accessKeys.verify(it, request),
                             used,
                             address);
@@ -125,7 +125,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
                             address);
                 case Proof.Bearer bearer when bearer.isSignInToken() -> ofSignIn(bearer.token(), used, address);
                 case Proof.Bearer(String token) -> {
-                    Optional<String> chosen = registered(ApiTokens.idOfChosen(token));
+                    Optional<String> chosen = admission.list().bearers().idOfChosenToken(token);
                     yield chosen.isEmpty()
                             ? ofJwt(token, used, address)
                             : ofGenerated(
@@ -139,11 +139,6 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         } catch (InvalidProof invalid) {
             throw refused(invalid, address);
         }
-    }
-
-    /** Only a node in development mode has credentials with chosen secrets. */
-    private Optional<String> registered(String idOfChosen) {
-        return Optional.of(idOfChosen).filter(admission.list().bearers()::hasGenerated);
     }
 
     private Refusal refused(InvalidProof invalid, String address) {
@@ -207,31 +202,21 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
 
     private Proven ofSignIn(String token, ApplicationInterface used, String address) throws InvalidProof {
         SignInTokens.Content content = signInTokens.read(token);
-        if (!clock.instant().isBefore(content.expires())) {
-            throw new InvalidProof("the sign-in token has expired");
-        }
-        if (content.chain().isEmpty()) {
-            return proven(
-                    stillValid(content.binding()),
-                    content.subject(),
-                    used,
-                    address,
-                    content.expires(),
-                    content.expires());
-        }
-        Proven now = ofCertificate(content.chain(), used, address);
-        if (!now.signIn().binding().equals(content.binding())) {
+        Proven credential = content.chain().isEmpty()
+                ? proven(stillValid(content.binding()), content.subject(), used, address, content.latest(), content.latest())
+                : ofCertificate(content.chain(), used, address);
+        if (!credential.content().binding().equals(content.binding())) {
             throw new InvalidProof("the certificate of the sign-in token was removed from its application");
         }
-        return new Proven(
-                new Authenticated(
-                        now.application().peer(),
-                        now.application().policy(),
-                        content.expires(),
-                        now.application().profile(),
-                        now.application().credential(),
-                        ""),
-                content);
+        Proven signedIn = credential.as(content, admission.list().signIns());
+        if (!clock.instant().isBefore(signedIn.expires())) {
+            throw new InvalidProof(
+                            signedIn.application().peer().name(),
+                            "the sign-in token or an ancestor "
+                                    + (signedIn.expires().equals(Instant.EPOCH) ? "was revoked" : "has expired"))
+                    .with(signedIn.application().credential());
+        }
+        return signedIn;
     }
 
     private static Proven proven(
@@ -249,7 +234,8 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
                 admitted(AllowList.admit(held.application(), held.credential(), address, used), credential);
         return new Proven(
                 authenticated(admitted, expires, credential, subject),
-                new SignInTokens.Content(signInExpires, held.binding(), subject, List.of()));
+                new SignInTokens.Content(List.of(), signInExpires, Duration.ZERO, held.binding(), subject, List.of()),
+ held.credential() instanceof Credential.Generated secret ? secret : null);
     }
 
     private static Admission admitted(AllowList.Verdict verdict, String credential) throws InvalidProof {
@@ -263,7 +249,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
     private static Authenticated authenticated(Admission admitted, Instant expires, String credential, String subject) {
         RegisteredApplication application = admitted.application();
         return new Authenticated(
-                admitted.peer(), application.policy(), expires, application.profile(), credential, subject);
+                admitted.peer(), application.policy(), expires, application.profile(), credential, subject, false);
     }
 
     private Proven ofCertificate(List<X509Certificate> chain, ApplicationInterface used, String address)
@@ -286,7 +272,8 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
                 application.generation() + "\n" + application.name() + "\n" + application.unblockings());
         return new Proven(
                 authenticated(admitted, expires, identity.credential(), ""),
-                new SignInTokens.Content(expires, binding, "", chain));
+                new SignInTokens.Content(List.of(), expires, Duration.ZERO, binding, "", chain),
+ null);
     }
 
     private static ClientIdentity identity(List<X509Certificate> chain, String address) throws InvalidProof {

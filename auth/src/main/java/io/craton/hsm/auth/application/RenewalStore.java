@@ -4,18 +4,18 @@ import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import java.security.SecureRandom;
 
-/** Commits the renewals of credentials to the registry. Thread-safe. */
+/** Commits to the registry what applications ask for their own credentials and tokens. Thread-safe. */
 public interface RenewalStore {
 
     /** Does not block. The renewal is asked for again if it fails. */
     void renewSoon(ApplicationCommand.RenewCertificate renewal);
 
     /**
-     * Returns the latest registry, whether this renewal was made or another change came first.
+     * Returns the latest registry, whether this change was made or another change came first.
      *
-     * @throws Refusal if the cluster does not answer, or the registry is full
+     * @throws Refusal if the cluster does not answer, the registry is full, or the application asks too often
      */
-    ApplicationRegistry renew(ApplicationCommand.RenewSecret renewal);
+    ApplicationRegistry change(ApplicationCommand.Own change);
 
     SecureRandom random();
 }

@@ -1,5 +1,11 @@
 package io.craton.hsm.auth.application;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.ArrayList;
+import java.time.Duration;
+import java.nio.BufferUnderflowException;
+import io.craton.hsm.core.application.SignInEnds;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import java.io.ByteArrayInputStream;
@@ -17,8 +23,9 @@ import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Writes and reads sign-in tokens, which no node stores. After the prefix follow, in Base64url: the expiry in
- * milliseconds (8 bytes), the binding (32), the subject in UTF-8 after its length (2), any certificates in DER, and a MAC of all these (32). Thread-safe.
+ * Writes and reads sign-in tokens, which no node stores. After the prefix follow, in Base64url: the number of links (1
+ * byte), each link's ID and expiry, the latest end and the longest renewal (8 bytes each, times in milliseconds), the
+ * binding (32), the subject in UTF-8 after its length (2), any certificates in DER, and a MAC of all these (32). Thread-safe.
  *
  * @param mac computes HMAC-SHA256 under a key that all nodes have
  * @param isMac checks the MAC of a message in constant time
@@ -30,26 +37,66 @@ public record SignInTokens(UnaryOperator<byte[]> mac, BiPredicate<byte[], byte[]
     static final int MAX_CHAIN_BYTES = 5 * 1024;
 
     private static final int DIGEST_BYTES = 32;
-    private static final int SUBJECT_OFFSET = Long.BYTES + DIGEST_BYTES + Short.BYTES;
+
+    /** A token and its ancestors. Each one makes it 16 bytes longer. */
+    static final int MAX_LINKS = 8;
+
+    /** The lower bits of an ID tell the tokens of one millisecond apart. */
+    private static final int SERIAL_BITS = 20;
+
+    private static final AtomicInteger SERIAL = new AtomicInteger(ThreadLocalRandom.current().nextInt());
 
     /**
+     * A token, or one of its ancestors.
+     *
+     * @param id is no secret, and increases with the time of issue
+     * @param expiresMillis its end, unless the registry has another
+     */
+    record Link(long id, long expiresMillis) {
+        static Link issued(Instant now, Instant expires) {
+            int serial = SERIAL.getAndIncrement() & ((1 << SERIAL_BITS) - 1);
+            return new Link(now.toEpochMilli() << SERIAL_BITS | serial, expires.toEpochMilli());
+        }
+
+        Duration firstLifetime() {
+            return Duration.ofMillis(expiresMillis - (id >> SERIAL_BITS));
+        }
+    }
+
+    /**
+     * @param links the token itself is the last one; empty for a credential
+     * @param latest neither it nor a descendant lasts longer
+     * @param renewal the most that one renewal gives
      * @param binding identifies the credential; with a chain, it identifies the application
      * @param subject of the JWT that has signed in, shortened; otherwise empty
      * @param chain empty unless the client signed in with a certificate, which must be checked against later CRLs
      */
-    record Content(Instant expires, Octets binding, String subject, List<X509Certificate> chain) {}
+    record Content(
+            List<Link> links,
+            Instant latest,
+            Duration renewal,
+            Octets binding,
+            String subject,
+            List<X509Certificate> chain) {
+        /** The earliest end of the first {@code count} links; the epoch if one of them was revoked. */
+        Instant end(int count, SignInEnds ends, long application) {
+            return Instant.ofEpochMilli(links.stream()
+                    .limit(count)
+                    .mapToLong(it -> ends.endMillis(application, it.id(), it.expiresMillis()))
+                    .reduce(latest.toEpochMilli(), Math::min));
+        }
+    }
 
     String write(Content content) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        bytes.writeBytes(ByteBuffer.allocate(Long.BYTES)
-                .putLong(content.expires().toEpochMilli())
-                .array());
-        bytes.writeBytes(content.binding().toByteArray());
         byte[] subject = content.subject().getBytes(StandardCharsets.UTF_8);
-        bytes.writeBytes(ByteBuffer.allocate(Short.BYTES)
-                .putShort((short) subject.length)
-                .array());
-        bytes.writeBytes(subject);
+        ByteBuffer head = ByteBuffer.allocate(
+                1 + 2 * Long.BYTES * (content.links().size() + 1) + DIGEST_BYTES + Short.BYTES + subject.length);
+        head.put((byte) content.links().size());
+        content.links().forEach(it -> head.putLong(it.id()).putLong(it.expiresMillis()));
+        head.putLong(content.latest().toEpochMilli()).putLong(content.renewal().toMillis());
+        head.put(content.binding().toByteArray()).putShort((short) subject.length).put(subject);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.writeBytes(head.array());
         try {
             for (X509Certificate certificate : content.chain()) {
                 bytes.writeBytes(certificate.getEncoded());
@@ -57,7 +104,7 @@ public record SignInTokens(UnaryOperator<byte[]> mac, BiPredicate<byte[], byte[]
         } catch (CertificateException e) {
             throw new IllegalStateException("a parsed certificate has an encoding", e);
         }
-        if (bytes.size() > SUBJECT_OFFSET + MAX_CHAIN_BYTES) {
+        if (bytes.size() > head.capacity() + MAX_CHAIN_BYTES) {
             throw Refusal.malformed("A certificate chain of more than " + MAX_CHAIN_BYTES
                     + " bytes cannot sign in. Present it with every request instead, and send no token.");
         }
@@ -70,22 +117,34 @@ public record SignInTokens(UnaryOperator<byte[]> mac, BiPredicate<byte[], byte[]
         try {
             byte[] bytes = Base64.getUrlDecoder().decode(token.substring(PREFIX.length()));
             int end = bytes.length - DIGEST_BYTES;
-            if (end < SUBJECT_OFFSET
+            if (end < 0
                     || !isMac.test(Arrays.copyOf(bytes, end), Arrays.copyOfRange(bytes, end, bytes.length))) {
                 throw new InvalidProof("the sign-in token is not from this cluster");
             }
-            int chainOffset = SUBJECT_OFFSET + ByteBuffer.wrap(bytes).getChar(SUBJECT_OFFSET - Short.BYTES);
-            if (chainOffset > end) {
-                throw new IllegalArgumentException("the subject is longer than the token");
+            ByteBuffer in = ByteBuffer.wrap(bytes, 0, end);
+            List<Link> links = new ArrayList<>();
+            for (int left = in.get(); left > 0; left--) {
+                links.add(new Link(in.getLong(), in.getLong()));
+            }
+            if (links.isEmpty()) {
+                throw new IllegalArgumentException("a token is its own last link");
             }
             return new Content(
-                    Instant.ofEpochMilli(ByteBuffer.wrap(bytes).getLong()),
-                    Octets.copyOf(bytes, Long.BYTES, DIGEST_BYTES),
-                    new String(bytes, SUBJECT_OFFSET, chainOffset - SUBJECT_OFFSET, StandardCharsets.UTF_8),
-                    end == chainOffset ? List.of() : chain(bytes, chainOffset, end));
-        } catch (IllegalArgumentException | CertificateException _) {
+                    links,
+                    Instant.ofEpochMilli(in.getLong()),
+                    Duration.ofMillis(in.getLong()),
+                    Octets.wrap(next(in, DIGEST_BYTES)),
+                    new String(next(in, in.getChar()), StandardCharsets.UTF_8),
+                    in.hasRemaining() ? chain(bytes, in.position(), end) : List.of());
+        } catch (IllegalArgumentException | BufferUnderflowException | CertificateException _) {
             throw new InvalidProof("the sign-in token is malformed");
         }
+    }
+
+    private static byte[] next(ByteBuffer in, int length) {
+        byte[] bytes = new byte[length];
+        in.get(bytes);
+        return bytes;
     }
 
     private static List<X509Certificate> chain(byte[] bytes, int start, int end) throws CertificateException {

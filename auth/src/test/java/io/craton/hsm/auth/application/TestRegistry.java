@@ -93,7 +93,7 @@ final class TestRegistry implements X509TrustManager, RenewalStore {
     }
 
     @Override
-    public ApplicationRegistry renew(ApplicationCommand.RenewSecret renewal) {
+    public ApplicationRegistry change(ApplicationCommand.Own renewal) {
         Runnable first = beforeRenewal;
         beforeRenewal = () -> {};
         first.run();

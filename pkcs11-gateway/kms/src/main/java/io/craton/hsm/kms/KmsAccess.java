@@ -1,5 +1,7 @@
 package io.craton.hsm.kms;
 
+import java.util.Objects;
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Lifetime;
 import io.craton.hsm.auth.application.ApplicationAuthenticator;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
@@ -80,8 +82,23 @@ public final class KmsAccess {
 
     /** {@link ApplicationAuthenticator#delegate} with the token of a request, or else its client certificate. */
     public SignInToken delegate(
-            ApplicationInterface used, KmsRequest request, Optional<String> token, Duration lifetime) {
+            ApplicationInterface used, KmsRequest request, Optional<String> token, Lifetime lifetime) {
         return authenticator.delegate(proof(request, token), lifetime, used, request.address());
+    }
+
+    /** {@link ApplicationAuthenticator#extend}, which is audited if the token now ends later than {@code before} says. */
+    public Authenticated extend(
+            ApplicationInterface used, KmsRequest request, Optional<String> token, Authenticated before, Duration wanted) {
+        Authenticated after = authenticator.extend(proof(request, token), wanted, used, request.address());
+        if (!Objects.equals(after.expires(), before.expires())) {
+            noteRenewal("RenewSignInToken", after);
+        }
+        return after;
+    }
+
+    /** {@link ApplicationAuthenticator#revoke}, which is audited. */
+    public void revoke(ApplicationInterface used, KmsRequest request, Optional<String> token) {
+        noteChange(authenticator.revoke(proof(request, token), used, request.address()));
     }
 
     /** @throws Refusal as {@link ApplicationAuthenticator#authenticate} */
@@ -146,19 +163,26 @@ public final class KmsAccess {
         ApplicationAuthenticator.Renewed renewed = authenticator.renew(shown, request.address());
         Authenticated application = noted(renewed.application());
         if (renewed.isNew()) {
-            AuditAction act = AuditAction.of(
-                    "RenewCredential",
-                    AuditAction.detail("name", application.peer().name()),
-                    AuditAction.detail("credential", application.credential()),
-                    AuditAction.detail("expires", String.valueOf(application.expires())));
-            RequestTrace.current()
-                    .orElseThrow()
-                    .add(new RequestTrace.Event(
-                            new AuditEntry(time.instant(), Actor.Itself.NODE, act, AuditEntry.SUCCESS, ""),
-                            RequestTrace.Kind.CHANGE,
-                            true));
+            noteRenewal("RenewCredential", application);
         }
         return renewed;
+    }
+
+    private void noteRenewal(String operation, Authenticated application) {
+        noteChange(AuditAction.of(
+                operation,
+                AuditAction.detail("name", application.peer().name()),
+                AuditAction.detail("credential", application.credential()),
+                AuditAction.detail("expires", String.valueOf(application.expires()))));
+    }
+
+    private void noteChange(AuditAction act) {
+        RequestTrace.current()
+                .orElseThrow()
+                .add(new RequestTrace.Event(
+                        new AuditEntry(time.instant(), Actor.Itself.NODE, act, AuditEntry.SUCCESS, ""),
+                        RequestTrace.Kind.CHANGE,
+                        true));
     }
 
     /** @throws Refusal as {@link ApplicationAuthenticator#signIn} */

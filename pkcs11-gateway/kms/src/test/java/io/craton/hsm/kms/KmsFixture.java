@@ -2,6 +2,7 @@ package io.craton.hsm.kms;
 
 import static java.util.Objects.requireNonNull;
 
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.audit.AuditTrail;
@@ -195,7 +196,7 @@ public class KmsFixture {
                 new AccessPolicy(Stream.of(grants).map(Grant::parse).toList(), Rates.UNLIMITED);
         applications.put(
                 name + "-token",
-                new Authenticated(new Peer.Named(name, "test"), policy, null, profile, "token:" + name, ""));
+                new Authenticated(new Peer.Named(name, "test"), policy, null, profile, "token:" + name, "", false));
         applications.put(accessKeyId(name), applications.get(name + "-token"));
         return name + "-token";
     }
@@ -370,11 +371,22 @@ public class KmsFixture {
         }
 
         @Override
-        public SignInToken delegate(Proof proof, Duration lifetime, ApplicationInterface used, String address) {
+        public SignInToken delegate(Proof proof, Lifetime lifetime, ApplicationInterface used, String address) {
             return new SignInToken(
                     token(proof),
                     authenticate(proof, used, address),
-                    Instant.now().plus(lifetime));
+                    Instant.now().plus(lifetime.first()));
+        }
+
+        @Override
+        public Authenticated extend(Proof proof, Duration wanted, ApplicationInterface used, String address) {
+            return authenticate(proof, used, address);
+        }
+
+        @Override
+        public AuditAction revoke(Proof proof, ApplicationInterface used, String address) {
+            applications.remove(token(proof));
+            return AuditAction.of("RevokeCredential");
         }
 
         private static String token(Proof proof) {

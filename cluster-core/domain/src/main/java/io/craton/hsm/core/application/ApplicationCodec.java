@@ -29,6 +29,10 @@ public final class ApplicationCodec {
     private static final int DELETED = 3;
     private static final int RENEWED = 4;
     private static final int ISSUERS_STORED = 5;
+    private static final int SIGN_INS_STORED = 6;
+
+    private static final List<SignInEnds.Kind> SIGN_IN_KINDS =
+            List.of(SignInEnds.Kind.RENEWED, SignInEnds.Kind.REVOKED, SignInEnds.Kind.REVOKED_WITH_OLDER);
 
     private interface ElementWriter<T> {
         void write(DataOutputStream out, T element) throws IOException;
@@ -41,6 +45,10 @@ public final class ApplicationCodec {
             out.writeLong(registry.revision());
             writeList(out, registry.applications(), ApplicationCodec::write);
             writeList(out, registry.issuers(), ApplicationCodec::write);
+            writeList(out, List.copyOf(registry.signIns().byApplication().entrySet()), (to, it) -> {
+                to.writeLong(it.getKey());
+                writeList(to, it.getValue(), ApplicationCodec::write);
+            });
         });
     }
 
@@ -50,7 +58,8 @@ public final class ApplicationCodec {
                 in -> new ApplicationRegistry(
                         in.readLong(),
                         readList(in, ApplicationCodec::application),
-                        readList(in, ApplicationCodec::issuer)));
+                        readList(in, ApplicationCodec::issuer),
+ signIns(in)));
     }
 
     public static byte[] encodeEvent(ApplicationEvent event) {
@@ -68,6 +77,12 @@ public final class ApplicationCodec {
                     out.writeByte(ISSUERS_STORED);
                     writeList(out, issuers, ApplicationCodec::write);
                 }
+                case ApplicationEvent.SignInsStored(long application, List<SignInEnds.Entry> entries, long atMillis) -> {
+                    out.writeByte(SIGN_INS_STORED);
+                    out.writeLong(application);
+                    writeList(out, entries, ApplicationCodec::write);
+                    out.writeLong(atMillis);
+                }
                 case ApplicationEvent.Renewed _ -> out.writeByte(RENEWED);
             }
         });
@@ -78,6 +93,8 @@ public final class ApplicationCodec {
             case STORED -> new ApplicationEvent.Stored(application(in));
             case DELETED -> new ApplicationEvent.Deleted(in.readUTF());
             case ISSUERS_STORED -> new ApplicationEvent.IssuersStored(readList(in, ApplicationCodec::issuer));
+            case SIGN_INS_STORED ->
+                new ApplicationEvent.SignInsStored(in.readLong(), readList(in, ApplicationCodec::signIn), in.readLong());
             case RENEWED -> new ApplicationEvent.Renewed();
             default -> throw new CorruptRecordException(WHAT + ": unknown event type");
         });
@@ -177,6 +194,29 @@ public final class ApplicationCodec {
     private static JwtIssuer issuer(DataInputStream in) throws IOException {
         return new JwtIssuer(
                 in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF(), in.readLong());
+    }
+
+    private static SignInEnds signIns(DataInputStream in) throws IOException {
+        Map<Long, List<SignInEnds.Entry>> entries = new TreeMap<>();
+        for (int left = in.readUnsignedShort(); left > 0; left--) {
+            entries.put(in.readLong(), readList(in, ApplicationCodec::signIn));
+        }
+        return new SignInEnds(entries);
+    }
+
+    private static void write(DataOutputStream out, SignInEnds.Entry entry) throws IOException {
+        out.writeLong(entry.token());
+        out.writeByte(SIGN_IN_KINDS.indexOf(entry.kind()));
+        out.writeLong(entry.untilMillis());
+    }
+
+    private static SignInEnds.Entry signIn(DataInputStream in) throws IOException {
+        long token = in.readLong();
+        int kind = in.readUnsignedByte();
+        if (kind >= SIGN_IN_KINDS.size()) {
+            throw new CorruptRecordException(WHAT + ": unknown kind of entry");
+        }
+        return new SignInEnds.Entry(token, SIGN_IN_KINDS.get(kind), in.readLong());
     }
 
     private static <T> void writeList(DataOutputStream out, List<T> list, ElementWriter<T> writer) throws IOException {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A change of the {@link ApplicationRegistry}. All but the renewals come from operators. */
+/** A change of the {@link ApplicationRegistry}. All but {@link Own} come from operators. */
 public sealed interface ApplicationCommand {
     /** The settings to change. Null leaves a value as it is, and 0 removes a limit. */
     record Settings(
@@ -81,15 +81,27 @@ public sealed interface ApplicationCommand {
     /** Removes a slot from every grant that names it. Grants for all slots stay. */
     record WithdrawSlot(SlotId slot) implements ApplicationCommand {}
 
+    /** What an application asks for itself, after it has proved the credential or token. */
+    sealed interface Own extends ApplicationCommand {
+        String name();
+    }
+
     /**
      * Gives an API token or access key a new secret under the same ID.
      *
      * @param proven the credential as it was when its holder showed the secret
      */
-    record RenewSecret(String name, Credential.Generated proven, Octets verifier, Octets salt)
-            implements ApplicationCommand {}
+    record RenewSecret(String name, Credential.Generated proven, Octets verifier, Octets salt) implements Own {}
 
     /** Accepts a self-signed certificate that is in use for another {@code lifetimeMillis} from now. */
-    record RenewCertificate(String name, String fingerprint, long notAfterMillis, long lifetimeMillis)
-            implements ApplicationCommand {}
+    record RenewCertificate(String name, String fingerprint, long notAfterMillis, long lifetimeMillis) implements Own {}
+
+    /** Removes an API token or access key. */
+    record RevokeSecret(String name, Credential.Generated proven) implements Own {}
+
+    /** Accepts a sign-in token until {@code untilMillis}, although it says {@code expiresMillis}. */
+    record RenewSignIn(String name, long token, long expiresMillis, long untilMillis) implements Own {}
+
+    /** Ends a sign-in token that says {@code expiresMillis}. */
+    record RevokeSignIn(String name, long token, long expiresMillis) implements Own {}
 }

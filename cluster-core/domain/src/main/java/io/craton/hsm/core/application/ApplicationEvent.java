@@ -16,6 +16,13 @@ public sealed interface ApplicationEvent {
         }
     }
 
+    /** Replaces the entries of one application, and drops those of all that are not needed at {@code atMillis}. */
+    record SignInsStored(long application, List<SignInEnds.Entry> entries, long atMillis) implements ApplicationEvent {
+        public SignInsStored {
+            entries = List.copyOf(entries);
+        }
+    }
+
     /** Changes nothing. It forces a snapshot when the cluster key is replaced. */
     record Renewed() implements ApplicationEvent {}
 }

@@ -37,9 +37,6 @@ public final class ApplicationMachine {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
-    private static final Decision NOT_RENEWED =
-            new Decision.Refused(Reason.CONFLICT, "The credential is not due for a renewal, or may not be renewed.");
-
     public sealed interface Decision {
         /** @param events empty if the registry is already as requested */
         record Accepted(List<ApplicationEvent> events) implements Decision {}
@@ -98,8 +95,8 @@ public final class ApplicationMachine {
             case ApplicationCommand.SetIssuer(JwtIssuer issuer) -> bounded(setIssuer(issuer));
             case ApplicationCommand.RemoveIssuer(String name) -> removeIssuer(name);
             case ApplicationCommand.WithdrawSlot(SlotId slot) -> withdraw(slot);
-            case ApplicationCommand.RenewSecret it -> bounded(active(it.name(), found -> renew(found, it)));
-            case ApplicationCommand.RenewCertificate it -> bounded(active(it.name(), found -> renew(found, it)));
+            case ApplicationCommand.Own own ->
+                bounded(active(own.name(), it -> new OwnChanges(registry, it, author.atMillis()).decide(own)));
         };
     }
 
@@ -166,29 +163,6 @@ public final class ApplicationMachine {
                     "An application can have at most " + MAX_CREDENTIALS + " current and former credentials.");
         }
         return storeAndUnblock(with(application.withCredentials(credentials, blocked), settings), added);
-    }
-
-    /** A renewal changes one credential. It leaves the author alone, who may own the application. */
-    private Decision renew(RegisteredApplication application, ApplicationCommand.RenewSecret renewal) {
-        Credential.Generated proven = renewal.proven();
-        List<Credential> credentials = new ArrayList<>(application.credentials());
-        if (!application.renewals().allowed() || !credentials.contains(proven) || !proven.isDue(author.atMillis())) {
-            return NOT_RENEWED;
-        }
-        credentials.set(
-                credentials.indexOf(proven), proven.renewed(renewal.verifier(), renewal.salt(), author.atMillis()));
-        return new Decision.Accepted(
-                List.of(new ApplicationEvent.Stored(application.withCredentials(credentials, application.blocked()))));
-    }
-
-    private Decision renew(RegisteredApplication application, ApplicationCommand.RenewCertificate renewal) {
-        Renewals renewals = application.renewals();
-        if (!application.credentials().contains(new Credential.Enrolled(renewal.fingerprint()))
-                || !renewals.isDue(renewal, author.atMillis())) {
-            return NOT_RENEWED;
-        }
-        return new Decision.Accepted(List.of(new ApplicationEvent.Stored(application.withRenewals(
-                renewals.with(renewal.fingerprint(), author.atMillis() + renewal.lifetimeMillis())))));
     }
 
     private Decision storeAndUnblock(RegisteredApplication application, List<Credential> added) {
@@ -402,7 +376,7 @@ public final class ApplicationMachine {
     private Decision bounded(Decision decision) {
         if (decision instanceof Decision.Accepted(List<ApplicationEvent> events)) {
             ApplicationRegistry next = registry.afterAll(events);
-            if (!fits(next) && ApplicationCodec.encode(next).length > ApplicationCodec.encode(registry).length) {
+            if (!fits(next) && bytes(next) > bytes(registry)) {
                 return new Decision.Refused(
                         Reason.FULL,
                         "The limit of " + MAX_APPLICATIONS + " applications or " + MAX_REGISTRY_BYTES / 1024
@@ -413,8 +387,12 @@ public final class ApplicationMachine {
     }
 
     private static boolean fits(ApplicationRegistry registry) {
-        return registry.applications().size() <= MAX_APPLICATIONS
-                && ApplicationCodec.encode(registry).length <= MAX_REGISTRY_BYTES;
+        return registry.applications().size() <= MAX_APPLICATIONS && bytes(registry) <= MAX_REGISTRY_BYTES;
+    }
+
+    /** Sign-in tokens have room of their own, so that applications cannot take that of operators. */
+    private static int bytes(ApplicationRegistry registry) {
+        return ApplicationCodec.encode(new ApplicationRegistry(0, registry.applications(), registry.issuers())).length;
     }
 
     private static List<Credential> union(List<Credential> some, List<Credential> more) {

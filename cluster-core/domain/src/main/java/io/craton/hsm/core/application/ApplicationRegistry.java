@@ -10,12 +10,17 @@ import java.util.Optional;
  * @param revision increases with every change
  * @param applications in the order in which they were created
  */
-public record ApplicationRegistry(long revision, List<RegisteredApplication> applications, List<JwtIssuer> issuers) {
+public record ApplicationRegistry(long revision, List<RegisteredApplication> applications, List<JwtIssuer> issuers, SignInEnds signIns) {
     public static final ApplicationRegistry BLANK = new ApplicationRegistry(0, List.of(), List.of());
 
     public ApplicationRegistry {
         applications = List.copyOf(applications);
         issuers = List.copyOf(issuers);
+    }
+
+    /** Without renewed or revoked sign-in tokens. */
+    public ApplicationRegistry(long revision, List<RegisteredApplication> applications, List<JwtIssuer> issuers) {
+        this(revision, applications, issuers, SignInEnds.NONE);
     }
 
     public Optional<JwtIssuer> issuer(String name) {
@@ -32,7 +37,10 @@ public record ApplicationRegistry(long revision, List<RegisteredApplication> app
             case ApplicationEvent.Deleted(String name) ->
                 next(applications.stream().filter(it -> !it.name().equals(name)).toList());
             case ApplicationEvent.IssuersStored(List<JwtIssuer> stored) ->
-                new ApplicationRegistry(revision + 1, applications, stored);
+                new ApplicationRegistry(revision + 1, applications, stored, signIns);
+            case ApplicationEvent.SignInsStored(long application, List<SignInEnds.Entry> entries, long atMillis) ->
+                new ApplicationRegistry(
+                        revision + 1, applications, issuers, signIns.at(atMillis).with(application, entries));
             case ApplicationEvent.Renewed _ -> this;
         };
     }
@@ -53,6 +61,6 @@ public record ApplicationRegistry(long revision, List<RegisteredApplication> app
     }
 
     private ApplicationRegistry next(List<RegisteredApplication> changed) {
-        return new ApplicationRegistry(revision + 1, changed, issuers);
+        return new ApplicationRegistry(revision + 1, changed, issuers, signIns);
     }
 }

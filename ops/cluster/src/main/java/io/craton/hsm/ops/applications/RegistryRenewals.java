@@ -1,10 +1,13 @@
 package io.craton.hsm.ops.applications;
 
+import java.util.concurrent.locks.LockSupport;
+import io.craton.hsm.core.application.ApplicationCommand;
+import io.craton.hsm.core.access.TokenBucket;
+import io.craton.hsm.core.FifoCache;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.auth.application.RenewalStore;
 import io.craton.hsm.core.application.ApplicationCommand.RenewCertificate;
-import io.craton.hsm.core.application.ApplicationCommand.RenewSecret;
 import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.ApplicationMachine.Decision;
 import io.craton.hsm.core.application.ApplicationRegistry;
@@ -28,13 +31,20 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Commits the renewals of credentials, and audits those of certificates. The KMS listener audits the others. Thread-safe. */
+/** Commits what applications ask for themselves, and audits the renewals of certificates. The KMS listener audits the others. Thread-safe. */
 final class RegistryRenewals implements RenewalStore, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RegistryRenewals.class);
 
     /** Between two attempts for one certificate, because each of its requests asks for one. */
     private static final Duration PAUSE = Duration.ofSeconds(5);
+
+    /** For each application on this node. Every node reads the registry after a change, and operators' changes must get through. */
+    static final int SIGN_IN_CHANGES_PER_SECOND = 5;
+
+    private static final Duration MAX_WAIT = Duration.ofSeconds(2);
+
+    private final FifoCache<String, TokenBucket> rates = new FifoCache<>(ApplicationMachine.MAX_APPLICATIONS);
 
     private final ApplicationService applications;
 
@@ -90,12 +100,15 @@ final class RegistryRenewals implements RenewalStore, AutoCloseable {
     }
 
     @Override
-    public ApplicationRegistry renew(RenewSecret renewal) {
+    public ApplicationRegistry change(ApplicationCommand.Own change) {
         if (!trail.isWritable()) {
             throw new Refusal(ProblemKind.UNAVAILABLE, "This node cannot write its audit log. Try another node.");
         }
+        if (change instanceof ApplicationCommand.RenewSignIn || change instanceof ApplicationCommand.RevokeSignIn) {
+            awaitTurn(change.name());
+        }
         try {
-            return switch (applications.change(renewal, "")) {
+            return switch (applications.change(change, "")) {
                 case Result.Changed changed -> changed.registry();
                 case Result.Refused(Decision.Refused it)
                 when it.reason() == ApplicationMachine.Reason.FULL -> throw new Refusal(ProblemKind.FULL, it.message());
@@ -104,6 +117,27 @@ final class RegistryRenewals implements RenewalStore, AutoCloseable {
         } catch (UnavailableException e) {
             throw new Refusal(ProblemKind.OUTCOME_UNKNOWN, "Repeat the request: " + e.getMessage() + ".");
         }
+    }
+
+    private void awaitTurn(String application) {
+        long waitNanos = rateOf(application)
+                .reserve(TokenBucket.costNanos(SIGN_IN_CHANGES_PER_SECOND), MAX_WAIT.toNanos(), System.nanoTime());
+        if (waitNanos == TokenBucket.REFUSED) {
+            throw new Refusal(
+                    ProblemKind.TOO_MANY_REQUESTS,
+                    "An application can renew or revoke " + SIGN_IN_CHANGES_PER_SECOND
+                            + " tokens a second on each node. Repeat the request.");
+        }
+        LockSupport.parkNanos(waitNanos);
+    }
+
+    private synchronized TokenBucket rateOf(String application) {
+        TokenBucket rate = rates.get(application);
+        if (rate == null) {
+            rate = new TokenBucket(System.nanoTime());
+            rates.put(application, rate);
+        }
+        return rate;
     }
 
     @Override

@@ -158,8 +158,17 @@ public final class Parameters {
      */
     public void refuse(String name, String reason) {
         if (json(name).filter(value -> !isOff(value)).isPresent()) {
-            throw Refusal.malformed("The option \"" + name + "\" is not supported. " + reason);
+            throw Refusal.malformed("The option \"" + Printable.shortened(name) + "\" is not supported. " + reason);
         }
+    }
+
+    /** {@linkplain #refuse Refuses} every member that no method was asked for so far. */
+    public void refuseOthers(String reason) {
+        members.fieldNames().forEachRemaining(name -> {
+            if (!known.contains(name)) {
+                refuse(name, reason);
+            }
+        });
     }
 
     private static boolean isOff(JsonNode value) {

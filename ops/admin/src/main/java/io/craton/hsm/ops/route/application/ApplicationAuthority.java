@@ -57,8 +57,7 @@ record ApplicationAuthority(Operator operator, AdminOperation operation) {
             case ApplicationCommand.SetIssuer _,
                     ApplicationCommand.RemoveIssuer _,
                     ApplicationCommand.WithdrawSlot _,
-                    ApplicationCommand.RenewSecret _,
-                    ApplicationCommand.RenewCertificate _ -> Impact.of(operation);
+                    ApplicationCommand.Own _ -> Impact.of(operation);
         };
     }
 

@@ -76,8 +76,8 @@ final class RegistryWording {
             case ApplicationCommand.RemoveIssuer(String name) -> aboutIssuer(registry, name, "Remove JWT issuer ");
             case ApplicationCommand.WithdrawSlot(SlotId slot) ->
                 ChangeSummary.of("Remove slot " + slot.value() + " from all grants");
-            case ApplicationCommand.RenewSecret _, ApplicationCommand.RenewCertificate _ ->
-                throw new IllegalArgumentException("operators make no renewals");
+            case ApplicationCommand.Own _ ->
+                throw new IllegalArgumentException("only an application asks for this");
         };
     }
 

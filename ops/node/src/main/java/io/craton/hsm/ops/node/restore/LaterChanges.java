@@ -67,7 +67,7 @@ public final class LaterChanges {
                                 && !Revocation.madeBy(record).isEmpty()))
                 && AdminOperation.named(record.operation())
                         .map(operation -> isRelevant(record) || operation.supportsApproval())
-                        .orElseGet(() -> record.changesToken() && !isOfSession(record));
+                        .orElseGet(() -> record.changesToken() ? !isOfSession(record) : isRelevant(record));
     }
 
     private static boolean isOfSession(AuditRecord record) {

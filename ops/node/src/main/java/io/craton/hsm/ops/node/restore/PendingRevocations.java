@@ -194,6 +194,8 @@ public record PendingRevocations(
             case Revocation.OfCredential(String name, Credential credential) ->
                 change(new ApplicationCommand.Change(
                         name, ApplicationCommand.Settings.of(List.of(), List.of(credential))));
+            case Revocation.OfSignInToken(String name, long token, Instant expires) ->
+                change(new ApplicationCommand.RevokeSignIn(name, token, expires.toEpochMilli()));
             case Revocation.OfInterface it -> remove(it);
             case Revocation.OfSelfRenewal(String name) ->
                 change(new ApplicationCommand.Change(name, ApplicationCommand.Settings.ofSelfRenewal(false)));

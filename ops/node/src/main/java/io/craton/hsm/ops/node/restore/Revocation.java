@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.node.restore;
 
+import io.craton.hsm.core.time.TimeOfDay;
+import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.audit.EditDetail;
 import io.craton.hsm.auth.OperatorId;
@@ -45,6 +47,9 @@ sealed interface Revocation {
     record OfGrant(String application, String grant) implements Revocation {}
 
     record OfCredential(String application, Credential credential) implements Revocation {}
+
+    /** The application has revoked one of its sign-in tokens. */
+    record OfSignInToken(String application, long token, Instant expires) implements Revocation {}
 
     /** The application was forbidden to renew its credentials. */
     record OfSelfRenewal(String application) implements Revocation {}
@@ -104,6 +109,12 @@ sealed interface Revocation {
         }
         if (record.operation().equals("EditKey")) {
             return constraints(record);
+        }
+        if (record.operation().equals("RevokeCredential")) {
+            return credentials(details, "credential");
+        }
+        if (record.operation().equals("RevokeSignInToken")) {
+            return signInToken(details);
         }
         Optional<KeyState> stopped = newState(record).filter(state -> state != KeyState.ACTIVE);
         if (stopped.isPresent()) {
@@ -280,6 +291,14 @@ sealed interface Revocation {
                 .<Revocation>map(
                         credential -> new OfCredential(details.path("name").asText(), credential))
                 .toList();
+    }
+
+    /** Most of these tokens have long expired, and need no room among the revocations. */
+    private static List<Revocation> signInToken(JsonNode details) {
+        Instant expires = Instant.ofEpochMilli(details.path("expiresMillis").asLong());
+        return expires.isAfter(TimeOfDay.CLOCK.instant())
+                ? List.of(new OfSignInToken(details.path("name").asText(), details.path("id").asLong(), expires))
+                : List.of();
     }
 
     private static Stream<Revocation> selfRenewal(JsonNode details, boolean allowed) {

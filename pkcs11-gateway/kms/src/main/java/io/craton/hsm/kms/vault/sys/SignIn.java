@@ -1,5 +1,9 @@
 package io.craton.hsm.kms.vault.sys;
 
+import java.util.function.Function;
+import java.time.temporal.ChronoUnit;
+import io.craton.hsm.core.application.SignInEnds;
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Lifetime;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
@@ -23,19 +27,13 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The routes of Vault's auth methods, and of tokens. A role is an application.
- *
- * <p>No node stores a sign-in token, so it has the type {@code batch}, which clients do not try to revoke. It claims to
- * be renewable, and a renewal returns the time that is left, as in Vault at the maximum lifetime. Clients such as Spring
- * Vault sign in again only after such a renewal.
- */
+/** The routes of Vault's auth methods, and of tokens. A role is an application. */
 public final class SignIn {
     private static final String METHODS = "Sign in with an API token, AppRole (role_id and secret_id), a JWT or"
             + " Kubernetes (jwt), or a client certificate.";
 
-    /** Vault's default, and its default maximum. */
-    private static final Duration MAX_CHILD_LIFETIME = Duration.ofDays(32);
+    /** A periodic token can be renewed for as long as its parent lasts. */
+    private static final Duration UNLIMITED = ChronoUnit.CENTURIES.getDuration();
 
     private final KmsAccess access;
 
@@ -45,14 +43,15 @@ public final class SignIn {
 
     /** @param open the routes that need no credential */
     public void addTo(Routes open, Routes token) {
-        open.write("auth/{method}/login", this::signIn).write("auth/{method}/login/{user}", _ -> {
+        open.write("auth/{method...}/login", this::signIn).write("auth/{method}/login/{user}", _ -> {
             throw Refusal.malformed("Applications have no passwords. " + METHODS);
         });
-        token.write("auth/token/create", this::createChild)
+        token.write("auth/token/create", call -> createChild(call, false))
+                .write("auth/token/create-orphan", call -> createChild(call, true))
                 .read("auth/token/lookup-self", SignIn::lookUp)
                 .write("auth/token/lookup-self", SignIn::lookUp)
-                .write("auth/token/renew-self", SignIn::renew)
-                .write("auth/token/revoke-self", SignIn::revoke);
+                .write("auth/token/renew-self", this::renew)
+                .write("auth/token/revoke-self", this::revoke);
     }
 
     /** The parameters decide the method, so that a client can keep the path at which Vault had mounted it. */
@@ -79,26 +78,40 @@ public final class SignIn {
         return auth(issued.token(), issued.application(), issued.expires());
     }
 
-    /** A child has the rights of its parent, so whatever would give it fewer is refused rather than ignored. */
-    private Reply createChild(VaultCall call) {
+    /** A child has the rights of its parent. Any parameter that is not read here could ask for fewer, and is refused. */
+    private Reply createChild(VaultCall call, boolean isOrphan) {
         Parameters parameters = call.parameters();
-        String name = call.application().peer().name();
-        if (!List.of(name, "root").containsAll(parameters.texts("policies"))) {
+        List<String> policies = parameters.texts("policies");
+        if (!policies.isEmpty() && !policies.contains("root") && !policies.contains(call.application().peer().name())) {
             throw Refusal.malformed("A child token has the grants of its parent, and no other policies. For fewer"
                     + " rights, ask an operator for another application.");
         }
-        parameters.refuse("num_uses", "Give the token a short \"ttl\" instead.");
-        parameters.refuse("bound_cidrs", "A token works from every address.");
-        parameters.refuse("role_name", "There are no token roles.");
-        parameters.refuse("id", "The cluster chooses the token.");
-        parameters.refuse("no_parent", "A token ends with the credential that has obtained it.");
-        parameters.ignore("display_name", "meta", "renewable", "type", "no_default_policy", "entity_alias");
-        Duration lifetime = Stream.of("ttl", "lease", "period", "explicit_max_ttl")
-                .flatMap(it -> parameters.duration(it).stream())
-                .filter(Duration::isPositive)
-                .reduce(MAX_CHILD_LIFETIME, BinaryOperator.minBy(Comparator.naturalOrder()));
+        if (parameters.isSet("no_parent") || isOrphan) {
+            call.warn("The token is no orphan: it ends with the token or credential that has created it.");
+        }
+        if (parameters.isSet("no_default_policy")) {
+            call.warn("There is no default policy. Every token can look up, renew and revoke itself.");
+        }
+        parameters.ignore("display_name", "meta");
+        Lifetime lifetime = lifetime(parameters);
+        parameters.refuseOthers("A child token can be limited only in time. Give it a short \"ttl\", or ask an"
+                + " operator for an application with fewer rights.");
         SignInToken child = access.delegate(ApplicationInterface.VAULT, call.request(), call.token(), lifetime);
         return auth(child.token(), child.application(), child.expires());
+    }
+
+    private static Lifetime lifetime(Parameters parameters) {
+        Function<String, Optional<Duration>> given = name -> parameters.duration(name).filter(Duration::isPositive);
+        Optional<Duration> period = given.apply("period");
+        boolean isBatch = parameters.text("type").equals(Optional.of("batch"));
+        return new Lifetime(
+                Stream.of("ttl", "lease", "period")
+                        .flatMap(name -> given.apply(name).stream())
+                        .reduce(SignInEnds.MAX_LIFETIME, BinaryOperator.minBy(Comparator.naturalOrder())),
+                parameters.flag("renewable").orElse(true) && !isBatch
+                        ? period.orElse(SignInEnds.MAX_LIFETIME)
+                        : Duration.ZERO,
+                given.apply("explicit_max_ttl").orElse(period.isPresent() ? UNLIMITED : SignInEnds.MAX_LIFETIME));
     }
 
     private static Proof proof(VaultCall call) {
@@ -119,9 +132,9 @@ public final class SignIn {
         String token = call.token().orElse("");
         Instant expires = call.application().expires();
         Instant now = TimeOfDay.CLOCK.instant();
-        ObjectNode data = described(token, name)
+        ObjectNode data = described(call.application())
                 .put("id", token)
-                .put("type", type(token))
+                .put("type", "service")
                 .put("display_name", name)
                 .put("path", "auth/token/create")
                 .putNull("meta")
@@ -134,26 +147,23 @@ public final class SignIn {
         return Reply.of(data);
     }
 
-    private static Reply renew(VaultCall call) {
-        call.parameters().ignore("increment");
-        return auth(
-                call.token().orElse(""), call.application(), call.application().expires());
+    private Reply renew(VaultCall call) {
+        Duration wanted = call.parameters().duration("increment").orElse(Duration.ZERO);
+        Authenticated renewed =
+                access.extend(ApplicationInterface.VAULT, call.request(), call.token(), call.application(), wanted);
+        return auth(call.token().orElse(""), renewed, renewed.expires());
     }
 
-    private static Reply revoke(VaultCall call) {
-        throw Refusal.malformed(
-                isSignInToken(call.token().orElse(""))
-                        ? "batch tokens cannot be revoked. This one ends when it expires, or when an operator removes"
-                                + " the credential that obtained it."
-                        : "Only an operator can revoke a credential: \"craton-admin application credential revoke\" for"
-                                + " an API token, and \"application set\" for others.");
+    private Reply revoke(VaultCall call) {
+        access.revoke(ApplicationInterface.VAULT, call.request(), call.token());
+        return Reply.noContent();
     }
 
     private static Reply auth(String token, Authenticated application, @Nullable Instant expires) {
         String name = application.peer().name();
-        ObjectNode auth = described(token, name)
+        ObjectNode auth = described(application)
                 .put("client_token", token)
-                .put("token_type", type(token))
+                .put("token_type", "service")
                 .put("lease_duration", secondsUntil(expires))
                 .putNull("mfa_requirement");
         auth.putArray("token_policies").add(name);
@@ -162,23 +172,15 @@ public final class SignIn {
     }
 
     /** The grants of an application appear as one policy with its name. */
-    private static ObjectNode described(String token, String application) {
+    private static ObjectNode described(Authenticated application) {
         ObjectNode description = Reply.object()
-                .put("accessor", ServerStatus.idOf(application))
+                .put("accessor", ServerStatus.idOf(application.peer().name()))
                 .put("entity_id", "")
-                .put("renewable", isSignInToken(token))
+                .put("renewable", application.isRenewable())
                 .put("orphan", true)
                 .put("num_uses", 0);
-        description.putArray("policies").add(application);
+        description.putArray("policies").add(application.peer().name());
         return description;
-    }
-
-    private static String type(String token) {
-        return isSignInToken(token) ? "batch" : "service";
-    }
-
-    private static boolean isSignInToken(String token) {
-        return new Proof.Bearer(token).isSignInToken();
     }
 
     /** Zero means that it never expires. */
