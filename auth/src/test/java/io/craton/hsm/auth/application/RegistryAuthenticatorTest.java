@@ -111,10 +111,10 @@ class RegistryAuthenticatorTest {
     }
 
     @Test
-    void aSignInLastsAnHourOnEveryNodeOfItsClusterAndCannotBeExtended() {
+    void aSignInLastsAnHourOnEveryNodeOfItsClusterAndCannotSignIn() {
         Proof signIn = new Proof.Bearer(registry.signIn(certificate));
 
-        registry.pass(RegistryAuthenticator.SIGN_IN_LIFETIME.minus(MOMENT));
+        registry.pass(RegistryAuthenticator.SIGN_IN_LIFETIME.first().minus(MOMENT));
         assertThat(registry.node("the cluster key")
                         .authenticate(signIn, TestRegistry.USED, "192.0.2.2")
                         .peer()

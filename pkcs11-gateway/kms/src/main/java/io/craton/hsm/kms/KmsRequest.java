@@ -62,12 +62,12 @@ public record KmsRequest(
 
     /**
      * @param name in lower case
-     * @throws Refusal if the header is repeated, because a proxy could read another value than this node
+     * @throws Refusal if the header has several values that differ, because a proxy could read another one than this node
      */
     public Optional<String> header(String name) {
         List<String> values = headers.getOrDefault(name, List.of());
-        if (values.size() > 1) {
-            throw Refusal.malformed("The header " + name + " must not be repeated.");
+        if (values.size() > 1 && values.stream().distinct().count() > 1) {
+            throw Refusal.malformed("The header " + name + " must not be repeated with another value.");
         }
         return values.stream().findFirst();
     }

@@ -359,7 +359,9 @@ class ApplicationMachineTest {
                         web().generated(SecretKind.API_TOKEN).getFirst(),
                         Octets.ofHex("cd"),
                         Octets.ofHex("ef")),
-                new ApplicationCommand.RenewCertificate("web", "ab".repeat(32), ANNE.atMillis() + 10, 10));
+                new ApplicationCommand.RenewCertificate("web", "ab".repeat(32), ANNE.atMillis() + 10, 10),
+                new ApplicationCommand.RenewSignIn("web", 1, ANNE.atMillis() + 10, ANNE.atMillis() + 20),
+                new ApplicationCommand.RevokeSignIn("web", 2, ANNE.atMillis() + 10));
         for (ApplicationCommand renewal : renewals) {
             Decision decision = ApplicationMachine.decide(registry, renewal, new Author("", ANNE.atMillis() + 6));
             registry = registry.afterAll(((Decision.Accepted) decision).events());
@@ -370,6 +372,7 @@ class ApplicationMachineTest {
                 history.getLast(),
                 issuers,
                 new ApplicationEvent.Deleted("old"),
+                new ApplicationEvent.SignInsStored(1, List.of(new SignInEnds.Entry(3, SignInEnds.Kind.REVOKED_WITH_OLDER, 4)), 5),
                 new ApplicationEvent.Renewed());
 
         byte[] state = ApplicationCodec.encode(registry);

@@ -24,6 +24,9 @@ public final class Mounts {
             Map.of("transit", Engines.TRANSIT, "secret", Engines.KV);
     private static final Pattern ALIAS = Pattern.compile("[\\w-][\\w.-]{0,63}");
 
+    /** @param label of the token */
+    public record Listed(String label, Engines engines) {}
+
     private final KmsAccess access;
     private final boolean takesAliases;
     private final Map<String, Engines> aliases = new ConcurrentSkipListMap<>(STANDARD_ALIASES);
@@ -40,11 +43,11 @@ public final class Mounts {
      * @throws Refusal as {@link KmsAccess#keys} for any other reason
      */
     public Optional<Mount> find(KmsRequest request, Authenticated application, String name) {
-        String label = aliases.containsKey(name)
-                ? access.defaultToken(request, application).orElse(name)
-                : name;
+        Engines aliased = aliases.get(name);
+        String label = aliased == null ? name : access.defaultToken(request, application).orElse(name);
+        Engines engines = aliased == null || label.equals(name) ? Engines.BOTH : aliased;
         try {
-            return Optional.of(new Mount(name, engines(name, label), access.keys(request, application, label)));
+            return Optional.of(new Mount(name, engines, access.keys(request, application, label)));
         } catch (Refusal refusal) {
             if (refusal.is(Fault.SLOT_ID_INVALID)) {
                 return Optional.empty();
@@ -53,36 +56,33 @@ public final class Mounts {
         }
     }
 
-    /** The labels of the application's tokens, by the names of their mounts. */
-    public Map<String, String> labels(KmsRequest request, Authenticated application) {
-        Map<String, String> labels = new LinkedHashMap<>();
+    /** The application's mounts, by their names. */
+    public Map<String, Listed> list(KmsRequest request, Authenticated application) {
+        Map<String, Listed> mounts = new LinkedHashMap<>();
         List<String> granted = access.tokens(request, application);
         access.defaultToken(request, application)
-                .ifPresent(label -> aliases.keySet().forEach(alias -> labels.put(alias, label)));
-        granted.stream().filter(Mount::isPossible).forEach(label -> labels.put(label, label));
-        return labels;
-    }
-
-    /** @param label of the token that is mounted under this name */
-    public Engines engines(String name, String label) {
-        return name.equals(label) ? Engines.BOTH : aliases.getOrDefault(name, Engines.BOTH);
+                .ifPresent(label -> aliases.forEach((alias, engines) -> mounts.put(alias, new Listed(label, engines))));
+        granted.stream().filter(Mount::isPossible).forEach(label -> mounts.put(label, new Listed(label, Engines.BOTH)));
+        return mounts;
     }
 
     /** Returns false if this node takes no further aliases, or if the name cannot be one for this application. */
-    public synchronized boolean addAlias(KmsRequest request, Authenticated application, String name, Engines engines) {
+    public boolean addAlias(KmsRequest request, Authenticated application, String name, Engines engines) {
         return takesAliases
-                && aliases.size() < MAX_ALIASES
                 && ALIAS.matcher(name).matches()
                 && Mount.isPossible(name)
                 && access.defaultToken(request, application).isPresent()
-                && aliases.putIfAbsent(name, engines) == null;
+                && add(name, engines);
     }
 
-    /** Undoes {@link #addAlias}; other names stay. Returns false if this node takes no aliases. */
-    public boolean removeAlias(String name) {
-        if (takesAliases && !STANDARD_ALIASES.containsKey(name)) {
+    private synchronized boolean add(String name, Engines engines) {
+        return aliases.size() < MAX_ALIASES && aliases.putIfAbsent(name, engines) == null;
+    }
+
+    /** Undoes {@link #addAlias}; other names stay. */
+    public void removeAlias(String name) {
+        if (!STANDARD_ALIASES.containsKey(name)) {
             aliases.remove(name);
         }
-        return takesAliases;
     }
 }

@@ -157,7 +157,7 @@ public final class Parameters {
      * @param reason whole sentences, with the next step if there is one
      */
     public void refuse(String name, String reason) {
-        if (json(name).filter(value -> !isOff(value)).isPresent()) {
+        if (isGiven(name)) {
             throw Refusal.malformed("The option \"" + Printable.shortened(name) + "\" is not supported. " + reason);
         }
     }
@@ -169,6 +169,11 @@ public final class Parameters {
                 refuse(name, reason);
             }
         });
+    }
+
+    /** False if it is absent, false, zero or empty. */
+    public boolean isGiven(String name) {
+        return json(name).filter(value -> !isOff(value)).isPresent();
     }
 
     private static boolean isOff(JsonNode value) {

@@ -37,6 +37,10 @@ public final class VaultCall {
         return request.token();
     }
 
+    public boolean isRead() {
+        return request.operation() == VaultRequest.Operation.READ;
+    }
+
     public Parameters parameters() {
         return parameters;
     }
@@ -59,7 +63,16 @@ public final class VaultCall {
     }
 
     public void warn(String warning) {
-        warnings.add(warning);
+        if (!warnings.contains(warning)) {
+            warnings.add(warning);
+        }
+    }
+
+    /** Warns if an option is given that Vault ignores, although a client could take it for a protection. */
+    public void ignore(Parameters given, String name, String reason) {
+        if (given.isGiven(name)) {
+            warn("The option \"" + name + "\" was ignored. " + reason);
+        }
     }
 
     /** Warns of the members of a nested object that the handler has not asked for, unless there is a warning already. */

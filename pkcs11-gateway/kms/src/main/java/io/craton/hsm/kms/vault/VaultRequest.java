@@ -1,5 +1,8 @@
 package io.craton.hsm.kms.vault;
 
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -19,7 +22,10 @@ public record VaultRequest(KmsRequest http, Operation operation, List<String> pa
     public static final String PREFIX = "/v1/";
 
     private static final String MERGE_PATCH = "application/merge-patch+json";
-    private static final Set<String> ROOT_NAMESPACE = Set.of("", "/", "root", "root/");
+    private static final String FORM = "application/x-www-form-urlencoded";
+
+    /** Bounds the number of fields, as {@link Json#MAX_TOKENS} does for JSON. */
+    private static final int MAX_FORM_BYTES = 64 << 10;
 
     public enum Operation {
         READ,
@@ -31,10 +37,6 @@ public record VaultRequest(KmsRequest http, Operation operation, List<String> pa
 
     /** @throws Refusal if the method, path, query or a header is not acceptable. The body is not read yet. */
     public static VaultRequest of(KmsRequest http) {
-        if (!ROOT_NAMESPACE.contains(http.header("x-vault-namespace").orElse(""))) {
-            throw Refusal.malformed(
-                    "Namespaces are not supported. Unset VAULT_NAMESPACE, and use the label of a token as the mount.");
-        }
         if (http.header("x-vault-wrap-ttl").filter(ttl -> !ttl.isEmpty()).isPresent()) {
             throw Refusal.malformed("Response wrapping is not supported. Remove -wrap-ttl and VAULT_WRAP_TTL.");
         }
@@ -79,7 +81,7 @@ public record VaultRequest(KmsRequest http, Operation operation, List<String> pa
         return operation == Operation.WRITE || operation == Operation.PATCH;
     }
 
-    /** The body of a write or patch, whatever its Content-Type says, and otherwise the query. */
+    /** The body of a write or patch, and otherwise the query. As in Vault, JSON needs no Content-Type. */
     ObjectNode members() {
         if (operation == Operation.PATCH
                 && !http.header("content-type").orElse("").startsWith(MERGE_PATCH)) {
@@ -95,16 +97,39 @@ public record VaultRequest(KmsRequest http, Operation operation, List<String> pa
         if (body != null && (body.isMissingNode() || body.isNull())) {
             return Reply.object();
         }
+        if (isForm()) {
+            ObjectNode form = Reply.object();
+            KmsRequest.parameters(new String(http.body(), StandardCharsets.UTF_8).strip()).forEach(form::put);
+            return form;
+        }
         throw Refusal.malformed("The body must be one JSON object without duplicate members, with at most "
-                + Json.MAX_DEPTH + " levels and " + Json.MAX_TOKENS + " names and values.");
+                + Json.MAX_DEPTH + " levels and " + Json.MAX_TOKENS + " names and values, or a form of at most "
+ + MAX_FORM_BYTES / 1024 + " KiB.");
     }
 
+    /** curl sends JSON with the type of a form too, so what starts like JSON is none. */
+    private boolean isForm() {
+        byte[] body = http.body();
+        int first = IntStream.range(0, body.length)
+                .map(i -> body[i])
+                .filter(it -> !Character.isWhitespace(it))
+                .findFirst()
+                .orElse('{');
+        return first != '{'
+                && first != '['
+                && body.length <= MAX_FORM_BYTES
+                && http.header("content-type").orElse("").startsWith(FORM);
+    }
+
+    /** Clients that join paths carelessly rely on the redirect with which Vault 1 removes repeated slashes. */
     private static List<String> path(String encoded) {
-        List<String> path = List.of(KmsRequest.decodePath(encoded).split("/", -1));
-        if (path.contains(".")
-                || path.contains("..")
-                || path.subList(0, path.size() - 1).contains("")) {
-            throw Refusal.malformed("The path must not contain \"//\", or the segments \".\" and \"..\".");
+        String decoded = KmsRequest.decodePath(encoded);
+        List<String> path = Stream.concat(
+                        Stream.of(decoded.split("/", -1)).filter(it -> !it.isEmpty()),
+                        Stream.of("").filter(_ -> decoded.isEmpty() || decoded.endsWith("/")))
+                .toList();
+        if (path.contains(".") || path.contains("..")) {
+            throw Refusal.malformed("The path must not contain the segments \".\" and \"..\".");
         }
         return path;
     }

@@ -275,7 +275,7 @@ class AwsKeysTest {
         client.call("DeleteAlias", "'AliasName':'alias/password'").ok();
         assertThat(client.call("ListAliases", "").all("AliasName")).containsExactly("alias/web", "alias/a");
         List<String> names = new ArrayList<>();
-        secrets.names("", names::add);
+        secrets.list("", it -> names.add(it.key().name()));
         assertThat(names).containsExactly("password");
         client.encrypt("alias/a").ok();
     }

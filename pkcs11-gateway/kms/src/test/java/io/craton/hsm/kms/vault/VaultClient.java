@@ -30,6 +30,13 @@ public record VaultClient(KmsFixture fixture, String token) {
             return json.at("/errors/0").asText();
         }
 
+        /** The only warning of a success. */
+        public String warning() {
+            assertThat(status).as("%s", json).isEqualTo(200);
+            assertThat(json.get("warnings")).hasSize(1);
+            return json.at("/warnings/0").asText();
+        }
+
         public void isEmpty() {
             assertThat(status).as("%s", json).isEqualTo(204);
         }

@@ -103,6 +103,20 @@ public record KeyCertificates(KeyService keys) {
                 .findFirst();
     }
 
+    /** The first certificate of a bundle and as many of its issuers as a chain can have, in whatever order they follow. */
+    public static List<ParsedCertificate> chainIn(List<ParsedCertificate> bundle) {
+        List<ParsedCertificate> chain = new ArrayList<>();
+        Optional<ParsedCertificate> next = bundle.stream().findFirst();
+        while (next.isPresent() && chain.size() < MAX_CHAIN) {
+            chain.add(next.get());
+            next = bundle.stream()
+                    .filter(it -> chain.stream().noneMatch(taken -> taken.publicKey().equals(it.publicKey())))
+                    .filter(chain.getLast()::isIssuedBy)
+                    .findFirst();
+        }
+        return chain;
+    }
+
     private List<ObjectHandle> replace(Key.Version version, List<Template> templates) {
         KeyChangeResult changed = keys.token()
                 .inSession(session -> new KeyRequest.ReplaceCertificates(session, version.handle(), templates));

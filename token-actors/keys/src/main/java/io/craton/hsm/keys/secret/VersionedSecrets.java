@@ -98,15 +98,15 @@ public final class VersionedSecrets {
     }
 
     /**
-     * Passes on the names that begin with a prefix.
+     * Passes on the secrets whose names begin with a prefix.
      *
      * @throws Refusal if the token has more matching objects than {@link TokenKeyAccess#MAX_LISTED}
      */
-    public void names(String prefix, Consumer<String> each) {
+    public void list(String prefix, Consumer<StoredSecret> each) {
         boolean isComplete = keys.list(prefix, key -> {
             String name = key.name();
             if (isSecret(key) && name.startsWith(prefix) && !name.equals(prefix) && !NameRules.isSetting(name)) {
-                each.accept(name);
+                each.accept(new StoredSecret(key));
             }
         });
         if (!isComplete) {

@@ -183,7 +183,7 @@ public final class KeyOperations {
         return sign(Purpose.DIGEST_SIGNATURE, name, digest);
     }
 
-    /** Pads and signs the data as it is with an RSA key (PKCS#1 v1.5). It is usually a DigestInfo. */
+    /** Signs the data as it is: a DigestInfo with an RSA key (PKCS#1 v1.5), or a digest of any length with an EC key. */
     public Result signUnhashed(String name, byte[] data) {
         return sign(Purpose.UNHASHED_SIGNATURE, name, data);
     }

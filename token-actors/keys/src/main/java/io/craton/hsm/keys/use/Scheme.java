@@ -42,7 +42,7 @@ public record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) 
                 Algorithm.HSS,
                 Algorithm.XMSS),
         DIGEST_SIGNATURE("signatures of digests", Algorithm.RSA_PSS, Algorithm.RSA_PKCS1, Algorithm.ECDSA),
-        UNHASHED_SIGNATURE("signatures without a hash", Algorithm.RSA_PKCS1),
+        UNHASHED_SIGNATURE("signatures without a hash", Algorithm.RSA_PKCS1, Algorithm.ECDSA),
         WRAPPING("wrapping keys", Algorithm.AES_KWP, Algorithm.RSA_AES_KW, Algorithm.AES_KW, Algorithm.RSA_OAEP),
         DATA_WRAPPING("wrapping data keys", Algorithm.AES_KWP, Algorithm.AES_KW, Algorithm.RSA_OAEP),
         DERIVATION("deriving keys", Algorithm.ECDH, Algorithm.HKDF),

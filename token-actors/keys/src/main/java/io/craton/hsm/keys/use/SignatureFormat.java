@@ -1,5 +1,6 @@
 package io.craton.hsm.keys.use;
 
+import java.util.Arrays;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
@@ -41,7 +42,22 @@ record SignatureFormat(Scheme scheme, Attributes key, MechanismChoice choice) {
 
     /** A signature of the token in the chosen encoding. */
     byte[] encoded(byte[] signature) {
-        return isDer() ? EcdsaSignature.toDer(signature) : signature;
+        byte[] canonical = is(Algorithm.ECDSA) && curve() == NamedCurve.SECP256K1 ? withLowS(signature) : signature;
+        return isDer() ? EcdsaSignature.toDer(canonical) : canonical;
+    }
+
+    /** Both (r, s) and (r, n - s) are valid, but Bitcoin (BIP 146) and Ethereum (EIP 2) accept only the lower one. */
+    private byte[] withLowS(byte[] signature) {
+        int width = signature.length / 2;
+        BigInteger s = new BigInteger(1, signature, width, width);
+        byte[] low = s.min(curve().parameters().getOrder().subtract(s)).toByteArray();
+        byte[] result = Arrays.copyOf(Arrays.copyOf(signature, width), signature.length);
+        System.arraycopy(low, 0, result, result.length - low.length, low.length);
+        return result;
+    }
+
+    private NamedCurve curve() {
+        return key.bytes(AttributeType.EC_PARAMS).flatMap(NamedCurve::of).orElseThrow();
     }
 
     /** The reverse of {@link #encoded}. A malformed signature becomes an empty one, which the token rejects. */
@@ -49,10 +65,8 @@ record SignatureFormat(Scheme scheme, Attributes key, MechanismChoice choice) {
         if (!isDer()) {
             return signature;
         }
-        NamedCurve curve =
-                key.bytes(AttributeType.EC_PARAMS).flatMap(NamedCurve::of).orElseThrow();
         try {
-            return EcdsaSignature.toFixed(signature, curve.coordinateBytes());
+            return EcdsaSignature.toFixed(signature, curve().coordinateBytes());
         } catch (SignatureException e) {
             return new byte[0];
         }

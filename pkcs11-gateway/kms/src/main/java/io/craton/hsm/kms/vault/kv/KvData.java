@@ -110,7 +110,7 @@ public final class KvData {
                         patch)));
     }
 
-    private static Optional<SecretVersion> current(Optional<StoredSecret> secret) {
+    static Optional<SecretVersion> current(Optional<StoredSecret> secret) {
         return secret.flatMap(it -> it.version(KeyOperations.CURRENT, KeyConstraints.NONE));
     }
 
@@ -125,7 +125,7 @@ public final class KvData {
         Optional<Parameters> options = call.parameters().object("options");
         OptionalInt cas = options.map(it -> it.number("cas")).orElseGet(OptionalInt::empty);
         options.ifPresent(call::warnOfUnknown);
-        call.parameters().refuse("cas", "Send it in the member \"options\".");
+        call.ignore(call.parameters(), "cas", "Send it in the member \"options\".");
         VersionedSecrets.Written written;
         try {
             written = call.keys().secrets().put(path(call), cas, value);
@@ -140,7 +140,7 @@ public final class KvData {
 
     private static Reply deleteCurrent(VaultCall call) {
         for (String name : List.of("version", "versions")) {
-            call.parameters().refuse(name, "This deletes the latest version. Use the path delete/ for others.");
+            call.ignore(call.parameters(), name, "This deletes the latest version. Use the path delete/ for others.");
         }
         secret(call).ifPresent(it -> call.keys().secrets().delete(it, List.of(it.currentVersion())));
         return Reply.noContent();

@@ -45,10 +45,13 @@ public final class KvMetadata {
 
     /** A folder ends with a slash. */
     private static Reply list(VaultCall call, String folder) {
-        call.parameters().refuse("exclude_deleted", "The list has every secret.");
+        boolean excludesDeleted = call.parameters().isSet("exclude_deleted");
         ListedNames names = new ListedNames();
-        call.keys().secrets().names(folder, name -> {
-            String rest = name.substring(folder.length());
+        call.keys().secrets().list(folder, secret -> {
+            if (excludesDeleted && KvData.current(Optional.of(secret)).filter(it -> it.existsAt(call.keys().time().instant())).isEmpty()) {
+                return;
+            }
+            String rest = secret.key().name().substring(folder.length());
             names.add(rest.contains("/") ? rest.substring(0, rest.indexOf('/') + 1) : rest);
         });
         return Reply.keys(names.sorted());
@@ -135,7 +138,7 @@ public final class KvMetadata {
 
     private static Reply configure(VaultCall call, boolean isPatch) {
         Parameters given = call.parameters();
-        given.refuse("metadata_cas", "Only writes of data have check-and-set.");
+        call.ignore(given, "metadata_cas", "Only writes of data have check-and-set.");
         List<KeyEdit> edits = settings(given);
         given.json("custom_metadata").ifPresent(it -> edits.addAll(tags(it, isPatch)));
         call.keys().secrets().configure(KvData.path(call), List.copyOf(edits));
@@ -143,7 +146,7 @@ public final class KvMetadata {
     }
 
     private static Reply configureDefaults(VaultCall call) {
-        call.parameters().refuse("metadata_cas_required", "Only writes of data have check-and-set.");
+        call.ignore(call.parameters(), "metadata_cas_required", "Only writes of data have check-and-set.");
         call.keys().secrets().configureDefaults(List.copyOf(settings(call.parameters())));
         return Reply.noContent();
     }

@@ -26,6 +26,7 @@ public final class MountTable {
     public void addTo(Routes system, Routes internal) {
         system.read("sys/mounts", call -> Reply.repeatedAtTop(all(call)))
                 .read("sys/mounts/{path}/tune", this::tuning)
+                .write("sys/mounts/{path}/tune", this::tune)
                 .read("sys/mounts/{path}", call -> Reply.repeatedAtTop(entry(find(call, ProblemKind.REFUSED))))
                 .write("sys/mounts/{path}", this::enable)
                 .delete("sys/mounts/{path}", this::disable);
@@ -35,8 +36,8 @@ public final class MountTable {
 
     private ObjectNode all(VaultCall call) {
         ObjectNode table = Reply.object();
-        mounts.labels(call.request(), call.application())
-                .forEach((name, label) -> table.set(name + "/", entry(name, label)));
+        mounts.list(call.request(), call.application())
+                .forEach((name, it) -> table.set(name + "/", entry(name, it.label(), it.engines())));
         return table;
     }
 
@@ -73,12 +74,16 @@ public final class MountTable {
         return Reply.noContent();
     }
 
-    /** Tests do this when they end. A cluster refuses it, because the caller would believe that its keys are gone. */
+    /** A mount has no settings, so each one gets the warning about unknown parameters. */
+    private Reply tune(VaultCall call) {
+        find(call, ProblemKind.REFUSED);
+        return Reply.noContent();
+    }
+
+    /** Tests and Terraform do this when they end. It must not destroy a token that other applications use too. */
     private Reply disable(VaultCall call) {
-        if (!mounts.removeAlias(call.parameters().requiredText("path"))) {
-            throw Refusal.malformed("The engines of a token are always enabled. Delete its keys and secrets instead.");
-        }
-        call.warn("The keys and secrets of this mount were not deleted, because all mounts share them.");
+        mounts.removeAlias(call.parameters().requiredText("path"));
+        call.warn("The keys and secrets of this mount were not deleted, because they belong to a token. Delete each.");
         return Reply.noContent();
     }
 
@@ -100,21 +105,16 @@ public final class MountTable {
     }
 
     private ObjectNode entry(Mount mount) {
-        return entry(mount.name(), mount.keys().tokenLabel());
+        return entry(mount.name(), mount.keys().tokenLabel(), mount.engines());
     }
 
-    private ObjectNode entry(String name, String label) {
-        Engines engines = mounts.engines(name, label);
+    /** An alias has no description, because Terraform compares that with its configuration. */
+    private static ObjectNode entry(String name, String label, Engines engines) {
         String type = engines == Engines.TRANSIT ? "transit" : "kv";
         String id = ServerStatus.idOf(name + "/" + label);
-        String content = switch (engines) {
-            case TRANSIT -> "Keys";
-            case KV -> "Secrets";
-            case BOTH -> "Keys (Transit) and secrets (KV)";
-        };
         ObjectNode entry = Reply.object()
                 .put("type", type)
-                .put("description", content + " of the token " + label)
+                .put("description", engines == Engines.BOTH ? "Keys (Transit) and secrets (KV) of the token " + label : "")
                 .put("accessor", type + "_" + id.substring(0, 8))
                 .put("uuid", id)
                 .put("local", false)

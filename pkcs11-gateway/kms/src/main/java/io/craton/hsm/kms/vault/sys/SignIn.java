@@ -32,6 +32,9 @@ public final class SignIn {
     private static final String METHODS = "Sign in with an API token, AppRole (role_id and secret_id), a JWT or"
             + " Kubernetes (jwt), or a client certificate.";
 
+    /** Of the path at which Vault had mounted a method, such as {@code kubernetes/eu/prod}. */
+    private static final int MAX_METHOD_SEGMENTS = 8;
+
     /** A periodic token can be renewed for as long as its parent lasts. */
     private static final Duration UNLIMITED = ChronoUnit.CENTURIES.getDuration();
 
@@ -43,7 +46,10 @@ public final class SignIn {
 
     /** @param open the routes that need no credential */
     public void addTo(Routes open, Routes token) {
-        open.write("auth/{method...}/login", this::signIn).write("auth/{method}/login/{user}", _ -> {
+        for (int depth = 1; depth <= MAX_METHOD_SEGMENTS; depth++) {
+            open.write("auth" + "/{method}".repeat(depth) + "/login", this::signIn);
+        }
+        open.write("auth/{method}/login/{user}", _ -> {
             throw Refusal.malformed("Applications have no passwords. " + METHODS);
         });
         token.write("auth/token/create", call -> createChild(call, false))

@@ -43,9 +43,8 @@ record Batch(int failedStatus, UnaryOperator<ObjectNode> failed) {
         if (items.get().isEmpty()) {
             throw Refusal.malformed("The parameter \"batch_input\" is empty.");
         }
-        // Vault ignores these silently.
         for (String name : List.of("context", "associated_data")) {
-            request.refuse(name, "In a batch, give it in each item.");
+            call.ignore(request, name, "In a batch, give it in each item.");
         }
         request.ignore("plaintext", "ciphertext", "input");
         List<String> references = items.get().stream()

@@ -44,10 +44,10 @@ final class TransitCertificates {
         Key key = chosen(call);
         List<ParsedCertificate> chain = CertificateText.chain(call.parameters().requiredText("certificate_chain"));
         KeyCertificates certificates = new KeyCertificates(call.keys());
-        certificates.replaceChain(key, chain);
+        certificates.replaceChain(key, KeyCertificates.chainIn(chain));
         List<ParsedCertificate> stored = certificates.chain(key, chain.getFirst());
         if (stored.size() < chain.size()) {
-            call.warn("The certificate was stored, but not all of its issuers. An operator can add them with"
+            call.warn("The certificate was stored, but not all that follow it. An operator can add them with"
                     + " \"craton-admin key import\".");
         }
         return Reply.of(named(key).put("certificate-chain", pem(stored)));

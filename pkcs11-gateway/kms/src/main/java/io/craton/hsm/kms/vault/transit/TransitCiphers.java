@@ -39,6 +39,7 @@ final class TransitCiphers {
         call.parameters().ignore("type", "convergent_encryption");
         return ENCRYPTIONS.run(call, item -> {
             refuseUnsupported(call, item);
+            item.refuse("nonce", "The token chooses every nonce.");
             KeyOperations operations = operations(call, item);
             byte[] plaintext = item.requiredBase64("plaintext");
             try {
@@ -107,21 +108,24 @@ final class TransitCiphers {
     }
 
     static Reply decrypt(VaultCall call) {
-        return DECRYPTIONS.run(call, item -> Reply.object().put("plaintext", decrypt(call, item)));
+        return DECRYPTIONS.run(call, item -> Reply.object().put("plaintext", decrypt(call, item, associatedData(call, item))));
     }
 
-    private static byte[] decrypt(VaultCall call, Parameters item) {
+    private static byte[] decrypt(VaultCall call, Parameters item, byte[] associatedData) {
         refuseUnsupported(call, item);
+        item.ignore("nonce");
         VersionedValue ciphertext = VersionedValue.read(item, "ciphertext", false);
         return operations(call, item)
-                .decrypt(call.name(), ciphertext.version(), ciphertext.bytes(), associatedData(call, item));
+                .decrypt(call.name(), ciphertext.version(), ciphertext.bytes(), associatedData);
     }
 
     static Reply rewrap(VaultCall call) {
         return REWRAPPINGS.run(call, item -> {
-            byte[] plaintext = decrypt(call, item);
+            item.refuse("nonce", "The token chooses every nonce.");
+            call.ignore(item, "associated_data", "For a ciphertext that has some, use decrypt and encrypt.");
+            byte[] plaintext = decrypt(call, item, EMPTY);
             try {
-                return encrypted(operations(call, item).encrypt(call.name(), plaintext, associatedData(call, item)));
+                return encrypted(operations(call, item).encrypt(call.name(), plaintext, EMPTY));
             } finally {
                 Arrays.fill(plaintext, (byte) 0);
             }
@@ -139,8 +143,10 @@ final class TransitCiphers {
             throw Refusal.malformed("The parameter \"bits\" must be 128, 256 or 512.");
         }
         refuseUnsupported(call, request);
+        request.refuse("nonce", "The token chooses every nonce.");
+        call.ignore(request, "associated_data", "To bind a data key to some, use random and encrypt.");
         KeyOperations.DataKey key =
-                operations(call, request).dataKey(call.name(), bits / Byte.SIZE, associatedData(call, request));
+                operations(call, request).dataKey(call.name(), bits / Byte.SIZE, EMPTY);
         ObjectNode result = encrypted(key.encrypted());
         if (form.equals("wrapped")) {
             Arrays.fill(key.plaintext(), (byte) 0);
@@ -169,13 +175,12 @@ final class TransitCiphers {
 
     private static void refuseUnsupported(VaultCall call, Parameters item) {
         for (Parameters given : List.of(call.parameters(), item)) {
-            given.refuse("nonce", "The token chooses every nonce.");
-            given.refuse("iv", "The token chooses every nonce.");
+            call.ignore(given, "iv", "The token chooses every nonce.");
             for (String name : PADDINGS) {
                 if (!word(given, name, "oaep").equals("oaep")) {
                     throw Refusal.malformed("The option \"" + name
                             + "\" must be oaep. PKCS#1 v1.5 encryption is not supported, because its errors reveal"
-                            + " plaintexts.");
+                            + " plaintexts. Encrypt with oaep.");
                 }
             }
         }

@@ -1,5 +1,7 @@
 package io.craton.hsm.kms.vault.transit;
 
+import io.craton.hsm.core.object.KeyDerivation;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -95,7 +97,7 @@ public final class TransitCryptography {
         Hash hash = HASHES.get(name);
         if (hash == null) {
             throw Refusal.malformed((name.equals("none")
-                            ? "The hash algorithm \"none\" needs an RSA key, \"prehashed\" and pkcs1v15. "
+                            ? "The hash algorithm \"none\" needs an RSA or ECDSA key, \"prehashed\" and pkcs1v15. "
                             : "")
                     + "The hash algorithm must be one of: " + String.join(", ", new TreeSet<>(HASHES.keySet())) + ".");
         }
@@ -107,12 +109,31 @@ public final class TransitCryptography {
         return request.text(name).filter(text -> !text.isEmpty()).orElse(usual);
     }
 
-    /** With the context of an item, and the version that it or else the request names. */
+    /** With the context of an item if the key is derived, and the version that the item or else the request names. */
     static KeyOperations operations(VaultCall call, Parameters item) {
-        return call.keys()
-                .operations()
-                .withVersion(version(call, item))
-                .withContext(item.base64("context").orElse(EMPTY));
+        return call.keys().operations().withVersion(version(call, item)).withContext(context(call, item));
+    }
+
+    /** A missing key counts as derived, because an encryption with a context creates it so. */
+    static byte[] context(VaultCall call, Parameters item) {
+        byte[] context = item.base64("context").orElse(EMPTY);
+        if (context.length > 0 && !isDerivedOrMissing(call)) {
+            call.ignore(item, "context", "The key is not derived, so the context protects nothing.");
+            return EMPTY;
+        }
+        return context;
+    }
+
+    private static boolean isDerivedOrMissing(VaultCall call) {
+        try {
+            return KeyDerivation.of(call.keys().operations().key(call.name()).main().attributes())
+                    != KeyDerivation.NONE;
+        } catch (Refusal refusal) {
+            if (refusal.is(Fault.OBJECT_HANDLE_INVALID)) {
+                return true;
+            }
+            throw refusal;
+        }
     }
 
     static int version(VaultCall call, Parameters item) {

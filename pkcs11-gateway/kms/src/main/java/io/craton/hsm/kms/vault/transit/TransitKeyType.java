@@ -30,6 +30,7 @@ record TransitKeyType(String word, int number, KeySpec spec, Set<KeyPurpose> pur
             row("ecdsa-p256", 1, "ec-p-256", SIGN),
             row("ecdsa-p384", 6, "ec-p-384", SIGN),
             row("ecdsa-p521", 7, "ec-p-521", SIGN),
+            row("ecdsa-secp256k1", -1, "ec-secp256k1", SIGN),
             row("rsa-2048", 3, "rsa-2048", SIGN, ENCRYPT),
             row("rsa-3072", 9, "rsa-3072", SIGN, ENCRYPT),
             row("rsa-4096", 4, "rsa-4096", SIGN, ENCRYPT),
@@ -55,6 +56,7 @@ record TransitKeyType(String word, int number, KeySpec spec, Set<KeyPurpose> pur
                 .findFirst()
                 .orElseThrow(() -> Refusal.malformed("The type of key is not supported. It must be one of: "
                         + ALL.stream().map(TransitKeyType::word).collect(Collectors.joining(", ")) + "."));
+        request.ignore("parameter_set");
         if (type.isHmac()) {
             int bytes = request.number("key_size", 0);
             return type.withBytes(bytes == 0 ? MIN_HMAC_BYTES : bytes);
@@ -63,7 +65,6 @@ record TransitKeyType(String word, int number, KeySpec spec, Set<KeyPurpose> pur
         if (type.hasParameterSet()) {
             return type.sized(TransitCryptography.word(request, "parameter_set", type.spec.size()));
         }
-        request.refuse("parameter_set", "Only keys of the types ml-dsa and slh-dsa have it.");
         return type;
     }
 

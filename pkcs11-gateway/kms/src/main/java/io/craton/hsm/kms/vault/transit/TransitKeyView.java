@@ -1,5 +1,7 @@
 package io.craton.hsm.kms.vault.transit;
 
+import io.craton.hsm.keys.use.KeyOperations;
+import io.craton.hsm.core.mechanism.Operation;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
@@ -21,6 +23,7 @@ final class TransitKeyView {
     private TransitKeyView() {}
 
     static Reply of(VaultCall call, Key key) {
+        call.parameters().ignore("context");
         Key.Part main = key.main();
         KeyConstraints settings = key.constraints();
         int oldest = key.versions().getFirst().number();
@@ -87,11 +90,29 @@ final class TransitKeyView {
                 versions.putObject(number)
                         .put("name", name)
                         .put("creation_time", Reply.time(created))
-                        .put("public_key", isDerived ? "" : publicKey(call, key, version))
+                        .put("public_key", isDerived ? derivedPublicKey(call, key, version) : publicKey(call, key, version))
                         .put("certificate_chain", certificates.chain(version))
                         .put("hybrid_public_key", "");
             }
         }
+    }
+
+    /** The token derives a key only to use it, so this signs an empty message. Empty without a context. */
+    private static String derivedPublicKey(VaultCall call, Key key, Key.Version version) {
+        byte[] context = call.parameters().base64("context").orElse(TransitCryptography.EMPTY);
+        if (context.length == 0
+                || !call.isRead()
+                || !version.state().permits(Operation.SIGN)
+                || version.number() < key.constraints().minEncryptionVersion()) {
+            return "";
+        }
+        KeyOperations.Result signed = call.keys()
+                .operations()
+                .on(key)
+                .withVersion(version.number())
+                .withContext(context)
+                .sign(key.name(), TransitCryptography.EMPTY);
+        return Base64.getEncoder().encodeToString(TransitSignatures.derivedPublicKey(signed));
     }
 
     static Instant created(Key.Version version) {

@@ -21,6 +21,11 @@ import java.util.List;
 
 /** The routes of Transit that manage keys. */
 public final class TransitKeys {
+    /** Options for types of key that only Vault Enterprise has. */
+    private static final String[] OF_OTHER_TYPES = {
+        "managed_key_name", "managed_key_id", "hybrid_key_type_ec", "hybrid_key_type_pqc"
+    };
+
     private TransitKeys() {}
 
     public static void addTo(Routes routes) {
@@ -34,19 +39,19 @@ public final class TransitKeys {
                 .read("config/keys", TransitKeys::upserts)
                 .write("config/keys", TransitKeys::configureUpserts)
                 .read("cache-config", _ -> Reply.of(Reply.object().put("size", 0)))
-                .write("cache-config", refused("cache-config", "The nodes size their caches themselves."))
-                .read(
-                        "byok-export/{keys...}",
-                        refused("byok-export", "An operator moves keys with \"craton-admin transfer\"."))
+                .write("cache-config", TransitKeys::configureCache)
+                .read("byok-export/{keys...}", _ -> {
+                    throw Refusal.malformed("The path \"byok-export\" is not supported. An operator moves keys with"
+                            + " \"craton-admin transfer\".");
+                })
                 .write("keys/{name}/csr", TransitCertificates::request)
                 .write("keys/{name}/set-certificate", TransitCertificates::set);
         TransitExchange.addTo(routes);
     }
 
-    private static Routes.Handler refused(String path, String reason) {
-        return _ -> {
-            throw Refusal.malformed("The path \"" + path + "\" is not supported. " + reason);
-        };
+    private static Reply configureCache(VaultCall call) {
+        call.ignore(call.parameters(), "size", "The nodes size their caches themselves.");
+        return Reply.of(Reply.object().put("size", 0));
     }
 
     /** The same refusal for a missing and a hidden key. */
@@ -84,30 +89,18 @@ public final class TransitKeys {
 
     static NewKey newKey(VaultCall call) {
         Parameters request = call.parameters();
-        refuseUnsupported(request);
+        request.ignore(OF_OTHER_TYPES);
         TransitKeyType type = TransitKeyType.named(request);
         KeyDerivation derivation = derivation(request);
-        if (derivation == KeyDerivation.NONE) {
-            request.refuse("context", "The key is not derived.");
-        }
         request.ignore("context");
         if (derivation != KeyDerivation.NONE && type.spec().type().isSecret() && !type.isCipher()) {
             throw Refusal.malformed("Keys of the type " + type.word() + " cannot be derived.");
         }
-        KeyEdit backup = new KeyEdit.PlaintextBackup(allowsBackup(request, request.isSet("exportable")));
+        KeyEdit backup = new KeyEdit.PlaintextBackup(request.isSet("allow_plaintext_backup"));
         return new NewKey(
                 call.name(),
                 type.spec(),
                 exposed(type.properties(), request).withDerivation(derivation).with(List.of(backup)));
-    }
-
-    private static boolean allowsBackup(Parameters request, boolean isExportable) {
-        if (!isExportable) {
-            request.refuse(
-                    "allow_plaintext_backup",
-                    "The key is not exportable. An operator backs up the token with \"craton-admin token backup\".");
-        }
-        return request.isSet("allow_plaintext_backup");
     }
 
     static KeyProperties exposed(KeyProperties properties, Parameters request) {
@@ -131,16 +124,7 @@ public final class TransitKeys {
         return call.parameters().duration("auto_rotate_period").orElse(usual);
     }
 
-    private static void refuseUnsupported(Parameters request) {
-        request.refuse("managed_key_name", "Every key is in the token.");
-        request.refuse("managed_key_id", "Every key is in the token.");
-        request.refuse("hybrid_key_type_ec", "There are no hybrid keys.");
-        request.refuse("hybrid_key_type_pqc", "There are no hybrid keys.");
-    }
-
     private static Reply read(VaultCall call) {
-        call.parameters()
-                .refuse("context", "The token derives a key only to use it. A signature comes with its public key.");
         return TransitKeyView.of(call, find(call));
     }
 
@@ -151,12 +135,12 @@ public final class TransitKeys {
 
     private static Reply configure(VaultCall call) {
         Parameters request = call.parameters();
-        refuseUnsupported(request);
+        request.ignore(OF_OTHER_TYPES);
         Key key = find(call);
-        if (request.flag("exportable")
-                .filter(it -> it != TransitKeyView.isExportable(key))
-                .isPresent()) {
-            throw Refusal.malformed("The option \"exportable\" cannot change after the key was created.");
+        // As in Vault, false changes nothing.
+        if (request.isSet("exportable") && !TransitKeyView.isExportable(key)) {
+            throw Refusal.malformed("A key cannot become \"exportable\" after it was created. Create another key, or ask an"
+                    + " operator for \"craton-admin transfer\".");
         }
         List<KeyEdit> edits = new ArrayList<>();
         int oldest = key.versions().getFirst().number();
@@ -164,7 +148,7 @@ public final class TransitKeys {
                 .ifPresent(it -> edits.add(new KeyEdit.MinDecryptionVersion(it == 0 ? oldest : it)));
         request.number("min_encryption_version").ifPresent(it -> edits.add(new KeyEdit.MinEncryptionVersion(it)));
         request.flag("deletion_allowed").ifPresent(it -> edits.add(new KeyEdit.DeletionProtection(!it)));
-        if (allowsBackup(request, TransitKeyView.isExportable(key))) {
+        if (request.isSet("allow_plaintext_backup")) {
             edits.add(new KeyEdit.PlaintextBackup(true));
         }
         Duration period = period(call, NamedKeys.periodOf(key));
@@ -172,7 +156,7 @@ public final class TransitKeys {
     }
 
     private static Reply rotate(VaultCall call) {
-        refuseUnsupported(call.parameters());
+        call.parameters().ignore(OF_OTHER_TYPES);
         return TransitKeyView.of(call, call.keys().namedKeys().rotate(find(call)));
     }
 

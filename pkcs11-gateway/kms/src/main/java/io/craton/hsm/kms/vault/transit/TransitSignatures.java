@@ -47,10 +47,10 @@ final class TransitSignatures {
             };
             request.ignore("signature_algorithm", "salt_length");
             if (TransitCryptography.hashName(request).equals("none")
-                    && type == KeyType.RSA
+                    && (type == KeyType.RSA || type == KeyType.EC)
                     && request.isSet("prehashed")
                     && word(request, "signature_algorithm", "").equals("pkcs1v15")) {
-                return new Options(MechanismChoice.DEFAULT, true, true, isJws);
+                return new Options(MechanismChoice.DEFAULT.withDer(type == KeyType.EC && !isJws), true, true, isJws);
             }
             Hash hash = hash(request);
             MechanismChoice choice = switch (type) {
@@ -61,7 +61,9 @@ final class TransitSignatures {
                     yield MechanismChoice.DEFAULT;
                 }
             };
-            return new Options(choice, request.isSet("prehashed"), false, isJws);
+            // ECDSA does not sign the name of the hash, so Vault takes a digest of any length.
+            boolean isPrehashed = request.isSet("prehashed");
+            return new Options(choice, isPrehashed, isPrehashed && type == KeyType.EC, isJws);
         }
 
         KeyOperations.Result sign(KeyOperations operations, String name, byte[] input) {
@@ -113,13 +115,18 @@ final class TransitSignatures {
             KeyOperations.Result signed = options.sign(operations, call.name(), input(call, item, "signature"));
             byte[] signature = signed.value().toByteArray();
             ObjectNode result = Reply.object().put("key_version", signed.version());
-            if (item.base64("context").orElse(EMPTY).length > 0) {
-                byte[] publicKey = Arrays.copyOfRange(signature, ED25519_SIGNATURE_BYTES, signature.length);
-                result.put(isInBatch(call, item) ? "publickey" : "public_key", publicKey);
+            if (TransitCryptography.context(call, item).length > 0) {
+                result.put(isInBatch(call, item) ? "publickey" : "public_key", derivedPublicKey(signed));
                 signature = Arrays.copyOf(signature, ED25519_SIGNATURE_BYTES);
             }
             return result.put("signature", new VersionedValue(signed.version(), signature).text(options.isJws()));
         });
+    }
+
+    /** It follows the signature of a derived key. */
+    static byte[] derivedPublicKey(KeyOperations.Result signed) {
+        byte[] both = signed.value().toByteArray();
+        return Arrays.copyOfRange(both, ED25519_SIGNATURE_BYTES, both.length);
     }
 
     static Reply hmac(VaultCall call) {
@@ -134,7 +141,7 @@ final class TransitSignatures {
         return OTHERS.run(call, item -> {
             byte[] input = input(call, item, kind);
             KeyOperations.Result mac =
-                    operations(call, item).using(truncated(call, item, choice)).mac(call.name(), input);
+                    macOperations(call, item, choice).mac(call.name(), input);
             ObjectNode result = Reply.object()
                     .put(kind, new VersionedValue(mac.version(), mac.value().toByteArray()).text(false));
             return isInBatch(call, item) ? result.put("valid", false) : result;
@@ -142,12 +149,17 @@ final class TransitSignatures {
     }
 
     /** The length never follows from the MAC that is verified, because a forger would choose it. */
-    private static MechanismChoice truncated(VaultCall call, Parameters item, MechanismChoice choice) {
+    private static KeyOperations macOperations(VaultCall call, Parameters item, MechanismChoice choice) {
+        call.ignore(item, "context", "A MAC does not depend on it.");
+        KeyOperations operations = call.keys().operations().withVersion(TransitCryptography.version(call, item));
+        if (!choice.equals(CMAC)) {
+            return operations.using(choice);
+        }
         int bytes = item.number("mac_length", call.parameters().number("mac_length", 0));
         if (bytes < 0 || bytes > CMAC_BYTES) {
             throw Refusal.malformed("The \"mac_length\" must be between 1 and " + CMAC_BYTES + " bytes.");
         }
-        return choice.withMacLength(bytes == CMAC_BYTES ? 0 : bytes);
+        return operations.using(choice.withMacLength(bytes == CMAC_BYTES ? 0 : bytes));
     }
 
     private static MechanismChoice hmacChoice(VaultCall call) {
@@ -175,8 +187,7 @@ final class TransitSignatures {
     private static boolean verifyMac(VaultCall call, Parameters item, String kind, MechanismChoice choice) {
         VersionedValue mac = VersionedValue.read(item, kind, false);
         byte[] input = input(call, item, kind);
-        return operations(call, item)
-                .using(truncated(call, item, choice))
+        return macOperations(call, item, choice)
                 .verifyMac(call.name(), mac.version(), input, mac.bytes());
     }
 
@@ -201,13 +212,13 @@ final class TransitSignatures {
     /** The input of an item without unsupported options. Outside a batch, Vault signs a missing input as an empty one. */
     private static byte[] input(VaultCall call, Parameters item, String kind) {
         for (Parameters given : List.of(call.parameters(), item)) {
-            given.refuse("signature_context", "Signatures have no context string.");
-            if (!kind.equals("cmac")) {
-                given.refuse("mac_length", "Only a CMAC can be truncated.");
+            // Other types of key have no context strings, so nobody can rely on one.
+            if (given.isGiven("signature_context") && !List.of(KeyType.RSA, KeyType.EC).contains(keyType(call))) {
+                given.refuse("signature_context", "Signatures have no context string.");
             }
         }
         if (isInBatch(call, item)) {
-            OF_THE_REQUEST.forEach(name -> item.refuse(name, "In a batch, give it once, next to \"batch_input\"."));
+            OF_THE_REQUEST.forEach(name -> call.ignore(item, name, "In a batch, give it once, next to \"batch_input\"."));
         }
         return !kind.equals("signature") || isInBatch(call, item)
                 ? item.requiredBase64("input")

@@ -64,7 +64,7 @@ final class VaultBackup {
     /** Vault writes backups only of exportable keys. Here, the key is exportable only if the request says so. */
     static Reply restore(VaultCall call) {
         Parameters request = call.parameters();
-        request.refuse("force", "Delete the key first. Without it, a newer backup adds the missing versions.");
+        call.ignore(request, "force", "A backup adds its missing versions to a key. To replace one, delete it first.");
         byte[] text = request.requiredBase64("backup");
         VaultBackup backup;
         try {

@@ -81,12 +81,22 @@ class KvTest {
     }
 
     @Test
+    void leavesDeletedSecretsOutOfAListOnRequest() {
+        vault.post("secret/data/kept", "{'data':{}}").data();
+        vault.post("secret/data/old/deleted", "{'data':{}}").data();
+
+        assertThat(vault.delete("secret/data/old/deleted?version=7").warning()).contains("latest version");
+
+        assertThat(vault.list("secret/metadata").data().get("keys")).isEqualTo(parse("['kept','old/']"));
+        assertThat(vault.list("secret/metadata?exclude_deleted=true").data().get("keys")).isEqualTo(parse("['kept']"));
+    }
+
+    @Test
     void writesOnlyAfterTheNamedVersion() {
         String first = "{'data':{'a':1},'options':{'cas':0}}";
         assertThat(vault.post("secret/data/s", first).text("version")).isEqualTo("1");
         assertThat(vault.post("secret/data/s", first).error(400)).contains("check-and-set parameter did not match");
-        assertThat(vault.post("secret/data/s", "{'data':{},'cas':1}").error(400))
-                .contains("\"options\"");
+        assertThat(vault.post("secret/data/other", "{'data':{},'cas':1}").warning()).contains("\"options\"");
         assertThat(vault.post("secret/data/s", "{'data':{},'options':{'cas':'1'}}")
                         .text("version"))
                 .isEqualTo("2");

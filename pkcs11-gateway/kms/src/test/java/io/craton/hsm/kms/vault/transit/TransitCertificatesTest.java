@@ -82,9 +82,7 @@ class TransitCertificatesTest {
     @Test
     void storesNothingOfABadChainOrWithoutTheRights() throws Exception {
         String leaf = certificate();
-        TestAuthority.create(folder, "other", "ca");
 
-        assertRefused(set(vault, leaf + Files.readString(folder.resolve("other.pem")), 0), "its issuer");
         assertRefused(set(vault, authority() + leaf, 0), "public key");
         assertRefused(set(vault, "x", 0), "PEM");
         assertRefused(set(vault, "", 0), "first certificate");
@@ -95,13 +93,24 @@ class TransitCertificatesTest {
     }
 
     @Test
+    void takesOnlyTheIssuersFromABundle() throws Exception {
+        String leaf = certificate();
+        TestAuthority.create(folder, "other", "ca");
+
+        Answer answer = set(vault, leaf + Files.readString(folder.resolve("other.pem")) + authority() + authority(), 0);
+
+        assertThat(answer.text("certificate-chain")).isEqualTo((leaf + authority()).strip());
+        assertThat(answer.warning()).contains("not all that follow");
+    }
+
+    @Test
     void warnsIfTheApplicationCannotStoreTheIssuers() throws Exception {
         String leaf = certificate();
 
         Answer answer = set(vault.as("web", "slot=0 label=k allow=use,create,destroy"), leaf + authority(), 0);
 
         assertThat(answer.text("certificate-chain")).isEqualTo(leaf.strip());
-        assertThat(answer.json().at("/warnings/0").asText()).contains("issuers");
+        assertThat(answer.json().at("/warnings/0").asText()).contains("not all that follow");
         assertThat(fixture.keys().list("").keys()).hasSize(1);
     }
 

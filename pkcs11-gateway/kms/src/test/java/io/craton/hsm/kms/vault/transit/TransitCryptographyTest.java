@@ -3,6 +3,9 @@ package io.craton.hsm.kms.vault.transit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.math.BigInteger;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.fault.Refusal;
@@ -73,18 +76,14 @@ class TransitCryptographyTest {
     @Test
     void rewrapsWithTheCurrentOrAChosenVersion() {
         Key key = generate("k", "aes");
-        String first = post("encrypt/k", "{'plaintext':'%s','associated_data':'%s'}", HELLO, OTHER)
-                .text("ciphertext");
+        String first = post("encrypt/k", "{'plaintext':'%s'}", HELLO).text("ciphertext");
         keys.rotation().rotate(key, Duration.ofDays(1), Staging.NEVER);
 
-        String second = post("rewrap/k", "{'ciphertext':'%s','associated_data':'%s'}", first, OTHER)
-                .text("ciphertext");
+        String second = post("rewrap/k", "{'ciphertext':'%s'}", first).text("ciphertext");
 
         assertThat(second).startsWith("vault:v2:");
-        assertThat(post("decrypt/k", "{'ciphertext':'%s','associated_data':'%s'}", second, OTHER)
-                        .text("plaintext"))
-                .isEqualTo(HELLO);
-        assertRefused(post("decrypt/k", "{'ciphertext':'%s'}", second), "The ciphertext is damaged");
+        assertThat(post("decrypt/k", "{'ciphertext':'%s'}", second).text("plaintext")).isEqualTo(HELLO);
+        assertRefused(post("decrypt/k", "{'ciphertext':'%s','associated_data':'%s'}", second, OTHER), "damaged");
         assertThat(post("encrypt/k", "{'plaintext':'','key_version':'1'}").text("key_version"))
                 .isEqualTo("1");
         assertRefused(post("encrypt/k", "{'plaintext':'','key_version':3}"), "version 3");
@@ -94,7 +93,6 @@ class TransitCryptographyTest {
     @Test
     void separatesContextsAndConvergesWithinOne() {
         keys.generate("k", KeySpec.named("aes"), KeyProperties.DEFAULT.withDerivation(KeyDerivation.CONVERGENT));
-        generate("plain", "aes");
         String request = "{'plaintext':'%s','context':'%s'}";
 
         String ciphertext = post("encrypt/k", request, HELLO, HELLO).text("ciphertext");
@@ -102,8 +100,8 @@ class TransitCryptographyTest {
         assertThat(post("encrypt/k", request, HELLO, HELLO).text("ciphertext")).isEqualTo(ciphertext);
         assertRefused(post("decrypt/k", "{'ciphertext':'%s','context':'%s'}", ciphertext, OTHER), "damaged");
         assertRefused(post("decrypt/k", "{'ciphertext':'%s'}", ciphertext), "needs a \"context\"");
-        assertRefused(post("encrypt/plain", request, HELLO, HELLO), "is not derived");
-        assertRefused(post("hmac/k", "{'input':'','context':'%s'}", HELLO), "no effect on an HMAC");
+        assertThat(post("hmac/k", "{'input':'','context':'%s'}", HELLO).text("hmac"))
+                .isEqualTo(post("hmac/k", "{'input':''}").text("hmac"));
         assertRefused(
                 post("encrypt/k", "{'plaintext':'','context':'%s','associated_data':'%s'}", HELLO, OTHER),
                 "no associated data");
@@ -180,7 +178,70 @@ class TransitCryptographyTest {
         assertThat(post("verify/k", "{'input':'%s','signature':'%s'}", HELLO, signature)
                         .text("valid"))
                 .isEqualTo("true");
-        assertRefused(post("sign/k/sha2-256", request, HELLO), "has 32 bytes");
+    }
+
+    @Test
+    void signsAnEcdsaDigestWithoutTheNameOfItsHashExceptForSha1() {
+        generate("k", "ec-p-384");
+        String digest = post("hash/sha2-384", "{'input':'%s','format':'base64'}", HELLO).text("sum");
+        String request = "{'input':'%s','prehashed':true,'signature_algorithm':'pkcs1v15'}";
+
+        for (String path : List.of("sign/k", "sign/k/none")) {
+            String signature = post(path, request, digest).text("signature");
+            assertThat(post("verify/k/sha2-384", "{'input':'%s','signature':'%s'}", HELLO, signature).text("valid"))
+                    .isEqualTo("true");
+        }
+        assertRefused(post("sign/k", request, Base64.getEncoder().encodeToString(new byte[20])), "SHA-1");
+    }
+
+    /** Half of all signatures would have a high s. SEC 2, section 2.4.1, has the order. */
+    @Test
+    void signsWithSecp256k1AndALowS() {
+        BigInteger half = new BigInteger("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141", 16).shiftRight(1);
+        assertThat(post("keys/k", "{'type':'ecdsa-secp256k1'}").text("type")).isEqualTo("ecdsa-secp256k1");
+        String request = "{'input':'%s','prehashed':true,'marshaling_algorithm':'jws'%s}";
+
+        for (int i = 0; i < 40; i++) {
+            String signature = post("sign/k", request, HELLO_SHA_256, "").text("signature");
+
+            byte[] bytes = Base64.getUrlDecoder().decode(signature.substring("vault:v1:".length()));
+            assertThat(new BigInteger(1, bytes, 32, 32)).isLessThanOrEqualTo(half);
+            assertThat(post("verify/k", request, HELLO_SHA_256, ",'signature':'" + signature + "'").text("valid"))
+                    .isEqualTo("true");
+        }
+    }
+
+    /** Ceph's gateway sends a context for every key. */
+    @Test
+    void ignoresWithAWarningWhatVaultIgnores() {
+        generate("k", "aes");
+        generate("ec", "ec");
+
+        for (String option : List.of("context", "associated_data")) {
+            Answer key = post("datakey/plaintext/k", "{'%s':'%s'}", option, HELLO);
+            assertThat(key.warning()).contains(option);
+            assertThat(post("rewrap/k", "{'ciphertext':'%s','%s':'%s'}", key.text("ciphertext"), option, OTHER).warning())
+                    .contains(option);
+            assertThat(post("decrypt/k", "{'ciphertext':'%s','context':'%s'}", key.text("ciphertext"), OTHER).text("plaintext"))
+                    .isEqualTo(key.text("plaintext"));
+            assertThat(post("encrypt/k", "{'batch_input':[{'plaintext':''}],'%s':'AAAA'}", option).warning())
+                    .contains("in each item");
+        }
+        String signature = post("sign/ec", "{'input':'','context':'AAAA','signature_context':'AAAA'}").text("signature");
+        assertThat(post("verify/ec", "{'input':'','signature':'%s'}", signature).text("valid")).isEqualTo("true");
+    }
+
+    /** SPIRE sends PUT without a Content-Type, and chooses the padding in the body and the hash in the path. */
+    @Test
+    void signsAsSpireAsksForIt() {
+        generate("k", "rsa-2048");
+        String request = "{\"input\":\"%s\",\"prehashed\":true,\"marshaling_algorithm\":\"asn1\",\"signature_algorithm\":\"pkcs1v15\"}";
+
+        Answer signed = vault.send(KmsFixture.request("PUT", "/v1/transit/sign/k/sha2-256", Map.of("x-vault-token", KmsFixture.OWNER),
+                request.formatted(HELLO_SHA_256).getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(signed.text("signature"))
+                .isEqualTo(post("sign/k", "{'input':'%s','signature_algorithm':'pkcs1v15'}", HELLO).text("signature"));
     }
 
     /** RFC 4493, section 4, example 1. */
@@ -197,7 +258,7 @@ class TransitCryptographyTest {
         assertThat(post("verify/k", "{'input':'','cmac':'%s'}", expected).text("valid"))
                 .isEqualTo("true");
         assertRefused(post("cmac/k/17", "{'input':''}"), "mac_length");
-        assertRefused(post("hmac/k", "{'input':'','mac_length':8}"), "mac_length");
+        assertThat(post("hmac/k", "{'input':'','mac_length':8}").warning()).contains("mac_length");
 
         String check = "{'input':'%s','cmac':'vault:v1:ux1pKelZNyg=','mac_length':%d}";
         assertThat(post("cmac/k/8", "{'input':''}").text("cmac")).isEqualTo("vault:v1:ux1pKelZNyg=");
@@ -238,7 +299,6 @@ class TransitCryptographyTest {
 
         assertRefused(post("encrypt/aes", "{'plaintext':'','nonce':'AAAA'}"), "\"nonce\"");
         assertRefused(post("encrypt/aes", "{'plaintext':'','padding_scheme':'pkcs1v15'}"), "\"padding_scheme\"");
-        assertRefused(post("encrypt/aes", "{'batch_input':[{'plaintext':''}],'context':'AAAA'}"), "\"context\"");
         assertRefused(post("sign/ed", "{'input':'','prehashed':true}"), "\"prehashed\"");
         assertRefused(post("sign/ed", "{'input':'','signature_context':'AAAA'}"), "\"signature_context\"");
         assertRefused(post("sign/ed/none", "{'input':''}"), "\"none\"");

@@ -98,13 +98,20 @@ class TransitExchangeTest {
             defect.accept(backup.withObject("/policy"));
             assertThat(restore(backup, "").status()).as("%s", backup).isEqualTo(400);
         }
-        assertRefused(restore(backup(1, 3), ",'force':true"), "force");
         assertDenied(
                 vault.as("maker", "slot=0 keys=all allow=use,create")
                         .post("transit/restore", "{'backup':'%s'}", text(Json.write(backup(1, 3)))),
                 "lifecycle");
 
         assertThat(fixture.keys().list("").keys()).isEmpty();
+    }
+
+    @Test
+    void overwritesNoKeyEvenWithForce() {
+        vault.post("transit/keys/k", "{}").data();
+        assertThat(restore(backup(1, 3), ",'force':true").status()).isEqualTo(400);
+
+        assertThat(restore(backup(1, 3), ",'force':true,'name':'new'").warning()).contains("force");
     }
 
     @Test
@@ -163,7 +170,7 @@ class TransitExchangeTest {
         vault.post("transit/keys/closed", "{}").data();
         vault.post("transit/keys/k", "{'exportable':true}").data();
 
-        assertRefused(vault.post("transit/keys/closed/config", allow), "not exportable");
+        assertThat(vault.post("transit/keys/closed/config", allow).text("allow_plaintext_backup")).isEqualTo("true");
         assertRefused(vault.get("transit/backup/closed"), "exportable");
         assertRefused(vault.get("transit/backup/k"), "allow_plaintext_backup");
         assertThat(vault.post("transit/keys/k/config", allow).text("allow_plaintext_backup"))
