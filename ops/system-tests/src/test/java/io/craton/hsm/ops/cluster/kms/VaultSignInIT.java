@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.UncheckedIOException;
+import io.craton.hsm.ops.cluster.AuditLogs;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.nimbusds.jose.JOSEException;
@@ -55,19 +57,35 @@ class VaultSignInIT {
                     .until(() -> vault("n1", "", signIn), it -> it.startsWith("craton_signin_"));
             assertThat(vault("n3", token, "kv get -field=password secret/" + NAME))
                     .isEqualTo("stored");
-            assertRenewsOnlyWithinItsHourAndCannotBeRevoked(token);
+            assertRenewsAndRevokesItselfOnAllNodes(token);
         }
         vault("n2", apiToken, "kv metadata delete secret/" + NAME);
+        vault("n2", apiToken, "token revoke -self");
+        assertThatThrownBy(() -> vault("n1", apiToken, "token lookup")).hasMessageContaining("permission denied");
+        assertThat(Stream.of("RenewSignInToken", "RevokeSignInToken", "RevokeCredential").map(this::records))
+                .containsExactly(4L, 4L, 1L);
     }
 
-    private void assertRenewsOnlyWithinItsHourAndCannotBeRevoked(String token) throws IOException {
-        JsonNode renewed = new ObjectMapper()
-                .readTree(vault("n2", token, "token renew -format=json -increment=24h"))
-                .get("auth");
+    private void assertRenewsAndRevokesItselfOnAllNodes(String token) throws IOException {
+        vault("n2", token, "token renew -increment=48h");
+        JsonNode renewed = new ObjectMapper().readTree(vault("n3", token, "token lookup -format=json")).get("data");
         assertThat(renewed.get("renewable").asBoolean()).isTrue();
-        assertThat(renewed.get("lease_duration").asInt()).isBetween(3_000, 3_600);
-        assertThatThrownBy(() -> vault("n2", token, "token revoke -self"))
-                .hasMessageContaining("batch tokens cannot be revoked");
+        assertThat(renewed.get("ttl").asInt()).isBetween(86_000, 86_400);
+        String child = vault("n3", token, "token create -field=token");
+
+        vault("n2", token, "token revoke -self");
+
+        assertThatThrownBy(() -> vault("n1", child, "token lookup")).hasMessageContaining("permission denied");
+    }
+
+    private long records(String operation) {
+        try {
+            return new AuditLogs(cluster).find(operation).stream()
+                    .filter(it -> it.at("/operation/" + operation + "/name").asText().equals(NAME))
+                    .count();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private String vault(String node, String token, String arguments) {

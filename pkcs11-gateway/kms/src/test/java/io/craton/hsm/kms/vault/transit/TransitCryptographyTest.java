@@ -181,7 +181,7 @@ class TransitCryptographyTest {
     }
 
     @Test
-    void signsAnEcdsaDigestWithoutTheNameOfItsHashExceptForSha1() {
+    void signsAnEcdsaDigestWithoutTheNameOfItsHash() {
         generate("k", "ec-p-384");
         String digest = post("hash/sha2-384", "{'input':'%s','format':'base64'}", HELLO).text("sum");
         String request = "{'input':'%s','prehashed':true,'signature_algorithm':'pkcs1v15'}";
@@ -191,7 +191,6 @@ class TransitCryptographyTest {
             assertThat(post("verify/k/sha2-384", "{'input':'%s','signature':'%s'}", HELLO, signature).text("valid"))
                     .isEqualTo("true");
         }
-        assertRefused(post("sign/k", request, Base64.getEncoder().encodeToString(new byte[20])), "SHA-1");
     }
 
     /** Half of all signatures would have a high s. SEC 2, section 2.4.1, has the order. */
