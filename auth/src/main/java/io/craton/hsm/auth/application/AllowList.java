@@ -1,11 +1,11 @@
 package io.craton.hsm.auth.application;
 
-import io.craton.hsm.core.application.SignInEnds;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.application.SignInEnds;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.EnrolledClients;

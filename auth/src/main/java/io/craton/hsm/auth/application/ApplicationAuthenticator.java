@@ -1,9 +1,9 @@
 package io.craton.hsm.auth.application;
 
-import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ClientProfile;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Peer;
 import java.security.cert.X509Certificate;
@@ -60,7 +60,7 @@ public interface ApplicationAuthenticator {
             ClientProfile profile,
             String credential,
             String subject,
- boolean isRenewable) {}
+            boolean isRenewable) {}
 
     /**
      * How long a sign-in token lasts, unless its parent or credential ends earlier.

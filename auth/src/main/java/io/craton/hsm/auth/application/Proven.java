@@ -35,7 +35,8 @@ record Proven(Authenticated application, Content content, Credential.@Nullable G
 
     /** The same application, proved by a sign-in token. */
     Proven as(Content token, SignInEnds ends) {
-        return as(token, token.end(token.links().size(), ends, application.peer().generation()));
+        return as(
+                token, token.end(token.links().size(), ends, application.peer().generation()));
     }
 
     private Proven as(Content token, Instant end) {
@@ -64,7 +65,8 @@ record Proven(Authenticated application, Content content, Credential.@Nullable G
         Instant latest = least(limit, now.plus(lifetime.total()));
         Instant expires = least(latest, now.plus(least(lifetime.first(), SignInEnds.MAX_LIFETIME)));
         Content token = new Content(
-                Stream.concat(content.links().stream(), Stream.of(Link.issued(now, expires))).toList(),
+                Stream.concat(content.links().stream(), Stream.of(Link.issued(now, expires)))
+                        .toList(),
                 lifetime.renewal().isPositive() ? latest : expires,
                 least(lifetime.renewal(), SignInEnds.MAX_LIFETIME),
                 content.binding(),
@@ -103,12 +105,15 @@ record Proven(Authenticated application, Content content, Credential.@Nullable G
             return AuditAction.of(
                             "RevokeSignInToken",
                             AuditAction.detail("id", Long.toString(own.id())),
-                            AuditAction.detail("expiresMillis", Math.max(own.expiresMillis(), expires().toEpochMilli())))
+                            AuditAction.detail(
+                                    "expiresMillis",
+                                    Math.max(own.expiresMillis(), expires().toEpochMilli())))
                     .with(of);
         }
         if (secret == null) {
-            throw Refusal.malformed("A JWT or certificate cannot revoke itself. Sign in with it, and revoke that token, or"
-                    + " ask an operator to remove it with \"craton-admin application set\".");
+            throw Refusal.malformed(
+                    "A JWT or certificate cannot revoke itself. Sign in with it, and revoke that token, or"
+                            + " ask an operator to remove it with \"craton-admin application set\".");
         }
         store.change(new ApplicationCommand.RevokeSecret(name(), secret));
         return AuditAction.of("RevokeCredential").with(of);

@@ -1,6 +1,5 @@
 package io.craton.hsm.auth.application;
 
-import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.auth.application.BearerCredentials.Held;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
@@ -8,6 +7,7 @@ import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.SecretKind;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.ClusterTime;
@@ -77,7 +77,8 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
 
     @Override
     public Authenticated extend(Proof proof, Duration wanted, ApplicationInterface used, String address) {
-        return prove(proof, used, address).extendedIn(store(), wanted, clock.instant(), admission.list().signIns());
+        return prove(proof, used, address)
+                .extendedIn(store(), wanted, clock.instant(), admission.list().signIns());
     }
 
     @Override
@@ -203,7 +204,13 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
     private Proven ofSignIn(String token, ApplicationInterface used, String address) throws InvalidProof {
         SignInTokens.Content content = signInTokens.read(token);
         Proven credential = content.chain().isEmpty()
-                ? proven(stillValid(content.binding()), content.subject(), used, address, content.latest(), content.latest())
+                ? proven(
+                        stillValid(content.binding()),
+                        content.subject(),
+                        used,
+                        address,
+                        content.latest(),
+                        content.latest())
                 : ofCertificate(content.chain(), used, address);
         if (!credential.content().binding().equals(content.binding())) {
             throw new InvalidProof("the certificate of the sign-in token was removed from its application");
@@ -235,7 +242,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         return new Proven(
                 authenticated(admitted, expires, credential, subject),
                 new SignInTokens.Content(List.of(), signInExpires, Duration.ZERO, held.binding(), subject, List.of()),
- held.credential() instanceof Credential.Generated secret ? secret : null);
+                held.credential() instanceof Credential.Generated secret ? secret : null);
     }
 
     private static Admission admitted(AllowList.Verdict verdict, String credential) throws InvalidProof {
@@ -273,7 +280,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         return new Proven(
                 authenticated(admitted, expires, identity.credential(), ""),
                 new SignInTokens.Content(List.of(), expires, Duration.ZERO, binding, "", chain),
- null);
+                null);
     }
 
     private static ClientIdentity identity(List<X509Certificate> chain, String address) throws InvalidProof {

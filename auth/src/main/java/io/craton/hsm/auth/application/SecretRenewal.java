@@ -49,7 +49,8 @@ final class SecretRenewal {
             Octets verifier =
                     kind == SecretKind.API_TOKEN ? BearerCredentials.digest(next) : accessKeys.sealed(id, next);
             ApplicationRegistry latest = store.get()
-                    .change(new ApplicationCommand.RenewSecret(held.application().name(), shown, verifier, salt));
+                    .change(new ApplicationCommand.RenewSecret(
+                            held.application().name(), shown, verifier, salt));
             held = proven(new AllowList(latest), now);
         }
         return answer(held, address);

@@ -1,24 +1,24 @@
 package io.craton.hsm.auth.application;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.ArrayList;
-import java.time.Duration;
-import java.nio.BufferUnderflowException;
-import io.craton.hsm.core.application.SignInEnds;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.application.SignInEnds;
 import io.craton.hsm.core.fault.Refusal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 
@@ -44,7 +44,8 @@ public record SignInTokens(UnaryOperator<byte[]> mac, BiPredicate<byte[], byte[]
     /** The lower bits of an ID tell the tokens of one millisecond apart. */
     private static final int SERIAL_BITS = 20;
 
-    private static final AtomicInteger SERIAL = new AtomicInteger(ThreadLocalRandom.current().nextInt());
+    private static final AtomicInteger SERIAL =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt());
 
     /**
      * A token, or one of its ancestors.
@@ -94,7 +95,9 @@ public record SignInTokens(UnaryOperator<byte[]> mac, BiPredicate<byte[], byte[]
         head.put((byte) content.links().size());
         content.links().forEach(it -> head.putLong(it.id()).putLong(it.expiresMillis()));
         head.putLong(content.latest().toEpochMilli()).putLong(content.renewal().toMillis());
-        head.put(content.binding().toByteArray()).putShort((short) subject.length).put(subject);
+        head.put(content.binding().toByteArray())
+                .putShort((short) subject.length)
+                .put(subject);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.writeBytes(head.array());
         try {
@@ -117,8 +120,7 @@ public record SignInTokens(UnaryOperator<byte[]> mac, BiPredicate<byte[], byte[]
         try {
             byte[] bytes = Base64.getUrlDecoder().decode(token.substring(PREFIX.length()));
             int end = bytes.length - DIGEST_BYTES;
-            if (end < 0
-                    || !isMac.test(Arrays.copyOf(bytes, end), Arrays.copyOfRange(bytes, end, bytes.length))) {
+            if (end < 0 || !isMac.test(Arrays.copyOf(bytes, end), Arrays.copyOfRange(bytes, end, bytes.length))) {
                 throw new InvalidProof("the sign-in token is not from this cluster");
             }
             ByteBuffer in = ByteBuffer.wrap(bytes, 0, end);

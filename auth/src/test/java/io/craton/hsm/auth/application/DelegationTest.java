@@ -27,7 +27,10 @@ class DelegationTest {
 
     private SignInToken child(String parent, Duration lifetime) {
         return registry.authenticator.delegate(
-                new Proof.Bearer(parent), new ApplicationAuthenticator.Lifetime(lifetime, Duration.ZERO, lifetime), ApplicationInterface.NATIVE, TestRegistry.ADDRESS);
+                new Proof.Bearer(parent),
+                new ApplicationAuthenticator.Lifetime(lifetime, Duration.ZERO, lifetime),
+                ApplicationInterface.NATIVE,
+                TestRegistry.ADDRESS);
     }
 
     @Test

@@ -93,7 +93,8 @@ class SignInEndsTest {
         renew(parent, HOUR.multipliedBy(3));
         assertThat(renew(child, DAY)).isEqualTo(HOUR.multipliedBy(3));
 
-        assertThat(renew(child(application("brief", DAY), HOUR, YEAR, YEAR), YEAR)).isEqualTo(DAY);
+        assertThat(renew(child(application("brief", DAY), HOUR, YEAR, YEAR), YEAR))
+                .isEqualTo(DAY);
         assertThat(renew(child(secret, HOUR, YEAR, DAY), YEAR)).isEqualTo(DAY);
         assertThat(renew(child(secret, HOUR, DAY, YEAR), YEAR)).isEqualTo(DAY);
         assertThat(renew(child(secret, HOUR, YEAR, YEAR), YEAR)).isEqualTo(SignInEnds.MAX_LIFETIME);
@@ -122,7 +123,9 @@ class SignInEndsTest {
         revoke(parent);
         registry.pass(HOUR.multipliedBy(6));
         revoke(signIn(secret));
-        assertThat(registry.current().signIns().byApplication().values()).singleElement().satisfies(it -> assertThat(it).hasSize(2));
+        assertThat(registry.current().signIns().byApplication().values())
+                .singleElement()
+                .satisfies(it -> assertThat(it).hasSize(2));
         Stream.of(parent, sibling).forEach(it -> registry.assertRefused(it, "has expired"));
     }
 

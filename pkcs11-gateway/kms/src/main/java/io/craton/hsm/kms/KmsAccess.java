@@ -1,9 +1,8 @@
 package io.craton.hsm.kms;
 
-import java.util.Objects;
-import io.craton.hsm.auth.application.ApplicationAuthenticator.Lifetime;
 import io.craton.hsm.auth.application.ApplicationAuthenticator;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Lifetime;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.SignInToken;
 import io.craton.hsm.core.application.ApplicationInterface;
@@ -26,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -88,7 +88,11 @@ public final class KmsAccess {
 
     /** {@link ApplicationAuthenticator#extend}, which is audited if the token now ends later than {@code before} says. */
     public Authenticated extend(
-            ApplicationInterface used, KmsRequest request, Optional<String> token, Authenticated before, Duration wanted) {
+            ApplicationInterface used,
+            KmsRequest request,
+            Optional<String> token,
+            Authenticated before,
+            Duration wanted) {
         Authenticated after = authenticator.extend(proof(request, token), wanted, used, request.address());
         if (!Objects.equals(after.expires(), before.expires())) {
             noteRenewal("RenewSignInToken", after);

@@ -2,7 +2,6 @@ package io.craton.hsm.kms;
 
 import static java.util.Objects.requireNonNull;
 
-import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.audit.AuditTrail;
@@ -20,6 +19,7 @@ import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ClientProfile;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Outcome;

@@ -59,7 +59,7 @@ public final class ApplicationCodec {
                         in.readLong(),
                         readList(in, ApplicationCodec::application),
                         readList(in, ApplicationCodec::issuer),
- signIns(in)));
+                        signIns(in)));
     }
 
     public static byte[] encodeEvent(ApplicationEvent event) {
@@ -77,7 +77,10 @@ public final class ApplicationCodec {
                     out.writeByte(ISSUERS_STORED);
                     writeList(out, issuers, ApplicationCodec::write);
                 }
-                case ApplicationEvent.SignInsStored(long application, List<SignInEnds.Entry> entries, long atMillis) -> {
+                case ApplicationEvent.SignInsStored(
+                        long application,
+                        List<SignInEnds.Entry> entries,
+                        long atMillis) -> {
                     out.writeByte(SIGN_INS_STORED);
                     out.writeLong(application);
                     writeList(out, entries, ApplicationCodec::write);
@@ -94,7 +97,8 @@ public final class ApplicationCodec {
             case DELETED -> new ApplicationEvent.Deleted(in.readUTF());
             case ISSUERS_STORED -> new ApplicationEvent.IssuersStored(readList(in, ApplicationCodec::issuer));
             case SIGN_INS_STORED ->
-                new ApplicationEvent.SignInsStored(in.readLong(), readList(in, ApplicationCodec::signIn), in.readLong());
+                new ApplicationEvent.SignInsStored(
+                        in.readLong(), readList(in, ApplicationCodec::signIn), in.readLong());
             case RENEWED -> new ApplicationEvent.Renewed();
             default -> throw new CorruptRecordException(WHAT + ": unknown event type");
         });

@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param revision increases with every change
  * @param applications in the order in which they were created
  */
-public record ApplicationRegistry(long revision, List<RegisteredApplication> applications, List<JwtIssuer> issuers, SignInEnds signIns) {
+public record ApplicationRegistry(
+        long revision, List<RegisteredApplication> applications, List<JwtIssuer> issuers, SignInEnds signIns) {
     public static final ApplicationRegistry BLANK = new ApplicationRegistry(0, List.of(), List.of());
 
     public ApplicationRegistry {
@@ -40,7 +41,10 @@ public record ApplicationRegistry(long revision, List<RegisteredApplication> app
                 new ApplicationRegistry(revision + 1, applications, stored, signIns);
             case ApplicationEvent.SignInsStored(long application, List<SignInEnds.Entry> entries, long atMillis) ->
                 new ApplicationRegistry(
-                        revision + 1, applications, issuers, signIns.at(atMillis).with(application, entries));
+                        revision + 1,
+                        applications,
+                        issuers,
+                        signIns.at(atMillis).with(application, entries));
             case ApplicationEvent.Renewed _ -> this;
         };
     }

@@ -372,7 +372,8 @@ class ApplicationMachineTest {
                 history.getLast(),
                 issuers,
                 new ApplicationEvent.Deleted("old"),
-                new ApplicationEvent.SignInsStored(1, List.of(new SignInEnds.Entry(3, SignInEnds.Kind.REVOKED_WITH_OLDER, 4)), 5),
+                new ApplicationEvent.SignInsStored(
+                        1, List.of(new SignInEnds.Entry(3, SignInEnds.Kind.REVOKED_WITH_OLDER, 4)), 5),
                 new ApplicationEvent.Renewed());
 
         byte[] state = ApplicationCodec.encode(registry);

@@ -1,12 +1,11 @@
 package io.craton.hsm.ops.applications;
 
-import java.util.concurrent.locks.LockSupport;
-import io.craton.hsm.core.application.ApplicationCommand;
-import io.craton.hsm.core.access.TokenBucket;
-import io.craton.hsm.core.FifoCache;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.audit.OperatorTrail;
 import io.craton.hsm.auth.application.RenewalStore;
+import io.craton.hsm.core.FifoCache;
+import io.craton.hsm.core.access.TokenBucket;
+import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationCommand.RenewCertificate;
 import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.ApplicationMachine.Decision;
@@ -28,6 +27,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

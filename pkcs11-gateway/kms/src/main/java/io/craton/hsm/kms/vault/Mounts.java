@@ -44,7 +44,9 @@ public final class Mounts {
      */
     public Optional<Mount> find(KmsRequest request, Authenticated application, String name) {
         Engines aliased = aliases.get(name);
-        String label = aliased == null ? name : access.defaultToken(request, application).orElse(name);
+        String label = aliased == null
+                ? name
+                : access.defaultToken(request, application).orElse(name);
         Engines engines = aliased == null || label.equals(name) ? Engines.BOTH : aliased;
         try {
             return Optional.of(new Mount(name, engines, access.keys(request, application, label)));

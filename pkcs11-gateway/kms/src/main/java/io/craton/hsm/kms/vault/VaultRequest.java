@@ -1,17 +1,16 @@
 package io.craton.hsm.kms.vault;
 
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsRequest;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An HTTP request, parsed into Vault's operation and path.
@@ -99,12 +98,13 @@ public record VaultRequest(KmsRequest http, Operation operation, List<String> pa
         }
         if (isForm()) {
             ObjectNode form = Reply.object();
-            KmsRequest.parameters(new String(http.body(), StandardCharsets.UTF_8).strip()).forEach(form::put);
+            KmsRequest.parameters(new String(http.body(), StandardCharsets.UTF_8).strip())
+                    .forEach(form::put);
             return form;
         }
         throw Refusal.malformed("The body must be one JSON object without duplicate members, with at most "
                 + Json.MAX_DEPTH + " levels and " + Json.MAX_TOKENS + " names and values, or a form of at most "
- + MAX_FORM_BYTES / 1024 + " KiB.");
+                + MAX_FORM_BYTES / 1024 + " KiB.");
     }
 
     /** curl sends JSON with the type of a form too, so what starts like JSON is none. */

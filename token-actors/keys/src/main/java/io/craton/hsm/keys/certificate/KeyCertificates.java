@@ -110,7 +110,8 @@ public record KeyCertificates(KeyService keys) {
         while (next.isPresent() && chain.size() < MAX_CHAIN) {
             chain.add(next.get());
             next = bundle.stream()
-                    .filter(it -> chain.stream().noneMatch(taken -> taken.publicKey().equals(it.publicKey())))
+                    .filter(it ->
+                            chain.stream().noneMatch(taken -> taken.publicKey().equals(it.publicKey())))
                     .filter(chain.getLast()::isIssuedBy)
                     .findFirst();
         }

@@ -1,6 +1,5 @@
 package io.craton.hsm.keys.use;
 
-import java.util.Arrays;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
@@ -14,6 +13,7 @@ import io.craton.hsm.crypto.encoding.EcdsaSignature;
 import io.craton.hsm.crypto.engine.PssSalt;
 import java.math.BigInteger;
 import java.security.SignatureException;
+import java.util.Arrays;
 
 /** The salt and the encoding of the signatures and MACs of one key, as the caller has chosen them. */
 record SignatureFormat(Scheme scheme, Attributes key, MechanismChoice choice) {

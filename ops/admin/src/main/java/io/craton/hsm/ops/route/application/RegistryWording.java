@@ -76,8 +76,7 @@ final class RegistryWording {
             case ApplicationCommand.RemoveIssuer(String name) -> aboutIssuer(registry, name, "Remove JWT issuer ");
             case ApplicationCommand.WithdrawSlot(SlotId slot) ->
                 ChangeSummary.of("Remove slot " + slot.value() + " from all grants");
-            case ApplicationCommand.Own _ ->
-                throw new IllegalArgumentException("only an application asks for this");
+            case ApplicationCommand.Own _ -> throw new IllegalArgumentException("only an application asks for this");
         };
     }
 

@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.node.restore;
 
-import io.craton.hsm.core.time.TimeOfDay;
-import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.audit.EditDetail;
 import io.craton.hsm.auth.OperatorId;
@@ -16,7 +14,9 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.formats.record.AuditRecord;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -297,7 +297,8 @@ sealed interface Revocation {
     private static List<Revocation> signInToken(JsonNode details) {
         Instant expires = Instant.ofEpochMilli(details.path("expiresMillis").asLong());
         return expires.isAfter(TimeOfDay.CLOCK.instant())
-                ? List.of(new OfSignInToken(details.path("name").asText(), details.path("id").asLong(), expires))
+                ? List.of(new OfSignInToken(
+                        details.path("name").asText(), details.path("id").asLong(), expires))
                 : List.of();
     }
 

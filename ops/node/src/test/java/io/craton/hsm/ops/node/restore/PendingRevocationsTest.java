@@ -4,11 +4,6 @@ import static io.craton.hsm.ops.route.KeyFixture.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.craton.hsm.core.audit.Actor;
-import io.craton.hsm.core.audit.AuditAction;
-import io.craton.hsm.core.application.RegisteredApplication;
-import io.craton.hsm.core.application.SecretKind;
-import io.craton.hsm.auth.application.IssuedSecret;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.edge.AgreedCluster;
 import io.craton.hsm.audit.AuditedHsm;
@@ -20,9 +15,14 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.application.IssuedSecret;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.application.SecretKind;
+import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.fault.Fault;
@@ -229,18 +229,29 @@ class PendingRevocationsTest {
     void revokesTheTokensAgainThatHadRevokedThemselves() throws IOException, UnavailableException {
         try (AgreedCluster cluster = new AgreedCluster(directory, List.of(ApplicationService.KIND));
                 ApplicationService applications = applicationsOf(cluster.node("n1"))) {
-            await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> applications.read().applications().isEmpty());
+            await().atMost(Duration.ofMinutes(1))
+                    .ignoreExceptions()
+                    .until(() -> applications.read().applications().isEmpty());
             node.applications = applications;
             IssuedSecret secret = applications.issue(SecretKind.API_TOKEN, backup.plusSeconds(600));
             applications.change(
                     new ApplicationCommand.Create(
-                            "web", ApplicationCommand.Settings.of(Set.of(ApplicationInterface.VAULT), List.of(secret.credential()))),
+                            "web",
+                            ApplicationCommand.Settings.of(
+                                    Set.of(ApplicationInterface.VAULT), List.of(secret.credential()))),
                     "anne");
             long expires = backup.plusSeconds(600).toEpochMilli();
             AuditAction.Detail web = AuditAction.detail("name", "web");
             for (AuditAction act : List.of(
-                    AuditAction.of("RevokeCredential", web, AuditAction.detail("credential", secret.credential().text())),
-                    AuditAction.of("RevokeSignInToken", web, AuditAction.detail("id", "7"), AuditAction.detail("expiresMillis", expires)))) {
+                    AuditAction.of(
+                            "RevokeCredential",
+                            web,
+                            AuditAction.detail("credential", secret.credential().text())),
+                    AuditAction.of(
+                            "RevokeSignInToken",
+                            web,
+                            AuditAction.detail("id", "7"),
+                            AuditAction.detail("expiresMillis", expires)))) {
                 oldLog.write(new AuditEntry(Instant.now(), Actor.Itself.NODE, act, AuditEntry.SUCCESS, ""));
             }
 
@@ -248,7 +259,8 @@ class PendingRevocationsTest {
 
             RegisteredApplication restored = applications.read().find("web").orElseThrow();
             assertThat(restored.credentials()).isEmpty();
-            assertThat(applications.read().signIns().endMillis(restored.generation(), 7, expires)).isZero();
+            assertThat(applications.read().signIns().endMillis(restored.generation(), 7, expires))
+                    .isZero();
         }
     }
 

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -103,8 +104,7 @@ class VaultProgramsIT {
     @Test
     void theVaultCommandSignsInWithAClientCertificate() throws IOException {
         ProgramHost host = guides.registered("certified", CondaProgram.VAULT.path());
-        Guide guide = host.guide("vault-cli.md")
-                .with("n1.example.org:7110", "127.0.0.1:" + cluster.kmsPort("n1"));
+        Guide guide = host.guide("vault-cli.md").with("n1.example.org:7110", "127.0.0.1:" + cluster.kmsPort("n1"));
         guide.follow(SET_UP);
         AdminProgram.demo(cluster, host.root())
                 .done(guide.adminCommands("With a client certificate")
@@ -131,6 +131,34 @@ class VaultProgramsIT {
         host.grants().keepOnlyUse(guide);
 
         assertThat(guide.follow(CHECK)).contains("Signature verification: ok");
+    }
+
+    @Test
+    void renewalsAndRevocationsHaveALimitedRateAndOutlastARestart() throws IOException {
+        ProgramHost host = guides.registered("restarted", CondaProgram.VAULT.path());
+        String address = ". etc/craton-hsm/kms.env; ";
+        assertThat(host.run(address + """
+                vault token create -field=token >revoked.token
+                vault token create -field=token -ttl=10m >renewed.token
+                VAULT_TOKEN=$(cat revoked.token) vault token revoke -self
+                VAULT_TOKEN=$(cat renewed.token) vault token renew -increment=5h
+                post() { curl -s --cacert $VAULT_CACERT -X POST -H "X-Vault-Token: $1" $VAULT_ADDR/v1/auth/token/$2; }
+                for child in $(for i in $(seq 60); do post $VAULT_TOKEN create; done | grep -o 'craton_signin_[^"]*'); do
+                    post $child revoke-self &
+                done
+                wait
+                """)).contains("5 tokens a second");
+
+        cluster.signal("n1", "KILL");
+        cluster.start("n1", Map.of());
+
+        await().atMost(ProgramHost.DEADLINE)
+                .untilAsserted(() -> assertThat(host.run(address + """
+                        VAULT_TOKEN=$(cat renewed.token) vault token lookup
+                        ! VAULT_TOKEN=$(cat revoked.token) vault token lookup
+                        """))
+                        .containsPattern("ttl +4h")
+                        .contains("permission denied"));
     }
 
     /** Unlike the nodes of other tests, this one has no exemption. */
@@ -160,7 +188,7 @@ class VaultProgramsIT {
 
         KmsGuides.awaitServer(host, startCeph(host, port), KmsGuides.check(guide, "order 1001"));
 
-        host.operate("key disable --token " + cluster.token() + " --label buckets");
+        host.operate("key disable --token " + cluster.token() + " --label buckets --reason test");
         assertThatThrownBy(() -> guide.follow(CHECK)).hasMessageContaining("Failed to retrieve the actual key");
         host.stop();
     }
@@ -201,7 +229,8 @@ class VaultProgramsIT {
                 ceph-mon -i a --mkfs --monmap monmap
                 """.formatted(FreePorts.take(), port));
         host.start("bash", "-ec", conf + "exec ceph-mon -f -i a");
-        host.run(conf + "id=$(cat /proc/sys/kernel/random/uuid); ceph osd new $id; ceph-osd -i 0 --mkfs --osd-uuid $id");
+        host.run(
+                conf + "id=$(cat /proc/sys/kernel/random/uuid); ceph osd new $id; ceph-osd -i 0 --mkfs --osd-uuid $id");
         host.start("bash", "-ec", conf + "exec ceph-osd -f -i 0");
         host.run(conf + "radosgw-admin user create --uid=test --display-name=test --access-key=test --secret=test");
         return host.start("bash", "-ec", conf + "exec radosgw -f");

@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.io.UncheckedIOException;
-import io.craton.hsm.ops.cluster.AuditLogs;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.nimbusds.jose.JOSEException;
 import io.craton.hsm.core.Shell;
 import io.craton.hsm.ops.CondaProgram;
 import io.craton.hsm.ops.cluster.AdminProgram;
+import io.craton.hsm.ops.cluster.AuditLogs;
 import io.craton.hsm.ops.cluster.KmsApplication;
 import io.craton.hsm.ops.cluster.TestCluster;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -62,13 +62,16 @@ class VaultSignInIT {
         vault("n2", apiToken, "kv metadata delete secret/" + NAME);
         vault("n2", apiToken, "token revoke -self");
         assertThatThrownBy(() -> vault("n1", apiToken, "token lookup")).hasMessageContaining("permission denied");
-        assertThat(Stream.of("RenewSignInToken", "RevokeSignInToken", "RevokeCredential").map(this::records))
+        assertThat(Stream.of("RenewSignInToken", "RevokeSignInToken", "RevokeCredential")
+                        .map(this::records))
                 .containsExactly(4L, 4L, 1L);
     }
 
     private void assertRenewsAndRevokesItselfOnAllNodes(String token) throws IOException {
         vault("n2", token, "token renew -increment=48h");
-        JsonNode renewed = new ObjectMapper().readTree(vault("n3", token, "token lookup -format=json")).get("data");
+        JsonNode renewed = new ObjectMapper()
+                .readTree(vault("n3", token, "token lookup -format=json"))
+                .get("data");
         assertThat(renewed.get("renewable").asBoolean()).isTrue();
         assertThat(renewed.get("ttl").asInt()).isBetween(86_000, 86_400);
         String child = vault("n3", token, "token create -field=token");
@@ -80,9 +83,12 @@ class VaultSignInIT {
 
     private long records(String operation) {
         try {
-            return new AuditLogs(cluster).find(operation).stream()
-                    .filter(it -> it.at("/operation/" + operation + "/name").asText().equals(NAME))
-                    .count();
+            return new AuditLogs(cluster)
+                    .find(operation).stream()
+                            .filter(it -> it.at("/operation/" + operation + "/name")
+                                    .asText()
+                                    .equals(NAME))
+                            .count();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

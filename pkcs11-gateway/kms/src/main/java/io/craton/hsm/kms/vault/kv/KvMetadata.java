@@ -48,7 +48,10 @@ public final class KvMetadata {
         boolean excludesDeleted = call.parameters().isSet("exclude_deleted");
         ListedNames names = new ListedNames();
         call.keys().secrets().list(folder, secret -> {
-            if (excludesDeleted && KvData.current(Optional.of(secret)).filter(it -> it.existsAt(call.keys().time().instant())).isEmpty()) {
+            if (excludesDeleted
+                    && KvData.current(Optional.of(secret))
+                            .filter(it -> it.existsAt(call.keys().time().instant()))
+                            .isEmpty()) {
                 return;
             }
             String rest = secret.key().name().substring(folder.length());

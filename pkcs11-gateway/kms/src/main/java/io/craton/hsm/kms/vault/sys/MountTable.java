@@ -114,7 +114,9 @@ public final class MountTable {
         String id = ServerStatus.idOf(name + "/" + label);
         ObjectNode entry = Reply.object()
                 .put("type", type)
-                .put("description", engines == Engines.BOTH ? "Keys (Transit) and secrets (KV) of the token " + label : "")
+                .put(
+                        "description",
+                        engines == Engines.BOTH ? "Keys (Transit) and secrets (KV) of the token " + label : "")
                 .put("accessor", type + "_" + id.substring(0, 8))
                 .put("uuid", id)
                 .put("local", false)

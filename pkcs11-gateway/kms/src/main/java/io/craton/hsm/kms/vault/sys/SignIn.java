@@ -1,15 +1,13 @@
 package io.craton.hsm.kms.vault.sys;
 
-import java.util.function.Function;
-import java.time.temporal.ChronoUnit;
-import io.craton.hsm.core.application.SignInEnds;
-import io.craton.hsm.auth.application.ApplicationAuthenticator.Lifetime;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Lifetime;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.SignInToken;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.application.SignInEnds;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
@@ -20,10 +18,12 @@ import io.craton.hsm.kms.vault.Routes;
 import io.craton.hsm.kms.vault.VaultCall;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +88,9 @@ public final class SignIn {
     private Reply createChild(VaultCall call, boolean isOrphan) {
         Parameters parameters = call.parameters();
         List<String> policies = parameters.texts("policies");
-        if (!policies.isEmpty() && !policies.contains("root") && !policies.contains(call.application().peer().name())) {
+        if (!policies.isEmpty()
+                && !policies.contains("root")
+                && !policies.contains(call.application().peer().name())) {
             throw Refusal.malformed("A child token has the grants of its parent, and no other policies. For fewer"
                     + " rights, ask an operator for another application.");
         }
@@ -107,7 +109,8 @@ public final class SignIn {
     }
 
     private static Lifetime lifetime(Parameters parameters) {
-        Function<String, Optional<Duration>> given = name -> parameters.duration(name).filter(Duration::isPositive);
+        Function<String, Optional<Duration>> given =
+                name -> parameters.duration(name).filter(Duration::isPositive);
         Optional<Duration> period = given.apply("period");
         boolean isBatch = parameters.text("type").equals(Optional.of("batch"));
         return new Lifetime(

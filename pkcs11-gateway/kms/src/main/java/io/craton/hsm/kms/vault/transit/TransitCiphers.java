@@ -108,15 +108,15 @@ final class TransitCiphers {
     }
 
     static Reply decrypt(VaultCall call) {
-        return DECRYPTIONS.run(call, item -> Reply.object().put("plaintext", decrypt(call, item, associatedData(call, item))));
+        return DECRYPTIONS.run(
+                call, item -> Reply.object().put("plaintext", decrypt(call, item, associatedData(call, item))));
     }
 
     private static byte[] decrypt(VaultCall call, Parameters item, byte[] associatedData) {
         refuseUnsupported(call, item);
         item.ignore("nonce");
         VersionedValue ciphertext = VersionedValue.read(item, "ciphertext", false);
-        return operations(call, item)
-                .decrypt(call.name(), ciphertext.version(), ciphertext.bytes(), associatedData);
+        return operations(call, item).decrypt(call.name(), ciphertext.version(), ciphertext.bytes(), associatedData);
     }
 
     static Reply rewrap(VaultCall call) {
@@ -145,8 +145,7 @@ final class TransitCiphers {
         refuseUnsupported(call, request);
         request.refuse("nonce", "The token chooses every nonce.");
         call.ignore(request, "associated_data", "To bind a data key to some, use random and encrypt.");
-        KeyOperations.DataKey key =
-                operations(call, request).dataKey(call.name(), bits / Byte.SIZE, EMPTY);
+        KeyOperations.DataKey key = operations(call, request).dataKey(call.name(), bits / Byte.SIZE, EMPTY);
         ObjectNode result = encrypted(key.encrypted());
         if (form.equals("wrapped")) {
             Arrays.fill(key.plaintext(), (byte) 0);

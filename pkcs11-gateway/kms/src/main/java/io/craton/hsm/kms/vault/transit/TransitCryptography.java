@@ -1,10 +1,10 @@
 package io.craton.hsm.kms.vault.transit;
 
-import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.vault.Parameters;
@@ -126,7 +126,8 @@ public final class TransitCryptography {
 
     private static boolean isDerivedOrMissing(VaultCall call) {
         try {
-            return KeyDerivation.of(call.keys().operations().key(call.name()).main().attributes())
+            return KeyDerivation.of(
+                            call.keys().operations().key(call.name()).main().attributes())
                     != KeyDerivation.NONE;
         } catch (Refusal refusal) {
             if (refusal.is(Fault.OBJECT_HANDLE_INVALID)) {

@@ -1,16 +1,16 @@
 package io.craton.hsm.kms.vault.transit;
 
-import io.craton.hsm.keys.use.KeyOperations;
-import io.craton.hsm.core.mechanism.Operation;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.keys.lifecycle.NamedKeys;
+import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.keys.use.PublicKeyVersion;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.VaultCall;
@@ -90,7 +90,9 @@ final class TransitKeyView {
                 versions.putObject(number)
                         .put("name", name)
                         .put("creation_time", Reply.time(created))
-                        .put("public_key", isDerived ? derivedPublicKey(call, key, version) : publicKey(call, key, version))
+                        .put(
+                                "public_key",
+                                isDerived ? derivedPublicKey(call, key, version) : publicKey(call, key, version))
                         .put("certificate_chain", certificates.chain(version))
                         .put("hybrid_public_key", "");
             }

@@ -139,8 +139,9 @@ public final class TransitKeys {
         Key key = find(call);
         // As in Vault, false changes nothing.
         if (request.isSet("exportable") && !TransitKeyView.isExportable(key)) {
-            throw Refusal.malformed("A key cannot become \"exportable\" after it was created. Create another key, or ask an"
-                    + " operator for \"craton-admin transfer\".");
+            throw Refusal.malformed(
+                    "A key cannot become \"exportable\" after it was created. Create another key, or ask an"
+                            + " operator for \"craton-admin transfer\".");
         }
         List<KeyEdit> edits = new ArrayList<>();
         int oldest = key.versions().getFirst().number();

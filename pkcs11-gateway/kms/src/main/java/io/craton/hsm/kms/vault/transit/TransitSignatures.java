@@ -140,8 +140,7 @@ final class TransitSignatures {
     private static Reply mac(VaultCall call, String kind, MechanismChoice choice) {
         return OTHERS.run(call, item -> {
             byte[] input = input(call, item, kind);
-            KeyOperations.Result mac =
-                    macOperations(call, item, choice).mac(call.name(), input);
+            KeyOperations.Result mac = macOperations(call, item, choice).mac(call.name(), input);
             ObjectNode result = Reply.object()
                     .put(kind, new VersionedValue(mac.version(), mac.value().toByteArray()).text(false));
             return isInBatch(call, item) ? result.put("valid", false) : result;
@@ -187,8 +186,7 @@ final class TransitSignatures {
     private static boolean verifyMac(VaultCall call, Parameters item, String kind, MechanismChoice choice) {
         VersionedValue mac = VersionedValue.read(item, kind, false);
         byte[] input = input(call, item, kind);
-        return macOperations(call, item, choice)
-                .verifyMac(call.name(), mac.version(), input, mac.bytes());
+        return macOperations(call, item, choice).verifyMac(call.name(), mac.version(), input, mac.bytes());
     }
 
     private static boolean verifySignature(VaultCall call, Parameters item, Options options) {
@@ -213,12 +211,14 @@ final class TransitSignatures {
     private static byte[] input(VaultCall call, Parameters item, String kind) {
         for (Parameters given : List.of(call.parameters(), item)) {
             // Other types of key have no context strings, so nobody can rely on one.
-            if (given.isGiven("signature_context") && !List.of(KeyType.RSA, KeyType.EC).contains(keyType(call))) {
+            if (given.isGiven("signature_context")
+                    && !List.of(KeyType.RSA, KeyType.EC).contains(keyType(call))) {
                 given.refuse("signature_context", "Signatures have no context string.");
             }
         }
         if (isInBatch(call, item)) {
-            OF_THE_REQUEST.forEach(name -> call.ignore(item, name, "In a batch, give it once, next to \"batch_input\"."));
+            OF_THE_REQUEST.forEach(
+                    name -> call.ignore(item, name, "In a batch, give it once, next to \"batch_input\"."));
         }
         return !kind.equals("signature") || isInBatch(call, item)
                 ? item.requiredBase64("input")

@@ -88,7 +88,8 @@ class KvTest {
         assertThat(vault.delete("secret/data/old/deleted?version=7").warning()).contains("latest version");
 
         assertThat(vault.list("secret/metadata").data().get("keys")).isEqualTo(parse("['kept','old/']"));
-        assertThat(vault.list("secret/metadata?exclude_deleted=true").data().get("keys")).isEqualTo(parse("['kept']"));
+        assertThat(vault.list("secret/metadata?exclude_deleted=true").data().get("keys"))
+                .isEqualTo(parse("['kept']"));
     }
 
     @Test
@@ -96,7 +97,8 @@ class KvTest {
         String first = "{'data':{'a':1},'options':{'cas':0}}";
         assertThat(vault.post("secret/data/s", first).text("version")).isEqualTo("1");
         assertThat(vault.post("secret/data/s", first).error(400)).contains("check-and-set parameter did not match");
-        assertThat(vault.post("secret/data/other", "{'data':{},'cas':1}").warning()).contains("\"options\"");
+        assertThat(vault.post("secret/data/other", "{'data':{},'cas':1}").warning())
+                .contains("\"options\"");
         assertThat(vault.post("secret/data/s", "{'data':{},'options':{'cas':'1'}}")
                         .text("version"))
                 .isEqualTo("2");

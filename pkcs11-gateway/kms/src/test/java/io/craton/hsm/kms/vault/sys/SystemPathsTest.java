@@ -3,7 +3,6 @@ package io.craton.hsm.kms.vault.sys;
 import static io.craton.hsm.kms.vault.VaultClient.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.tls.PemFiles;
@@ -14,6 +13,7 @@ import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.vault.VaultClient;
 import io.craton.hsm.kms.vault.VaultClient.Answer;
 import io.craton.hsm.kms.vault.adapter.VaultAdapter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -94,7 +94,9 @@ class SystemPathsTest {
         assertThat(vault.post("sys/mounts/transit", "{'type':'kv-v2'}").error(400))
                 .startsWith("path is already in use at transit/");
         assertThat(vault.post("sys/mounts/secret", "{'type':'kv'}").error(400)).contains("kv-v2");
-        assertThat(vault.post("sys/mounts/transit/tune", "{'max_lease_ttl':'1h'}").warning()).contains("max_lease_ttl");
+        assertThat(vault.post("sys/mounts/transit/tune", "{'max_lease_ttl':'1h'}")
+                        .warning())
+                .contains("max_lease_ttl");
         assertThat(vault.delete("sys/mounts/transit").warning()).contains("not deleted");
         assertThat(vault.post("sys/mounts/other", "{'type':'transit'}").error(400))
                 .startsWith("There is no mount");
@@ -172,38 +174,52 @@ class SystemPathsTest {
     @Test
     void signsInAtANestedPath() {
         for (String method : List.of("kubernetes/eu/prod", "it%2Fkubernetes")) {
-            assertThat(anonymous.post("auth/" + method + "/login", "{'jwt':'owner-token'}").status()).isEqualTo(200);
+            assertThat(anonymous
+                            .post("auth/" + method + "/login", "{'jwt':'owner-token'}")
+                            .status())
+                    .isEqualTo(200);
         }
     }
 
     @Test
     void createsAChildOnlyIfItCanHonourEveryRestriction() {
-        String usual = "{'ttl':'1200s','explicit_max_ttl':'1200s','period':'0s','display_name':'terraform','num_uses':0,"
-                + "'renewable':false,'type':'service','entity_alias':'','policies':['default','owner'],'meta':{'a':'b'}}";
+        String usual =
+                "{'ttl':'1200s','explicit_max_ttl':'1200s','period':'0s','display_name':'terraform','num_uses':0,"
+                        + "'renewable':false,'type':'service','entity_alias':'','policies':['default','owner'],'meta':{'a':'b'}}";
         JsonNode answer = vault.post("auth/token/create", usual).json();
         assertThat(answer.at("/auth/lease_duration").asInt()).isBetween(1_100, 1_200);
         assertThat(answer.get("warnings").isNull()).isTrue();
         assertThat(vault.post("auth/token/create-orphan", "{}").warning()).contains("no orphan");
 
         for (String name : List.of("num_uses", "id", "bound_cidrs", "entity_alias", "token_max_ttl", "future_limit")) {
-            assertThat(vault.post("auth/token/create", "{'%s':'1'}", name).error(400)).contains(name);
+            assertThat(vault.post("auth/token/create", "{'%s':'1'}", name).error(400))
+                    .contains(name);
         }
-        assertThat(vault.post("auth/token/create", "{'policies':['default']}").error(400)).contains("no other policies");
+        assertThat(vault.post("auth/token/create", "{'policies':['default']}").error(400))
+                .contains("no other policies");
     }
 
     @Test
     void ignoresANamespaceAndRepeatedSlashesButNeverPretendsToWrap() {
-        assertThat(vault.send(get("/sys//mounts", Map.of("x-vault-token", KmsFixture.OWNER, "x-vault-namespace", "a"))).data())
+        assertThat(vault.send(get("/sys//mounts", Map.of("x-vault-token", KmsFixture.OWNER, "x-vault-namespace", "a")))
+                        .data())
                 .isNotEmpty();
-        assertThat(vault.send(get("sys/mounts", Map.of("x-vault-token", KmsFixture.OWNER, "x-vault-wrap-ttl", "60"))).error(400))
+        assertThat(vault.send(get("sys/mounts", Map.of("x-vault-token", KmsFixture.OWNER, "x-vault-wrap-ttl", "60")))
+                        .error(400))
                 .contains("not supported");
     }
 
     @Test
     void takesARepeatedTokenOnlyIfItIsTheSame() {
         Function<String, Answer> twice = second -> vault.send(new KmsRequest(
-                "GET", "/v1/sys/mounts", "", Map.of("x-vault-token", List.of(KmsFixture.OWNER, second)), new byte[0],
-                "127.0.0.1", List.of(), get("", Map.of()).deadlineNanos()));
+                "GET",
+                "/v1/sys/mounts",
+                "",
+                Map.of("x-vault-token", List.of(KmsFixture.OWNER, second)),
+                new byte[0],
+                "127.0.0.1",
+                List.of(),
+                get("", Map.of()).deadlineNanos()));
 
         assertThat(twice.apply(KmsFixture.OWNER).data()).isNotEmpty();
         assertThat(twice.apply("other").error(400)).contains("must not be repeated");
@@ -212,12 +228,15 @@ class SystemPathsTest {
     @Test
     void readsAFormAndJsonThatCurlHasLabelledAsOne() {
         Function<String, Answer> hash = body -> vault.send(KmsFixture.request(
-                "POST", "/v1/transit/hash", Map.of("x-vault-token", KmsFixture.OWNER, "content-type", "application/x-www-form-urlencoded"),
+                "POST",
+                "/v1/transit/hash",
+                Map.of("x-vault-token", KmsFixture.OWNER, "content-type", "application/x-www-form-urlencoded"),
                 body.getBytes(StandardCharsets.UTF_8)));
         String longest = "input=" + "A".repeat((64 << 10) - 8) + "&&";
 
         assertThat(hash.apply("input=eA%3D%3D&format=base64").data())
-                .isEqualTo(hash.apply(" {\"input\":\"eA==\",\"format\":\"base64\"}").data());
+                .isEqualTo(hash.apply(" {\"input\":\"eA==\",\"format\":\"base64\"}")
+                        .data());
         assertThat(hash.apply("{\"input\":").error(400)).contains("JSON");
         assertThat(hash.apply(longest).text("sum")).isNotEmpty();
         assertThat(hash.apply(longest + "&").error(400)).contains("64 KiB");

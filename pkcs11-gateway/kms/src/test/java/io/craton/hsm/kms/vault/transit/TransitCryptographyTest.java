@@ -3,9 +3,6 @@ package io.craton.hsm.kms.vault.transit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import java.math.BigInteger;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.fault.Refusal;
@@ -22,11 +19,14 @@ import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.VaultClient;
 import io.craton.hsm.kms.vault.VaultClient.Answer;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -82,7 +82,8 @@ class TransitCryptographyTest {
         String second = post("rewrap/k", "{'ciphertext':'%s'}", first).text("ciphertext");
 
         assertThat(second).startsWith("vault:v2:");
-        assertThat(post("decrypt/k", "{'ciphertext':'%s'}", second).text("plaintext")).isEqualTo(HELLO);
+        assertThat(post("decrypt/k", "{'ciphertext':'%s'}", second).text("plaintext"))
+                .isEqualTo(HELLO);
         assertRefused(post("decrypt/k", "{'ciphertext':'%s','associated_data':'%s'}", second, OTHER), "damaged");
         assertThat(post("encrypt/k", "{'plaintext':'','key_version':'1'}").text("key_version"))
                 .isEqualTo("1");
@@ -183,12 +184,14 @@ class TransitCryptographyTest {
     @Test
     void signsAnEcdsaDigestWithoutTheNameOfItsHash() {
         generate("k", "ec-p-384");
-        String digest = post("hash/sha2-384", "{'input':'%s','format':'base64'}", HELLO).text("sum");
+        String digest =
+                post("hash/sha2-384", "{'input':'%s','format':'base64'}", HELLO).text("sum");
         String request = "{'input':'%s','prehashed':true,'signature_algorithm':'pkcs1v15'}";
 
         for (String path : List.of("sign/k", "sign/k/none")) {
             String signature = post(path, request, digest).text("signature");
-            assertThat(post("verify/k/sha2-384", "{'input':'%s','signature':'%s'}", HELLO, signature).text("valid"))
+            assertThat(post("verify/k/sha2-384", "{'input':'%s','signature':'%s'}", HELLO, signature)
+                            .text("valid"))
                     .isEqualTo("true");
         }
     }
@@ -196,7 +199,8 @@ class TransitCryptographyTest {
     /** Half of all signatures would have a high s. SEC 2, section 2.4.1, has the order. */
     @Test
     void signsWithSecp256k1AndALowS() {
-        BigInteger half = new BigInteger("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141", 16).shiftRight(1);
+        BigInteger half =
+                new BigInteger("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141", 16).shiftRight(1);
         assertThat(post("keys/k", "{'type':'ecdsa-secp256k1'}").text("type")).isEqualTo("ecdsa-secp256k1");
         String request = "{'input':'%s','prehashed':true,'marshaling_algorithm':'jws'%s}";
 
@@ -205,7 +209,8 @@ class TransitCryptographyTest {
 
             byte[] bytes = Base64.getUrlDecoder().decode(signature.substring("vault:v1:".length()));
             assertThat(new BigInteger(1, bytes, 32, 32)).isLessThanOrEqualTo(half);
-            assertThat(post("verify/k", request, HELLO_SHA_256, ",'signature':'" + signature + "'").text("valid"))
+            assertThat(post("verify/k", request, HELLO_SHA_256, ",'signature':'" + signature + "'")
+                            .text("valid"))
                     .isEqualTo("true");
         }
     }
@@ -219,28 +224,38 @@ class TransitCryptographyTest {
         for (String option : List.of("context", "associated_data")) {
             Answer key = post("datakey/plaintext/k", "{'%s':'%s'}", option, HELLO);
             assertThat(key.warning()).contains(option);
-            assertThat(post("rewrap/k", "{'ciphertext':'%s','%s':'%s'}", key.text("ciphertext"), option, OTHER).warning())
+            assertThat(post("rewrap/k", "{'ciphertext':'%s','%s':'%s'}", key.text("ciphertext"), option, OTHER)
+                            .warning())
                     .contains(option);
-            assertThat(post("decrypt/k", "{'ciphertext':'%s','context':'%s'}", key.text("ciphertext"), OTHER).text("plaintext"))
+            assertThat(post("decrypt/k", "{'ciphertext':'%s','context':'%s'}", key.text("ciphertext"), OTHER)
+                            .text("plaintext"))
                     .isEqualTo(key.text("plaintext"));
-            assertThat(post("encrypt/k", "{'batch_input':[{'plaintext':''}],'%s':'AAAA'}", option).warning())
+            assertThat(post("encrypt/k", "{'batch_input':[{'plaintext':''}],'%s':'AAAA'}", option)
+                            .warning())
                     .contains("in each item");
         }
-        String signature = post("sign/ec", "{'input':'','context':'AAAA','signature_context':'AAAA'}").text("signature");
-        assertThat(post("verify/ec", "{'input':'','signature':'%s'}", signature).text("valid")).isEqualTo("true");
+        String signature = post("sign/ec", "{'input':'','context':'AAAA','signature_context':'AAAA'}")
+                .text("signature");
+        assertThat(post("verify/ec", "{'input':'','signature':'%s'}", signature).text("valid"))
+                .isEqualTo("true");
     }
 
     /** SPIRE sends PUT without a Content-Type, and chooses the padding in the body and the hash in the path. */
     @Test
     void signsAsSpireAsksForIt() {
         generate("k", "rsa-2048");
-        String request = "{\"input\":\"%s\",\"prehashed\":true,\"marshaling_algorithm\":\"asn1\",\"signature_algorithm\":\"pkcs1v15\"}";
+        String request =
+                "{\"input\":\"%s\",\"prehashed\":true,\"marshaling_algorithm\":\"asn1\",\"signature_algorithm\":\"pkcs1v15\"}";
 
-        Answer signed = vault.send(KmsFixture.request("PUT", "/v1/transit/sign/k/sha2-256", Map.of("x-vault-token", KmsFixture.OWNER),
+        Answer signed = vault.send(KmsFixture.request(
+                "PUT",
+                "/v1/transit/sign/k/sha2-256",
+                Map.of("x-vault-token", KmsFixture.OWNER),
                 request.formatted(HELLO_SHA_256).getBytes(StandardCharsets.UTF_8)));
 
         assertThat(signed.text("signature"))
-                .isEqualTo(post("sign/k", "{'input':'%s','signature_algorithm':'pkcs1v15'}", HELLO).text("signature"));
+                .isEqualTo(post("sign/k", "{'input':'%s','signature_algorithm':'pkcs1v15'}", HELLO)
+                        .text("signature"));
     }
 
     /** RFC 4493, section 4, example 1. */

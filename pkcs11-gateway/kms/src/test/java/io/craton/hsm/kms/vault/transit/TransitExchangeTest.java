@@ -111,7 +111,8 @@ class TransitExchangeTest {
         vault.post("transit/keys/k", "{}").data();
         assertThat(restore(backup(1, 3), ",'force':true").status()).isEqualTo(400);
 
-        assertThat(restore(backup(1, 3), ",'force':true,'name':'new'").warning()).contains("force");
+        assertThat(restore(backup(1, 3), ",'force':true,'name':'new'").warning())
+                .contains("force");
     }
 
     @Test
@@ -170,7 +171,8 @@ class TransitExchangeTest {
         vault.post("transit/keys/closed", "{}").data();
         vault.post("transit/keys/k", "{'exportable':true}").data();
 
-        assertThat(vault.post("transit/keys/closed/config", allow).text("allow_plaintext_backup")).isEqualTo("true");
+        assertThat(vault.post("transit/keys/closed/config", allow).text("allow_plaintext_backup"))
+                .isEqualTo("true");
         assertRefused(vault.get("transit/backup/closed"), "exportable");
         assertRefused(vault.get("transit/backup/k"), "allow_plaintext_backup");
         assertThat(vault.post("transit/keys/k/config", allow).text("allow_plaintext_backup"))

@@ -103,7 +103,8 @@ class TransitKeysTest {
         String options = "{'exportable':true,'context':'AAAA','parameter_set':'44','managed_key_name':'m'}";
 
         assertThat(vault.post("transit/keys/k", options).text("derived")).isEqualTo("false");
-        assertThat(vault.post("transit/keys/k/config", "{'exportable':false}").text("exportable")).isEqualTo("true");
+        assertThat(vault.post("transit/keys/k/config", "{'exportable':false}").text("exportable"))
+                .isEqualTo("true");
         assertThat(vault.get("transit/keys/k?context=AAAA").text("name")).isEqualTo("k");
         assertThat(vault.post("transit/cache-config", "{'size':500}").warning()).contains("size");
     }
@@ -111,9 +112,14 @@ class TransitKeysTest {
     @Test
     void showsThePublicKeyOfADerivedKeyToAnApplicationThatMaySign() {
         vault.post("transit/keys/k", "{'type':'ed25519','derived':true}").data();
-        String signed = vault.post("transit/sign/k", "{'input':'','context':'AAAA'}").text("public_key");
+        String signed =
+                vault.post("transit/sign/k", "{'input':'','context':'AAAA'}").text("public_key");
 
-        assertThat(vault.get("transit/keys/k?context=AAAA").data().at("/keys/1/public_key").asText()).isEqualTo(signed);
+        assertThat(vault.get("transit/keys/k?context=AAAA")
+                        .data()
+                        .at("/keys/1/public_key")
+                        .asText())
+                .isEqualTo(signed);
         assertDenied(vault.as("verifier", "slot=0 keys=all allow=verify").get("transit/keys/k?context=AAAA"), "sign");
     }
 
