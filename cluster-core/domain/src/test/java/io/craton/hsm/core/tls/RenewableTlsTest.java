@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.core.Shell;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -15,6 +17,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,6 +74,45 @@ class RenewableTlsTest {
         tls.current();
         pass(RenewableTls.CHECK_INTERVAL);
         return tls.current().certificate();
+    }
+
+    @Test
+    void issuesAnRsaCertificateOnlyWhenAClientAsksAndRenewsItWithTheOther() throws Exception {
+        Shell.run("bash", "-c", """
+                cd %s; openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -config /dev/null -days 999 -subj /CN=n1 \\
+                  -addext basicConstraints=CA:true,pathlen:0 -addext keyUsage=digitalSignature,keyCertSign -addext subjectAltName=DNS:n1 \\
+                  -addext 'nameConstraints=permitted;DNS:n1' -addext subjectKeyIdentifier=hash -keyout own.key -out own.pem 2>&1
+                """.formatted(folder));
+        RenewableTls tls = open(
+                TlsUse.GATEWAY,
+                new TlsFiles(authority.certificate(), folder.resolve("own.pem"), folder.resolve("own.key")));
+        List<X509Certificate> issued = new ArrayList<>();
+        tls.issueOwnCertificates(issued::add);
+
+        assertThat(List.of(shownTo("ECDSA", tls))).isEqualTo(issued);
+        X509Certificate first = shownTo("RSA", tls);
+        assertThat(shownTo("RSA", tls)).isEqualTo(first);
+        pass(Duration.ofDays(46));
+        X509Certificate second = shownTo("RSA", tls);
+
+        assertThat(issued).map(it -> it.getPublicKey().getAlgorithm()).containsExactly("EC", "RSA", "EC", "RSA");
+        assertThat(second.getNotAfter())
+                .isAfter(first.getNotAfter())
+                .isEqualTo(tls.current().certificate().getNotAfter());
+    }
+
+    /** The server's choice for a client that offers one cipher suite. */
+    private static X509Certificate shownTo(String keyType, RenewableTls tls) throws SSLException {
+        SSLEngine client = tls.context().createSSLEngine();
+        client.setUseClientMode(true);
+        client.setEnabledCipherSuites(new String[] {"TLS_ECDHE_" + keyType + "_WITH_AES_128_GCM_SHA256"});
+        SSLEngine server = tls.contextWithRsa().createSSLEngine();
+        server.setUseClientMode(false);
+        ByteBuffer hello = ByteBuffer.allocate(1 << 15);
+        client.wrap(ByteBuffer.allocate(0), hello);
+        server.unwrap(hello.flip(), ByteBuffer.allocate(1 << 15));
+        server.getDelegatedTask().run();
+        return (X509Certificate) server.getHandshakeSession().getLocalCertificates()[0];
     }
 
     private static void replace(Path target, Path source) throws IOException {

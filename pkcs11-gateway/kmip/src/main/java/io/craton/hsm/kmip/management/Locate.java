@@ -39,10 +39,12 @@ public final class Locate {
                 Tag.OFFSET_ITEMS,
                 Tag.STORAGE_STATUS_MASK,
                 Tag.OBJECT_GROUP_MEMBER,
+                Tag.OBJECT_TYPE,
                 Tag.ATTRIBUTE,
                 Tag.ATTRIBUTES,
                 Tag.TEMPLATE_ATTRIBUTE);
-        List<Ttlv> criteria = KmipAttributes.read(payload);
+        // An Object Type beside the attributes, where Create has it, can only mean the attribute.
+        List<Ttlv> criteria = AttributeTable.merged(KmipAttributes.read(payload), payload.all(Tag.OBJECT_TYPE));
         int offset = payload.find(Tag.OFFSET_ITEMS).map(Ttlv::integer).orElse(0);
         int limit = payload.find(Tag.MAXIMUM_ITEMS).map(Ttlv::integer).orElse(Integer.MAX_VALUE);
         if (offset < 0 || limit < 0 || TtlvCodec.size(payload) > MAX_BYTES) {

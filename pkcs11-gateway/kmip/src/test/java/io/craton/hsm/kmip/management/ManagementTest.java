@@ -160,7 +160,7 @@ class ManagementTest {
     }
 
     @Test
-    void locatesWithAttributeNamesThatLackTheirSpaces() {
+    void locatesWithCriteriaThatAreNotQuiteStandard() {
         Ttlv id = client.createAes();
         Ttlv length = Tag.ATTRIBUTE.of(Tag.ATTRIBUTE_NAME.of("CryptographicLength"), Tag.ATTRIBUTE_VALUE.of(256));
 
@@ -168,6 +168,11 @@ class ManagementTest {
                         .call(Operation.LOCATE, length)
                         .items())
                 .containsExactly(id);
+        assertThat(client.call(Operation.LOCATE, ObjectType.SYMMETRIC_KEY.item())
+                        .items())
+                .containsExactly(id);
+        assertThat(client.call(Operation.LOCATE, ObjectType.SECRET_DATA.item()).items())
+                .isEmpty();
     }
 
     @Test
