@@ -90,7 +90,7 @@ class ClientToolsIT {
     void listsSlotsAndMechanisms() throws IOException, InterruptedException {
         assertThat(pkcs11Tool("--list-slots")).contains("demo", "uninitialized");
         assertThat(pkcs11Tool("--list-mechanisms", "--slot", "0"))
-                .contains("ECDSA-SHA256", "SHA256-RSA-PKCS", "AES-GCM", "RSA-PKCS-KEY-PAIR-GEN, keySize={2048,4096}");
+                .contains("ECDSA-SHA256", "SHA256-RSA-PKCS", "AES-GCM", "RSA-PKCS-KEY-PAIR-GEN, keySize={2048,8192}");
     }
 
     @ParameterizedTest
