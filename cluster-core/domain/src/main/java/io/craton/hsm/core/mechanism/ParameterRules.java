@@ -30,7 +30,7 @@ final class ParameterRules {
     private static final int MAX_CCM_NONCE_BYTES = 13;
 
     /** No supported RSA key has room for a longer salt. */
-    private static final int MAX_SALT_BYTES = 4096 / Byte.SIZE;
+    private static final int MAX_SALT_BYTES = KeySizes.RSA.max() / Byte.SIZE;
 
     /** An uncompressed P-521 point in an OCTET STRING, with some margin. */
     private static final int MAX_POINT_BYTES = 144;

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Successor;
+import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.Pace;
@@ -59,6 +61,12 @@ class KeyPaceTest {
         return Successor.of(rsa(ObjectClass.PRIVATE_KEY, bits), Optional.of(publicKey), Octets.EMPTY)
                 .orElseThrow()
                 .isValid();
+    }
+
+    @Test
+    void theLargestKeyCanUseItsLongestSalt() {
+        assertThat(Mechanism.SHA256_RSA_PKCS_PSS.takes(new MechanismParameters.Pss(Hash.SHA_256, Hash.SHA_256, 990)))
+                .isTrue();
     }
 
     @Test
