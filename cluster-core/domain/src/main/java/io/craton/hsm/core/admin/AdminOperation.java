@@ -406,8 +406,7 @@ public enum AdminOperation {
             PUT,
             "/api/v1/token-backups/{digest}",
             MANAGE_TOKENS,
-            "Send a part of a token backup, to restore it",
-            NONE),
+            "Send a part of a token backup, to restore it", NONE, Trait.LONG),
     TOKEN_RESTORE(
             "token.restore",
             POST,
@@ -786,21 +785,13 @@ public enum AdminOperation {
             POST,
             "/api/v1/tokens/{token}/imports",
             MANAGE_OBJECTS,
-            "Import keys and certificates from a file, a new version of a key, or a secret",
-            Set.of(ACCESS),
-            Trait.SECRET,
-            Trait.LOGIN),
+            "Import keys and certificates from a file, a new version of a key, or a secret", Set.of(ACCESS), Trait.SECRET, Trait.LOGIN, Trait.LONG),
     KEY_IMPORT_CHECK(
             "key.import-check",
             POST,
             "/api/v1/tokens/{token}/import-checks",
             MANAGE_OBJECTS,
-            "Show what an import would create, without changing anything",
-            NONE,
-            Trait.SECRET,
-            Trait.LOGIN,
-            Trait.READ_ONLY),
-    KEY_EXPORT(
+            "Show what an import would create, without changing anything", NONE, Trait.SECRET, Trait.LOGIN, Trait.LONG, Trait.READ_ONLY), KEY_EXPORT(
             "key.export",
             POST,
             "/api/v1/tokens/{token}/keys/{key}/export",
@@ -1344,7 +1335,9 @@ public enum AdminOperation {
         SECRET,
         /** The request logs in to its token, which takes the user PIN if the token is attended. */
         LOGIN,
-        /** The response contains a secret that approvers must not see. */
+        /** The request can be longer than others. */
+ LONG,
+ /** The response contains a secret that approvers must not see. */
         RETURNS_SECRET,
         /** Although its method is not GET, it changes no keys, tokens, access or settings. */
         READ_ONLY
@@ -1367,6 +1360,7 @@ public enum AdminOperation {
     private final boolean carriesSecret;
     private final boolean returnsSecret;
     private final boolean logsIn;
+private final boolean mayBeLong;
     private final boolean isReadOnly;
 
     AdminOperation(
@@ -1387,7 +1381,8 @@ public enum AdminOperation {
         this.concernsAllTokens = Arrays.asList(traits).contains(Trait.ALL_TOKENS);
         this.carriesSecret = Arrays.asList(traits).contains(Trait.SECRET);
         this.isReadOnly = Arrays.asList(traits).contains(Trait.READ_ONLY);
-        this.logsIn = Arrays.asList(traits).contains(Trait.LOGIN);
+        this.mayBeLong = Arrays.asList(traits).contains(Trait.LONG);
+this.logsIn = Arrays.asList(traits).contains(Trait.LOGIN);
         this.returnsSecret = Arrays.asList(traits).contains(Trait.RETURNS_SECRET);
     }
 
@@ -1492,7 +1487,11 @@ public enum AdminOperation {
 
     /** Whether the request logs in to its token, which takes the user PIN if the token is attended. */
     public boolean logsIn() {
-        return logsIn;
+        return logsIn; }
+
+    /** Whether its body can have the size of a secret, or of a part of a backup. */
+    public boolean mayBeLong() {
+        return mayBeLong;
     }
 
     /**

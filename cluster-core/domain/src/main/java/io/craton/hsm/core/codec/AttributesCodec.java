@@ -27,7 +27,7 @@ public final class AttributesCodec {
     static final int VERSION = 1;
 
     /** The caller's values, plus 4 KiB for the values that a backend adds and for the framing of each entry. */
-    static final int MAX_BYTES = ObjectLimits.MAX_OBJECT_BYTES + 4 * 1024;
+    static final int MAX_BYTES = ObjectLimits.MAX_SECRET_BYTES + ObjectLimits.MAX_OBJECT_BYTES + 4 * 1024;
 
     private AttributesCodec() {}
 

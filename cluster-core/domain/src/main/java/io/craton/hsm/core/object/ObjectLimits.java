@@ -14,6 +14,12 @@ public final class ObjectLimits {
      */
     public static final int MAX_OBJECT_BYTES = MAX_VALUE_BYTES + 4 * 1024;
 
+    /**
+     * Maximum size of the value of a secret, which does not count towards the limits above. It has room for 512 KiB of
+     * PEM in the JSON of KV. One object must fit into a message between nodes, and two into a journal entry.
+     */
+    public static final int MAX_SECRET_BYTES = 544 * 1024;
+
     /** The framing overhead counted for each attribute in a nested template. */
     public static final int NESTED_ATTRIBUTE_BYTES = 16;
 

@@ -344,7 +344,7 @@ public final class KeyViews {
         while (rest.hasNext() && looked < MAX_SCANNED && found.size() < Math.max(1, it.limit())) {
             ObjectHandle next = rest.next();
             boolean isListed = isListed(next);
-            looked += isListed ? costOfVersions(next) : cost(next);
+            looked += isListed ? keys.seriesOf(next).stream().mapToLong(version -> cost(version.key())).sum() : cost(next);
             Optional<Key> key = isListed && isSearched(next, text) ? listed(next) : Optional.empty();
             bytes += key.map(KeyViews::bytesOf).orElse(0L);
             if (bytes > MAX_PAGE_BYTES && !found.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.token;
 
+import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.access.Right;
@@ -51,8 +52,8 @@ import java.util.stream.Stream;
  * exists without its record, and a label never names two versions. Pure.
  */
 final class RotationDecisions {
-    /** Half of the largest event. */
-    static final int MAX_ATTRIBUTE_BYTES = 1 << 20;
+    /** Two versions of the largest secret. With the changes before it in the same write, the journal takes 1.5 MiB. */
+    static final int MAX_ATTRIBUTE_BYTES = 2 * (ObjectLimits.MAX_SECRET_BYTES + 32 * 1024);
 
     private final KeyAccess access;
     private final TokenKeys keys;
@@ -201,12 +202,20 @@ final class RotationDecisions {
             return Decision.refused(Fault.ARGUMENTS_BAD);
         }
         Octets uid = it.objects().getFirst().uid();
+        long bytes = it.objects().getFirst().attributes().length();
         for (VersionRecord version : keys.seriesOf(it.key())) {
-            if (state.object(version.key()).orElseThrow().uid().equals(uid)) {
+            StoredObject stored = state.object(version.key()).orElseThrow();
+            if (stored.uid().equals(uid)) {
                 return new Decision.Accepted<>(List.of(), new Result.Objects(keys.partsOf(version.key())));
             }
+            bytes += stored.attributes().length();
         }
+        // The placeholder of a destroyed version makes room.
+        boolean isFull = bytes > VersionLedger.MAX_BYTES && it.options().filter(one -> one.staging() == Staging.REPLACE).isEmpty();
         return refusal(it.key(), it.options(), it.plan().isPresent()).orElseGet(() -> {
+ if (isFull) {
+                return Decision.refused(KeyRefusal.VERSIONS_TOO_LARGE);
+            }
             Member current = keys.inStage(it.key(), Key.Stage.CURRENT)
                     .flatMap(keys::member)
                     .orElseThrow();

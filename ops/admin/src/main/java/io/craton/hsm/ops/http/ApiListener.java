@@ -104,7 +104,8 @@ public final class ApiListener implements AutoCloseable {
 
     private static void serve(Dispatcher dispatcher, Route<?, ?> route, Context context) throws IOException {
         int maxBytes = HttpsServer.MAX_BODY_BYTES;
-        if (route.operation() == AdminOperation.TOKEN_BACKUP_UPLOAD) {
+        long announced = context.req().getContentLengthLong();
+ if (route.operation().mayBeLong() && (announced < 0 || announced > maxBytes)) {
             // The sender of a long body occupies a thread and memory, so it must be known first.
             Optional<ApiResponse> refusal =
                     dispatcher.refusalOfSender(route, request(context, new byte[0], TokenCredential.WithoutPin.ROLE));

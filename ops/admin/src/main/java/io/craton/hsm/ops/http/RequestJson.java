@@ -56,7 +56,7 @@ final class RequestJson {
                 .setStreamReadConstraints(StreamReadConstraints.builder()
                         .maxDocumentLength(TokenBackupApi.MAX_UPLOAD_BYTES)
                         .maxNestingDepth(16)
-                        .maxStringLength(HttpsServer.MAX_BODY_BYTES)
+                        .maxStringLength(TokenBackupApi.MAX_UPLOAD_BYTES)
                         .maxNumberLength(20)
                         .build());
         return mapper;

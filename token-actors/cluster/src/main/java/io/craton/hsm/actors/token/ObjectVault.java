@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.token;
 
+import java.lang.ref.WeakReference;
 import io.craton.hsm.actors.seal.LoginKeys;
 import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.core.Octets;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * only while an application is logged in or the token is unattended. Owned by the token actor; not thread-safe.
  */
 final class ObjectVault implements AutoCloseable {
-    /** One request reads the same few objects many times. Larger objects are not kept. */
+    /** One request reads the same few objects many times.  */
     private static final int MAX_OPENED = 64;
 
     private static final int MAX_OPENED_BYTES = 4 * 1024;
@@ -52,10 +53,13 @@ final class ObjectVault implements AutoCloseable {
     private final Sealer publicObjects;
     private final LoginKeys loginKeys;
     private final LinkedHashMap<Octets, Opened> opened = new LinkedHashMap<>();
+    /** The last larger object, such as a secret. No budget counts it, so the next collection may drop it. */
+    private WeakReference<Opened> lastLarge = new WeakReference<>(null);
+
     private @Nullable DataKey dataKey;
     private @Nullable Octets openedFrom;
 
-    private record Opened(Octets stored, Attributes attributes) {}
+    private record Opened(Octets uid, Octets stored, Attributes attributes) {}
 
     ObjectVault(SlotId slot, ClusterKey clusterKey, LoginKeys loginKeys) {
         this.slot = slot;
@@ -117,17 +121,17 @@ final class ObjectVault implements AutoCloseable {
         if (object.isPrivate() && dataKey == null) {
             return Optional.empty();
         }
-        Opened known = opened.get(object.uid());
-        if (known != null && known.stored().equals(object.attributes())) {
+        boolean isLarge = object.attributes().length() > MAX_OPENED_BYTES;
+Opened known = isLarge ? lastLarge.get() : opened.get(object.uid());
+        if (known != null && known.uid().equals(object.uid()) && known.stored().equals(object.attributes())) {
             return Optional.of(known.attributes());
         }
         Attributes read = AttributesCodec.decode(
                 object.isPrivate()
                         ? openKept(object.attributes(), object)
                         : object.attributes().toByteArray());
-        if (object.attributes().length() <= MAX_OPENED_BYTES) {
-            opened.putLast(object.uid(), new Opened(object.attributes(), read));
-        }
+        Opened kept = new Opened(object.uid(), object.attributes(), read);
+ if (isLarge) { lastLarge = new WeakReference<>(kept); } else { opened.putLast(object.uid(), kept); }
         if (opened.size() > MAX_OPENED) {
             opened.pollFirstEntry();
         }
@@ -262,6 +266,7 @@ final class ObjectVault implements AutoCloseable {
     @Override
     public void close() {
         opened.clear();
+lastLarge.clear();
         openedFrom = null;
         if (dataKey != null) {
             dataKey.close();

@@ -1,5 +1,6 @@
 package io.craton.hsm.keys.secret;
 
+import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Right;
@@ -52,7 +53,7 @@ import java.util.function.UnaryOperator;
  */
 public final class VersionedSecrets {
     /** In Base64, it fits into one request of every protocol. */
-    public static final int MAX_BYTES = 32 * 1024;
+    public static final int MAX_BYTES = ObjectLimits.MAX_SECRET_BYTES;
 
     /** Why a write is refused that has to name the current version. */
     public enum VersionRefusal implements Reason {
@@ -391,8 +392,7 @@ public final class VersionedSecrets {
 
     /** @throws Refusal unless a secret can have this many bytes */
     public static void checkSize(int bytes) {
-        if (bytes == 0 || bytes > MAX_BYTES) {
-            throw Refusal.malformed("A secret must have between 1 and " + MAX_BYTES + " bytes.");
+        if (bytes > MAX_BYTES) { throw Refusal.malformed("A secret can have at most " + MAX_BYTES + " bytes.");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.object.rules;
 
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.limit.KeyLimits;
@@ -55,8 +56,7 @@ final class ValueRules {
 
     /** As {@link #refusal(Template)}, for public values alone. */
     static Optional<Fault> refusal(Attributes attributes) {
-        for (Map.Entry<AttributeType, AttributeValue> entry : attributes.asMap().entrySet()) {
-            Optional<Fault> refusal = refusal(entry.getKey(), entry.getValue());
+        for (Map.Entry<AttributeType, AttributeValue> entry : withoutSecret(attributes).asMap().entrySet()) { Optional<Fault> refusal = refusal(entry.getKey(), entry.getValue());
             if (refusal.isPresent()) {
                 return refusal;
             }
@@ -66,7 +66,16 @@ final class ValueRules {
 
     /** Whether the total size of the variable-length values is within {@link ObjectLimits#MAX_OBJECT_BYTES}. */
     static boolean fitsOneObject(Attributes attributes) {
-        return bytes(attributes) <= ObjectLimits.MAX_OBJECT_BYTES;
+        return bytes(withoutSecret(attributes)) <= ObjectLimits.MAX_OBJECT_BYTES;
+    }
+
+    /** Leaves out a value that has the limit of secrets. A session object has not, because it travels between nodes. */
+    private static Attributes withoutSecret(Attributes object) {
+        return NameKind.of(object) == NameKind.SECRET
+                        && object.flag(AttributeType.TOKEN)
+                        && object.bytes(AttributeType.VALUE).filter(it -> it.length() <= ObjectLimits.MAX_SECRET_BYTES).isPresent()
+                ? object.toBuilder().remove(AttributeType.VALUE).build()
+                : object;
     }
 
     private static long bytes(Attributes attributes) {

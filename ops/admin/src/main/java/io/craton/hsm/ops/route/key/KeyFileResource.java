@@ -37,6 +37,9 @@ final class KeyFileResource {
     /** Each file can keep a processor busy for seconds. */
     private static final int MAX_READERS = 2;
 
+    /** Only a secret may be longer, because it is not parsed. */
+    private static final int MAX_FILE_CHARS = 64 * 1024;
+
     private final KeyRoutes routes;
     private final Semaphore readers = new Semaphore(MAX_READERS);
 
@@ -80,6 +83,10 @@ final class KeyFileResource {
             } finally {
                 Arrays.fill(value, (byte) 0);
             }
+        }
+        if (Stream.of(request.pem(), request.file(), request.password(), request.keyPassword())
+                .anyMatch(it -> it != null && it.length() > MAX_FILE_CHARS)) {
+            throw new Refusal(ProblemKind.TOO_LARGE, "A key file can have at most " + MAX_FILE_CHARS + " characters in PEM or Base64.");
         }
         if (!readers.tryAcquire()) {
             throw new Refusal(ProblemKind.TOO_MANY_REQUESTS, "This node is busy with other imports.");

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The operations that back up and restore single tokens. */
 public final class TokenBackupApi {
-    /** The longest body of a request that uploads a part of a file. */
+    /** The longest body of a request that uploads a part of a file, or a secret. */
     public static final int MAX_UPLOAD_BYTES = 2 << 20;
 
     public static final Endpoint<Empty, BackupProgress> PROGRESS =

@@ -131,7 +131,7 @@ public final class AdminClient {
                     endpoint.response());
         }
         int maxBytes =
-                operation == AdminOperation.TOKEN_BACKUP_UPLOAD ? TokenBackupApi.MAX_UPLOAD_BYTES : MAX_BODY_BYTES;
+                operation.mayBeLong() ? TokenBackupApi.MAX_UPLOAD_BYTES : MAX_BODY_BYTES;
         return Response.read(
                 exchange(method, path, RequestFields.body(request, maxBytes), headers, ApiReply::document),
                 endpoint.response());

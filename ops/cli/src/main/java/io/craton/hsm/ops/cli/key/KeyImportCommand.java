@@ -127,7 +127,7 @@ final class KeyImportCommand extends AdminCommand {
                     key == null || dryRun ? new Rotations.Rotate(null, null) : terms.confirmed(this, key);
             try (Pin password = password(passwordFile, "Password of the file", "--password-file");
                     Pin keyPassword = password(keyPasswordFile, "Password of the keys", "--key-password-file");
-                    Pin content = content(file)) {
+                    Pin content = content(file, MAX_BYTES)) {
                 Function<@Nullable Pin, KeyFiles.Import> request = given -> new KeyFiles.Import(
                         null,
                         content,
@@ -176,8 +176,7 @@ final class KeyImportCommand extends AdminCommand {
     }
 
     /** Reads a file, or standard input for {@code -}, into Base64. */
-    static Pin content(String file) throws CliException {
-        byte[] content = read(file);
+    static Pin content(String file, int maxBytes) throws CliException { byte[] content = read(file, maxBytes);
         try {
             return RequestFields.base64(content);
         } finally {
@@ -185,12 +184,11 @@ final class KeyImportCommand extends AdminCommand {
         }
     }
 
-    private static byte[] read(String file) throws CliException {
-        byte[] bytes = new byte[MAX_BYTES + 1];
+    private static byte[] read(String file, int maxBytes) throws CliException { byte[] bytes = new byte[maxBytes + 1];
         try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
             int length = in.readNBytes(bytes, 0, bytes.length);
-            if (length > MAX_BYTES) {
-                throw new CliException(ExitCode.USAGE, "the file must not be larger than " + MAX_BYTES + " bytes");
+            if (length > maxBytes) {
+                throw new CliException(ExitCode.USAGE, "the file must not be larger than " + maxBytes + " bytes");
             }
             return Arrays.copyOf(bytes, length);
         } catch (IOException e) {

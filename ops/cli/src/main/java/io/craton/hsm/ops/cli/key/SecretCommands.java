@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.key;
 
+import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.ops.api.Pin;
@@ -38,7 +39,7 @@ public final class SecretCommands {
             name = "put",
             description = {
                 "Store a secret, or its next version. The previous version becomes NAME.vN, and stays readable.",
-                "The value is the whole file, including a final newline, and can have 32 KiB.",
+                "The value is the whole file, including a final newline, and can have 544 KiB.",
                 "",
                 "Example: craton-admin secret put --token payments db-password password.txt",
                 "Example: craton-admin secret put --token payments --pin-file pin.txt api-token -"
@@ -56,7 +57,7 @@ public final class SecretCommands {
         @Override
         public Integer call() throws CliException {
             return login.within(client(), (client, token) -> {
-                try (Pin value = KeyImportCommand.content(file)) {
+                try (Pin value = KeyImportCommand.content(file, ObjectLimits.MAX_SECRET_BYTES)) {
                     KeyFiles.Import request = KeyFiles.Import.ofSecret(value, name, current(client, token));
                     return report(client.call(KeyApi.IMPORT, request, token), KeyFiles.Imported::words);
                 }
