@@ -1,5 +1,6 @@
 package io.craton.hsm.kms.contract;
 
+import io.craton.hsm.keys.secret.VersionedSecrets;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -164,7 +165,7 @@ class AdapterContractTest {
         assertRefused(client.decrypt(name, client.ciphertext(name, 9, new byte[40]), NONE));
         assertRefused(client.sign(name, MESSAGE));
         assertRefused(client.rotate(free, 1));
-        assertRefused(client.putSecret(free, "x".repeat(40_000), 0));
+        assertRefused(client.putSecret(free, "x".repeat(VersionedSecrets.MAX_BYTES + 1), 0));
         // A write to Key Vault names no version.
         if (protocol != Protocol.AZURE) {
             assertRefused(client.putSecret(free, "value", 3));
@@ -176,8 +177,19 @@ class AdapterContractTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void refusesAnUnsupportedOptionByName(Protocol protocol) {
+    @EnumSource(names = "AWS", mode = EnumSource.Mode.EXCLUDE)
+    void storesEmptyAndLargeSecrets(Protocol protocol) {
+        ProtocolClient client = client(protocol, KmsFixture.OWNER);
+        List<String> values = List.of("", "a".repeat(512 << 10), "b".repeat(512 << 10), "");
+
+        for (int version = 0; version < values.size(); version++) {
+            client.putSecret(name, values.get(version), version).value();
+
+            assertThat(client.getSecret(name).value().equals(values.get(version))).as("version %d", version + 1).isTrue();
+        }
+    }
+
+    @ParameterizedTest @EnumSource void refusesAnUnsupportedOptionByName(Protocol protocol) {
         ProtocolClient.Unsupported nonce = ownerOf(KeyKind.AES, protocol).encryptWithNonce(name);
 
         assertRefused(nonce.answer());

@@ -1,5 +1,12 @@
 package io.craton.hsm.kms.contract;
 
+import io.craton.hsm.kmip.ttlv.value.ObjectType;
+import io.craton.hsm.kmip.ttlv.value.KeyFormatType;
+import io.craton.hsm.kmip.ttlv.value.SecretDataType;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.keys.secret.VersionedSecrets;
 import static io.craton.hsm.kmip.KmipClient.item;
 import static io.craton.hsm.kmip.KmipClient.name;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -97,8 +104,24 @@ class KmipContractTest {
                 Stream.concat(plain, others).toArray(Ttlv[]::new));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, VersionedSecrets.MAX_BYTES})
+    void storesEmptyAndLargeSecrets(int bytes) {
+        Ttlv value = Tag.KEY_VALUE.of(Tag.KEY_MATERIAL.of(new byte[bytes]));
+ Ttlv object = Tag.SECRET_DATA.of(SecretDataType.PASSWORD.item(), Tag.KEY_BLOCK.of(KeyFormatType.OPAQUE.item(), value));
+ Ttlv stored = owner.call(Operation.REGISTER, ObjectType.SECRET_DATA.item(), owner.attributes(), object).get(Tag.UNIQUE_IDENTIFIER);
+
+        assertThat(owner.call(Operation.GET, stored).get(Tag.SECRET_DATA).equals(object)).isTrue();
+    }
+
     @Test
-    void deniesEverythingWithoutAValidCredential() {
+    void locatesAKeyBeforeALaterSecretWithItsName() {
+        fixture.keys().secrets().create(label, Octets.EMPTY);
+
+        assertThat(owner.call(Operation.LOCATE, owner.attributes(name(label))).all(Tag.UNIQUE_IDENTIFIER)).hasSize(2).startsWith(id);
+    }
+
+    @Test void deniesEverythingWithoutAValidCredential() {
         assertThat(tryEverything(KmipClient.of(fixture, "guessed")))
                 .map(it -> it.get(ResultReason.class))
                 .containsOnly(ResultReason.AUTHENTICATION_NOT_SUCCESSFUL);

@@ -119,8 +119,26 @@ class NameContractTest {
         assertThat(vault.describe(name).value()).isEqualTo("1");
     }
 
-    @Test
-    void renamesToANameOfTheOtherKindOnly() {
+    @ParameterizedTest
+    @EnumSource
+    void managesAndUsesAKeyWhoseNameHasSlashes(Protocol protocol) {
+        ProtocolClient client = client(protocol);
+        // These clients put the name into a path as it is.
+        String path = name + (protocol == Protocol.AZURE ? "%2Fprod%2Fdb" : "/prod/db");
+        client.create(path, KeyKind.AES).value();
+        client.create(path + "2", KeyKind.P256).value();
+        String ciphertext = client.encrypt(path, MESSAGE, NONE).value();
+
+        client.rotate(path, 1).value();
+
+        assertThat(fixture.keys().find(KeySelector.name(name + "/prod/db")).versions()).hasSize(2);
+        client.decrypt(path, ciphertext, NONE).value();
+        assertThat(client.verify(path + "2", MESSAGE, client.sign(path + "2", MESSAGE).value()).value()).isEqualTo("true");
+        client.destroy(path).value();
+        assertThat(client.describe(path).status()).isEqualTo(Status.REFUSED);
+    }
+
+    @Test void renamesToANameOfTheOtherKindOnly() {
         KeyService operator = fixture.loggedInOperator();
         Key key = operator.generate(name, KeySpec.named("aes"), KeyProperties.DEFAULT);
         Key secret = operator.secrets().create(name + "2", Octets.ofHex("01"));

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.key;
 
+import io.craton.hsm.core.key.KeySelector;
 import static io.craton.hsm.ops.route.KeyFixture.done;
 import static io.craton.hsm.ops.route.KeyFixture.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,14 +46,13 @@ class SecretsTest {
     }
 
     @Test
-    void refusesEmptyAndLargeValuesTakenNamesAndKeys() {
+    void refusesLargeValuesTakenNamesAndKeys() {
         String secret = create("db", VALUE);
         String key = keys.generate("aes", "aes");
 
-        for (int bytes : new int[] {0, VersionedSecrets.MAX_BYTES + 1}) {
-            assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", version(secret, new byte[bytes]))))
-                    .contains("between 1 and 32768 bytes");
-        }
+        byte[] tooLong = new byte[VersionedSecrets.MAX_BYTES + 1];
+ assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", version(secret, tooLong)))).contains("at most 557056 bytes");
+ assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", Map.of("file", "A".repeat(64 * 1024 + 1))))).contains("A key file can have at most");
         assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", first("db", VALUE))))
                 .contains("already has a secret");
         assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", version(key, VALUE))))
@@ -61,7 +61,13 @@ class SecretsTest {
     }
 
     @Test
-    void showsTheValueNowhereElse() {
+    void storesAnEmptySecretUnderANameWithSlashes() {
+        create("team/db", new byte[0]);
+
+        assertThat(read(KeySelector.secret("team/db").text())).isEmpty();
+    }
+
+    @Test void showsTheValueNowhereElse() {
         String secret = create("db", VALUE);
 
         assertThat(keys.show("secret:db").toString() + keys.list(Map.of()))

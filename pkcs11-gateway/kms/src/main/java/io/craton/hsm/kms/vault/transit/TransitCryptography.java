@@ -48,7 +48,7 @@ public final class TransitCryptography {
                 .write("random", TransitCryptography::random)
                 .write("random/{urlbytes}", TransitCryptography::random)
                 .write("random/{source}/{urlbytes}", TransitCryptography::random);
-        for (String hash : List.of("", "/{urlalgorithm}")) {
+        for (String hash : List.of("", "/{urlalgorithm:sha[0-9-]+|none}")) {
             routes.write("sign/{name}" + hash, TransitSignatures::sign)
                     .write("verify/{name}" + hash, TransitSignatures::verify)
                     .write("hmac/{name}" + hash, TransitSignatures::hmac)

@@ -35,7 +35,7 @@ final class TransitExchange {
                 .write("keys/{name}/import", TransitExchange::importKey)
                 .write("keys/{name}/import_version", TransitExchange::importVersion)
                 .read("export/{type}/{name}", TransitExchange::export)
-                .read("export/{type}/{name}/{version}", TransitExchange::export)
+                .read("export/{type}/{name}/{version:v?[0-9]+|latest}", TransitExchange::export)
                 .read("backup/{name}", VaultBackupWriter::backup)
                 .write("restore", VaultBackup::restore)
                 .write("restore/{name}", VaultBackup::restore);

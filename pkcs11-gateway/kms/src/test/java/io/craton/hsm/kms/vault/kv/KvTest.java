@@ -268,7 +268,19 @@ class KvTest {
     }
 
     @Test
-    void showsValuesThatOtherInterfacesStored() {
+    void limitsTheBytesOfAllVersionsUntilOneIsDestroyed() {
+        String data = "{'a':'" + "x".repeat(512 << 10) + "'}";
+        IntStream.range(0, 31).forEach(_ -> put("s", data));
+
+        assertThat(vault.post("secret/data/s", "{'data':" + data + "}").error(400)).contains("16 MiB together");
+
+        vault.post("secret/metadata/s", "{'custom_metadata':{'team':'shop'}}").isEmpty();
+        vault.post("secret/destroy/s", "{'versions':[31]}").isEmpty();
+        put("s", data);
+        assertThat(stored("s").current().number()).isEqualTo(32);
+    }
+
+    @Test void showsValuesThatOtherInterfacesStored() {
         fixture.keys().secrets().create("text", Octets.ofHex("6869"));
         fixture.keys().secrets().create("binary", Octets.ofHex("ff00"));
 
