@@ -28,7 +28,8 @@ public enum TokenTable {
     COPIED,
     DEVICE_KEYS,
     ENCRYPTIONS,
-    ENCRYPTIONS_BY_COUNT;
+    ENCRYPTIONS_BY_COUNT,
+ OUTLINES;
 
     /** This table, empty. */
     public <K, V> Table<K, V> keyedBy(Function<K, byte[]> write, Function<byte[], K> read) {

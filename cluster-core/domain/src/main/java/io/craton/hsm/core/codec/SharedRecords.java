@@ -132,7 +132,7 @@ final class SharedRecords {
                 .setHandle(object.handle().value())
                 .setUid(object.uid().toByteString())
                 .setIsPrivate(object.isPrivate())
-                .setTerms(object.terms().toByteString())
+                .setTerms(object.terms().toByteString()).setOutline(object.outline().toByteString()).setOmittedBytes(object.omittedBytes())
                 .setAttributes(object.attributes().toByteString());
         object.material()
                 .ifPresent(material -> proto.setMaterial(material.blob().toByteString()));
@@ -157,7 +157,9 @@ final class SharedRecords {
                                         ? Optional.of(DeviceRecords.read(object.getDeviceEntry()))
                                         : Optional.empty()))
                         : Optional.empty(),
-                Check.octets(object.getTerms(), 0, SearchDigests.MAX_BYTES, "search terms"));
+                Check.octets(object.getTerms(), 0, SearchDigests.MAX_BYTES, "search terms"),
+ Check.octets(object.getOutline(), 0, RecordLimits.MAX_ATTRIBUTES_BYTES, "object outline"),
+ (int) Check.within(0, RecordLimits.MAX_ATTRIBUTES_BYTES, object.getOmittedBytes(), "omitted bytes"));
     }
 
     /** The objects created by one request. */

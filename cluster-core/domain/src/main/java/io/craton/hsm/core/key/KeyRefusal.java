@@ -33,8 +33,6 @@ public enum KeyRefusal implements Reason.WithFault {
             + " rotates only active keys."),
     LABEL_IN_USE("Another object has the label that a version would get, such as NAME.v1. Rename that object."),
     TOO_MANY_VERSIONS("The key has " + VersionLedger.MAX_VERSIONS + " versions. Destroy some old ones."),
-    VERSIONS_TOO_LARGE("The versions of a secret can have " + (VersionLedger.MAX_BYTES >> 20)
-            + " MiB together. Destroy some old ones. In KV, max_versions then keeps their number low."),
     TOO_LARGE("The token is full, or the key has too many public keys and certificates."),
     CHANGED("The key was changed while its successor was generated. Try again."),
     NOT_DUE("The scheduled rotation or deletion is not due."),

@@ -37,9 +37,6 @@ public record VersionLedger(
     /** The versions of one key that exist at the same time. They are listed in one message. */
     public static final int MAX_VERSIONS = 400;
 
-    /** Of all versions of a key or secret together. The token reads them all to describe it, while other requests wait. */
-    public static final int MAX_BYTES = 16 << 20;
-
     public Optional<VersionRecord> of(ObjectHandle key) {
         return Optional.ofNullable(versions.get(key));
     }

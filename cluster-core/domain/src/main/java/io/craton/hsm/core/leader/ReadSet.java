@@ -64,7 +64,7 @@ public final class ReadSet {
     public static Stream<Long> marksOf(ObjectHandle object, TokenState state) {
         return Stream.concat(
                 handlesOf(object, state),
-                state.object(object).stream().flatMap(it -> ObjectCatalog.decode(it.terms()).stream()));
+                state.outline(object).stream().flatMap(it -> ObjectCatalog.decode(it.terms()).stream()));
     }
 
     /**

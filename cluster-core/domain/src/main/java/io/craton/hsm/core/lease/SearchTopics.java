@@ -102,8 +102,8 @@ public final class SearchTopics {
 
     private static List<StoredObject> versions(ObjectHandle handle, TokenState before, TokenState after) {
         List<StoredObject> versions = new ArrayList<>();
-        before.object(handle).ifPresent(versions::add);
-        after.object(handle).ifPresent(versions::add);
+        before.outline(handle).ifPresent(versions::add);
+        after.outline(handle).ifPresent(versions::add);
         return versions;
     }
 

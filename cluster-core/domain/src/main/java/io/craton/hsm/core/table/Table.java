@@ -145,10 +145,12 @@ public final class Table<K, V> extends AbstractMap<K, V> {
     }
 
     public Table<K, V> minus(K key) {
+        return has(storedKey(key)) ? minusPresent(key) : this;
+    }
+
+    /** Like {@link #minus} without its read, for a key that is known to be present. */
+    public Table<K, V> minusPresent(K key) {
         Octets stored = storedKey(key);
-        if (!has(stored)) {
-            return this;
-        }
         return new Table<>(
                 layout,
                 source,

@@ -33,7 +33,7 @@ record KeyAccess(TokenKeys keys, Requester by, AccessPolicy policy) {
 
     /** A session needs the user's login for private objects. Without a session, only the grants decide. */
     boolean isShownByLogin(ObjectHandle object) {
-        return state().object(object)
+        return state().outline(object)
                 .filter(stored -> !stored.isPrivate()
                         || by.session()
                                 .map(it -> state().login(it.application()).equals(Optional.of(Role.USER)))

@@ -184,7 +184,7 @@ final class KeyDecisions {
 
     /** False for a private or secret key, also if it is locked or destroyed. */
     private boolean isPublic(ObjectHandle object) {
-        return keys.state().object(object).filter(it -> it.material().isEmpty()).isPresent();
+        return keys.state().outline(object).filter(it -> it.material().isEmpty()).isPresent();
     }
 
     private Decision<TokenEvent> setHold(KeyChange.SetHold it) {
@@ -236,7 +236,7 @@ final class KeyDecisions {
         boolean isKey = keys.part(key)
                 .map(Part::isKey)
                 .orElseGet(() ->
-                        keys.state().object(key).flatMap(StoredObject::material).isPresent());
+                        keys.state().outline(key).flatMap(StoredObject::material).isPresent());
         return isKey
                 ? new LimitDecisions(clock.epoch()).change(keys.state(), key, it.change(), clock.today())
                 : Decision.refused(KeyRefusal.NOT_A_KEY);

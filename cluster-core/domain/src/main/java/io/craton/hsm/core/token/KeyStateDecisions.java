@@ -37,9 +37,9 @@ final class KeyStateDecisions {
             return Optional.empty();
         }
         Optional<Attributes> attributes =
-                state.object(key).filter(object -> !object.isPrivate()).flatMap(keys.reader()::read);
+                state.outline(key).filter(object -> !object.isPrivate()).flatMap(keys.reader()::read);
         return Optional.of(new KeyStatus(
-                state.object(key).isPresent(),
+                state.outline(key).isPresent(),
                 states().of(key),
                 validity(states(), key, attributes).with(keys.constraintsOf(key))));
     }
@@ -63,7 +63,7 @@ final class KeyStateDecisions {
         boolean needsDates =
                 change.to() == KeyState.ACTIVE && states().of(key).last().isEmpty();
         boolean isKnownKey = attributes.isPresent()
-                || state.object(key).flatMap(StoredObject::material).isPresent();
+                || state.outline(key).flatMap(StoredObject::material).isPresent();
         if ((readable.isEmpty() && needsDates) || !isKnownKey) {
             return Decision.refused(Fault.USER_NOT_LOGGED_IN);
         }
@@ -110,7 +110,7 @@ final class KeyStateDecisions {
      */
     Decision<TokenEvent> repeat(ObjectHandle key, StateChange change) {
         // Copies follow their original even after it was destroyed.
-        boolean applies = state.object(key)
+        boolean applies = state.outline(key)
                 .map(object -> object.material().isPresent()
                         || keys.reader()
                                 .read(object)
@@ -173,7 +173,7 @@ final class KeyStateDecisions {
     static TokenState evolve(TokenState state, TokenEvent.KeyStatesChanged it) {
         KeyStates states = state.lifecycles().states().with(it.keys(), it.change(), it.effect());
         for (ObjectHandle key : it.keys()) {
-            if (state.object(key).isEmpty() && !states.destroyed().containsKey(key)) {
+            if (state.outline(key).isEmpty() && !states.destroyed().containsKey(key)) {
                 states = states.without(key);
             }
         }
@@ -182,7 +182,7 @@ final class KeyStateDecisions {
 
     /** Records a copy or a token backup, unless it is known. Refused: OBJECT_HANDLE_INVALID for a copy of nothing. */
     static Decision<TokenEvent> duplicate(TokenState state, ObjectHandle object, boolean isBackup) {
-        if (!isBackup && state.object(object).isEmpty()) {
+        if (!isBackup && state.outline(object).isEmpty()) {
             return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
         }
         DuplicatedKeys known = state.lifecycles().duplicates();

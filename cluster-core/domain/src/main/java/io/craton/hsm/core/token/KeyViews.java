@@ -269,7 +269,7 @@ public final class KeyViews {
         LimitLedger limits = state.lifecycles().limits();
         return new KeyDependencies(
                 state.device()
-                        .flatMap(device -> state.object(main.handle())
+                        .flatMap(device -> state.outline(main.handle())
                                 .flatMap(StoredObject::deviceEntry)
                                 .map(entry -> new KeyDependencies.InDevice(device, entry.label()))),
                 KeyCopies.originals(main.attributes()).stream()
@@ -344,7 +344,7 @@ public final class KeyViews {
         while (rest.hasNext() && looked < MAX_SCANNED && found.size() < Math.max(1, it.limit())) {
             ObjectHandle next = rest.next();
             boolean isListed = isListed(next);
-            looked += isListed ? keys.seriesOf(next).stream().mapToLong(version -> cost(version.key())).sum() : cost(next);
+            looked += isListed ? costOfVersions(next) : cost(next);
             Optional<Key> key = isListed && isSearched(next, text) ? listed(next) : Optional.empty();
             bytes += key.map(KeyViews::bytesOf).orElse(0L);
             if (bytes > MAX_PAGE_BYTES && !found.isEmpty()) {
@@ -415,7 +415,7 @@ public final class KeyViews {
 
     /** The share of {@link #MAX_SCANNED} that reading an object takes. */
     private long cost(ObjectHandle object) {
-        return 1 + state.object(object).orElseThrow().bytes() / SCANNED_BYTES;
+        return 1 + state.outline(object).orElseThrow().bytes() / SCANNED_BYTES;
     }
 
     private long costOfVersions(ObjectHandle object) {
@@ -461,7 +461,7 @@ public final class KeyViews {
 
     /** Nothing is known about a locked object that holds no key material. */
     private boolean isListed(ObjectHandle object) {
-        StoredObject stored = state.object(object).orElseThrow();
+        StoredObject stored = state.outline(object).orElseThrow();
         return (!stored.isPrivate() || state.hasDataKey() || stored.material().isPresent())
                 && keys.recordOf(object).isEmpty()
                 && keys.versions().isOldest(object);
@@ -506,7 +506,7 @@ public final class KeyViews {
 
     /** The state of a destroyed key needs a grant on all objects. */
     private KeyQuestion.Answer status(ObjectHandle key) {
-        boolean isShown = state.object(key).isPresent()
+        boolean isShown = state.outline(key).isPresent()
                 ? access.sees(key)
                 : access.policy().seesAllSharedObjects(state.slot());
         return new KeyStateDecisions(keys)

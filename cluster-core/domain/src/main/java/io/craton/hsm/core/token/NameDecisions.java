@@ -312,13 +312,14 @@ record NameDecisions(TokenKeys keys) {
         if (!renamed.stream().allMatch(part -> ObjectRules.fitsOneObject(part.attributes()))) {
             return Decision.refused(KeyRefusal.TOO_LARGE);
         }
+        // Before the values of secrets are read.
+        if (renamed.stream().mapToLong(part -> keys.state().outline(part.handle()).orElseThrow().bytes()).sum() > RotationDecisions.MAX_ATTRIBUTE_BYTES) {
+            return Decision.refused(KeyRefusal.TOO_LARGE_TO_RENAME);
+        }
         List<StoredObject> objects = renamed.stream()
                 .map(part -> keys.reader()
                         .withAttributes(keys.state().object(part.handle()).orElseThrow(), part.attributes()))
                 .toList();
-        if (objects.stream().mapToLong(StoredObject::bytes).sum() > RotationDecisions.MAX_ATTRIBUTE_BYTES) {
-            return Decision.refused(KeyRefusal.TOO_LARGE_TO_RENAME);
-        }
         return new Decision.Accepted<>(
                 List.of(new TokenEvent.AttributesChanged(objects)),
                 new Result.Objects(objects.stream().map(StoredObject::handle).toList()));

@@ -202,20 +202,12 @@ final class RotationDecisions {
             return Decision.refused(Fault.ARGUMENTS_BAD);
         }
         Octets uid = it.objects().getFirst().uid();
-        long bytes = it.objects().getFirst().attributes().length();
         for (VersionRecord version : keys.seriesOf(it.key())) {
-            StoredObject stored = state.object(version.key()).orElseThrow();
-            if (stored.uid().equals(uid)) {
+            if (state.outline(version.key()).orElseThrow().uid().equals(uid)) {
                 return new Decision.Accepted<>(List.of(), new Result.Objects(keys.partsOf(version.key())));
             }
-            bytes += stored.attributes().length();
         }
-        // The placeholder of a destroyed version makes room.
-        boolean isFull = bytes > VersionLedger.MAX_BYTES && it.options().filter(one -> one.staging() == Staging.REPLACE).isEmpty();
         return refusal(it.key(), it.options(), it.plan().isPresent()).orElseGet(() -> {
- if (isFull) {
-                return Decision.refused(KeyRefusal.VERSIONS_TOO_LARGE);
-            }
             Member current = keys.inStage(it.key(), Key.Stage.CURRENT)
                     .flatMap(keys::member)
                     .orElseThrow();

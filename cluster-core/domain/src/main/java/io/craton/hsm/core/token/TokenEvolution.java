@@ -232,7 +232,7 @@ final class TokenEvolution {
         TokenState rest = state;
         for (ObjectHandle object : destroyed) {
             DeviceLedger devices = rest.lifecycles().devices();
-            devices = rest.object(object)
+            devices = rest.outline(object)
                     .flatMap(StoredObject::deviceEntry)
                     .map(devices::withoutReference)
                     .orElse(devices);

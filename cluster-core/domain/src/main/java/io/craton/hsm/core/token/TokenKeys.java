@@ -52,9 +52,9 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
 
     private static final ObjectHandle START = new ObjectHandle(0);
 
-    /** The object, if it exists and is readable. */
+    /** The object, if it exists and is readable. A long secret lacks its value. */
     public Optional<Part> part(ObjectHandle handle) {
-        return state.object(handle).flatMap(reader::read).map(it -> new Part(handle, it));
+        return state.outline(handle).flatMap(reader::read).map(it -> new Part(handle, it));
     }
 
     /** The readable objects with this CKA_LABEL or CKA_ID; none for an empty value. */

@@ -164,13 +164,7 @@ public record TokenPart(
         KeyStates states = lifecycles.states();
         return new TokenPart(
                 objects.stream()
-                        .map(it -> new StoredObject(
-                                number.apply(it.handle()),
-                                it.uid(),
-                                it.isPrivate(),
-                                it.attributes(),
-                                it.material(),
-                                it.terms()))
+                        .map(it -> it.withHandle(number.apply(it.handle())))
                         .toList(),
                 new KeyLifecycles(
                         PartLedger.EMPTY.with(lifecycles.parts().records().values().stream()

@@ -33,7 +33,7 @@ import org.pcollections.TreePMap;
  * What grows with the number of objects is in {@link Table}s, so reading it may block on the disk (ADR 53).
  *
  * @param identity empty until the token is initialised
- * @param catalog follows from the objects, like {@code counts}
+ * @param catalog follows from the objects, like {@code outlines} and {@code counts}
  * @param loginKey the data key, sealed under a secret that is not replicated and under the cluster key; present exactly
  *     while an application is logged in
  * @param stamp increased by every event that revokes something from lease holders
@@ -46,8 +46,7 @@ import org.pcollections.TreePMap;
 public record TokenState(
         SlotId slot,
         Optional<Identity> identity,
-        Table<ObjectHandle, StoredObject> objects,
-        ObjectCatalog catalog,
+        Table<ObjectHandle, StoredObject> objects, Table<ObjectHandle, StoredObject> outlines, ObjectCatalog catalog,
         ObjectCounts counts,
         PSortedMap<ApplicationId, ApplicationState> applications,
         Optional<Octets> loginKey,
@@ -143,7 +142,7 @@ public record TokenState(
         return new TokenState(
                 slot,
                 identity,
-                TokenTable.OBJECTS.byHandle(),
+                TokenTable.OBJECTS.byHandle(), TokenTable.OUTLINES.byHandle(),
                 ObjectCatalog.empty(encryptions.salt()),
                 ObjectCounts.NONE,
                 applications,
@@ -168,6 +167,14 @@ public record TokenState(
 
     public Optional<StoredObject> object(ObjectHandle handle) {
         return objects.find(handle);
+    }
+
+    /**
+     * As {@link #object}, but a long secret lacks its value, so it must not be written back. Describing a secret reads all
+     * its versions, and their values would hold up the token for seconds.
+     */
+    public Optional<StoredObject> outline(ObjectHandle handle) {
+        return outlines.find(handle).or(() -> object(handle));
     }
 
     /** Whether the session is open and belongs to the application. */
@@ -338,7 +345,7 @@ public record TokenState(
 
     /** Also drops its statistics. */
     TokenState withoutObject(ObjectHandle handle) {
-        return copy(it -> object(handle).ifPresent(it::remove));
+        return copy(it -> outline(handle).ifPresent(it::remove));
     }
 
     TokenState withObjectCounter(long counter) {
@@ -372,8 +379,7 @@ public record TokenState(
         return new TokenState(
                 slot,
                 it.identity,
-                it.objects,
-                it.catalog,
+                it.objects, it.outlines, it.catalog,
                 it.counts,
                 it.applications,
                 it.loginKey,
@@ -390,7 +396,8 @@ public record TokenState(
     private final class Draft {
         Optional<Identity> identity = identity();
         Table<ObjectHandle, StoredObject> objects = objects();
-        ObjectCatalog catalog = catalog();
+        Table<ObjectHandle, StoredObject> outlines = outlines();
+ObjectCatalog catalog = catalog();
         ObjectCounts counts = counts();
         PSortedMap<ApplicationId, ApplicationState> applications = applications();
         Optional<Octets> loginKey = loginKey();
@@ -404,6 +411,7 @@ public record TokenState(
         void put(StoredObject object, Optional<StoredObject> before) {
             ObjectHandle handle = object.handle();
             objects = before.isPresent() ? objects.plus(handle, object) : objects.plusNew(handle, object);
+ if (!object.outline().isEmpty()) { outlines = outlines.plus(handle, object.outlined()); } else if (before.isPresent()) { outlines = outlines.minus(handle); }
             catalog = catalog.with(handle, before.map(StoredObject::terms).orElse(Octets.EMPTY), object.terms());
             before.ifPresent(it -> count(it, -1));
             count(object, 1);
@@ -411,7 +419,8 @@ public record TokenState(
 
         void remove(StoredObject object) {
             count(object, -1);
-            objects = objects.minus(object.handle());
+            objects = objects.minusPresent(object.handle());
+outlines = outlines.minus(object.handle());
             catalog = catalog.with(object.handle(), object.terms(), Octets.EMPTY);
             usage = usage.without(object.handle());
         }

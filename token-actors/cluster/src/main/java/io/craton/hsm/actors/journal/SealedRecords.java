@@ -1,6 +1,5 @@
 package io.craton.hsm.actors.journal;
 
-import java.lang.ref.WeakReference;
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.table.MemoryRecords;
@@ -190,9 +189,6 @@ public final class SealedRecords {
         /** By the hash of the key. A race only loses an entry. */
         private final @Nullable Read[] recent = new Read[RECENT];
 
-        /** The last larger record, such as a secret. No budget counts it, so the next collection may drop it. */
-        private volatile WeakReference<Read> lastLarge = new WeakReference<>(null);
-
         private volatile RecordSource sealed;
 
         Opened(RecordSource sealed) {
@@ -206,13 +202,10 @@ public final class SealedRecords {
             if (known != null && known.key().equals(key)) {
                 return known.value();
             }
-            known = lastLarge.get();
-            if (known != null && known.key().equals(key)) {
-                return known.value();
-            }
             Optional<Octets> found = sealed.get(key).map(value -> opened(key, value));
             if (found.map(Octets::length).orElse(0) <= MAX_RECENT_BYTES) {
-                recent[place] = new Read(key, found); } else { lastLarge = new WeakReference<>(new Read(key, found)); }
+                recent[place] = new Read(key, found);
+            }
             return found;
         }
 

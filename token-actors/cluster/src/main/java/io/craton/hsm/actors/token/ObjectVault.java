@@ -1,6 +1,6 @@
 package io.craton.hsm.actors.token;
 
-import java.lang.ref.WeakReference;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.actors.seal.LoginKeys;
 import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.core.Octets;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * only while an application is logged in or the token is unattended. Owned by the token actor; not thread-safe.
  */
 final class ObjectVault implements AutoCloseable {
-    /** One request reads the same few objects many times.  */
+    /** One request reads the same few objects many times. Larger objects are not kept. */
     private static final int MAX_OPENED = 64;
 
     private static final int MAX_OPENED_BYTES = 4 * 1024;
@@ -53,13 +53,10 @@ final class ObjectVault implements AutoCloseable {
     private final Sealer publicObjects;
     private final LoginKeys loginKeys;
     private final LinkedHashMap<Octets, Opened> opened = new LinkedHashMap<>();
-    /** The last larger object, such as a secret. No budget counts it, so the next collection may drop it. */
-    private WeakReference<Opened> lastLarge = new WeakReference<>(null);
-
     private @Nullable DataKey dataKey;
     private @Nullable Octets openedFrom;
 
-    private record Opened(Octets uid, Octets stored, Attributes attributes) {}
+    private record Opened(Octets stored, Attributes attributes) {}
 
     ObjectVault(SlotId slot, ClusterKey clusterKey, LoginKeys loginKeys) {
         this.slot = slot;
@@ -121,17 +118,17 @@ final class ObjectVault implements AutoCloseable {
         if (object.isPrivate() && dataKey == null) {
             return Optional.empty();
         }
-        boolean isLarge = object.attributes().length() > MAX_OPENED_BYTES;
-Opened known = isLarge ? lastLarge.get() : opened.get(object.uid());
-        if (known != null && known.uid().equals(object.uid()) && known.stored().equals(object.attributes())) {
+        Opened known = opened.get(object.uid());
+        if (known != null && known.stored().equals(object.attributes())) {
             return Optional.of(known.attributes());
         }
         Attributes read = AttributesCodec.decode(
                 object.isPrivate()
                         ? openKept(object.attributes(), object)
                         : object.attributes().toByteArray());
-        Opened kept = new Opened(object.uid(), object.attributes(), read);
- if (isLarge) { lastLarge = new WeakReference<>(kept); } else { opened.putLast(object.uid(), kept); }
+        if (object.attributes().length() <= MAX_OPENED_BYTES) {
+            opened.putLast(object.uid(), new Opened(object.attributes(), read));
+        }
         if (opened.size() > MAX_OPENED) {
             opened.pollFirstEntry();
         }
@@ -174,7 +171,7 @@ Opened known = isLarge ? lastLarge.get() : opened.get(object.uid());
 
         @Override
         public StoredObject indexed(StoredObject object) {
-            return read(object).map(it -> object.withTerms(terms(object, it))).orElse(object);
+            return read(object).map(it -> completed(object, it)).orElse(object);
         }
 
         @Override
@@ -183,10 +180,16 @@ Opened known = isLarge ? lastLarge.get() : opened.get(object.uid());
         }
     }
 
-    /** The object must be readable. */
-    private Octets terms(StoredObject object, Attributes attributes) {
-        return SearchDigests.of(
-                attributes, object.isPrivate() ? Objects.requireNonNull(dataKey)::blind : LongUnaryOperator.identity());
+    /** Adds the search terms and the outline. The object must be readable. */
+    private StoredObject completed(StoredObject object, Attributes attributes) {
+        return object.withTerms(SearchDigests.of(
+                attributes, object.isPrivate() ? Objects.requireNonNull(dataKey)::blind : LongUnaryOperator.identity()))
+                .withOutline(attributes, it -> kept(object, it));
+    }
+
+    private Octets kept(StoredObject object, Attributes attributes) {
+        byte[] encoded = AttributesCodec.encode(attributes);
+        return object.isPrivate() ? keeper(true).seal(encoded, context(object.uid(), Part.ATTRIBUTES)) : Octets.wrap(encoded);
     }
 
     /** The data key of a token that is attended again must not wait for the next read. */
@@ -205,15 +208,18 @@ Opened known = isLarge ? lastLarge.get() : opened.get(object.uid());
                         .orElseThrow(() -> new IllegalStateException("a stored object fails authentication")));
     }
 
-    /** The object with new attributes. Its privacy and key material do not change. */
+    /** The object with new attributes. Its privacy and key material do not change, nor a value that its outline lacks. */
     StoredObject withAttributes(StoredObject object, Attributes attributes, TokenState state) {
         follow(state);
-        byte[] encoded = AttributesCodec.encode(attributes);
-        Octets kept = object.isPrivate()
-                ? keeper(true).seal(encoded, context(object.uid(), Part.ATTRIBUTES))
-                : Octets.wrap(encoded);
-        return new StoredObject(
-                object.handle(), object.uid(), object.isPrivate(), kept, object.material(), terms(object, attributes));
+        if (object.omittedBytes() > 0) {
+            throw new IllegalArgumentException("an outline cannot be changed");
+        }
+        Attributes whole = object.outline().isEmpty() || attributes.has(AttributeType.VALUE)
+                ? attributes
+                : attributes.toBuilder()
+                        .put(AttributeType.VALUE, attributes(object, state).flatMap(it -> it.bytes(AttributeType.VALUE)).orElseThrow())
+                        .build();
+        return completed(new StoredObject(object.handle(), object.uid(), object.isPrivate(), kept(object, whole), object.material()), whole);
     }
 
     /** Loads or drops the data key to match the state. Dropping it also drops the private attributes opened with it. */
@@ -266,7 +272,6 @@ Opened known = isLarge ? lastLarge.get() : opened.get(object.uid());
     @Override
     public void close() {
         opened.clear();
-lastLarge.clear();
         openedFrom = null;
         if (dataKey != null) {
             dataKey.close();

@@ -75,7 +75,7 @@ final class UsageReader {
     private TokenUsage.Key key(TokenState state, ObjectHandle key, long uses) {
         return new TokenUsage.Key(
                 key,
-                state.object(key)
+                state.outline(key)
                         .flatMap(object -> vault.attributes(object, state))
                         .map(attributes -> ObjectName.of(attributes).label()),
                 uses,

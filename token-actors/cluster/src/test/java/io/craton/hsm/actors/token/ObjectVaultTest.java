@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.token;
 
+import io.craton.hsm.core.object.ObjectClass;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.seal.LoginKeys;
@@ -42,6 +43,24 @@ class ObjectVaultTest {
             TokenState after = TokenMachine.evolve(before, resealed);
 
             assertThat(search(vault, after)).hasSize(3);
+        }
+    }
+
+    @Test
+    void describesALongSecretWithoutItsValueAndKeepsThatInAChange() {
+        Attributes secret = LABELLED.toBuilder().put(ObjectClass.DATA).put(AttributeType.VALUE, Octets.wrap(new byte[20_000])).build();
+        StoredObject first = objects().getFirst();
+        try (ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES]);
+                ObjectVault vault = new ObjectVault(SLOT, key, new LoginKeys(SLOT, key, LoginSecrets.inMemory(), _ -> {}))) {
+            StoredObject stored = vault.withAttributes(first, secret, TokenState.blank(SLOT));
+            TokenState state = TokenState.blank(SLOT).withObjects(List.of(stored));
+
+            Attributes described = vault.keys(state).part(first.handle()).orElseThrow().attributes();
+
+            assertThat(described).isEqualTo(secret.toBuilder().remove(AttributeType.VALUE).build());
+            assertThat(state.outline(first.handle()).orElseThrow().bytes()).isEqualTo(stored.bytes());
+            assertThat(vault.attributes(vault.withAttributes(stored, described, state), state)).contains(secret);
+            assertThat(state.withObjects(List.of(first)).outline(first.handle())).contains(first);
         }
     }
 

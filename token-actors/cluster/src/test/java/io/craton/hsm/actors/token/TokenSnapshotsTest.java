@@ -81,7 +81,7 @@ class TokenSnapshotsTest {
         return new TokenState(
                 it.slot(),
                 it.identity(),
-                it.objects(),
+                it.objects(), it.outlines(),
                 it.catalog(),
                 it.counts(),
                 it.applications(),

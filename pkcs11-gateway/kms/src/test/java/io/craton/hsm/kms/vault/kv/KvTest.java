@@ -268,16 +268,17 @@ class KvTest {
     }
 
     @Test
-    void limitsTheBytesOfAllVersionsUntilOneIsDestroyed() {
-        String data = "{'a':'" + "x".repeat(512 << 10) + "'}";
-        IntStream.range(0, 31).forEach(_ -> put("s", data));
-
-        assertThat(vault.post("secret/data/s", "{'data':" + data + "}").error(400)).contains("16 MiB together");
+    void keepsLongValuesWhenItChangesTheirTagsOrLabels() {
+        String data = "{'a':'" + "x".repeat(20_000) + "'}";
+        put("s", data);
+        put("s", data);
 
         vault.post("secret/metadata/s", "{'custom_metadata':{'team':'shop'}}").isEmpty();
-        vault.post("secret/destroy/s", "{'versions':[31]}").isEmpty();
-        put("s", data);
-        assertThat(stored("s").current().number()).isEqualTo(32);
+        fixture.loggedInOperator().rename(stored("s"), "t");
+
+        assertThat(value("t")).isEqualTo(parse(data));
+        assertThat(value("t?version=1")).isEqualTo(parse(data));
+        assertThat(stored("t").tags()).containsEntry("team", "shop");
     }
 
     @Test void showsValuesThatOtherInterfacesStored() {
