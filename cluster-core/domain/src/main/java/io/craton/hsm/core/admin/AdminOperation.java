@@ -406,7 +406,9 @@ public enum AdminOperation {
             PUT,
             "/api/v1/token-backups/{digest}",
             MANAGE_TOKENS,
-            "Send a part of a token backup, to restore it", NONE, Trait.LONG),
+            "Send a part of a token backup, to restore it",
+            NONE,
+            Trait.LONG),
     TOKEN_RESTORE(
             "token.restore",
             POST,
@@ -785,13 +787,23 @@ public enum AdminOperation {
             POST,
             "/api/v1/tokens/{token}/imports",
             MANAGE_OBJECTS,
-            "Import keys and certificates from a file, a new version of a key, or a secret", Set.of(ACCESS), Trait.SECRET, Trait.LOGIN, Trait.LONG),
+            "Import keys and certificates from a file, a new version of a key, or a secret",
+            Set.of(ACCESS),
+            Trait.SECRET,
+            Trait.LOGIN,
+            Trait.LONG),
     KEY_IMPORT_CHECK(
             "key.import-check",
             POST,
             "/api/v1/tokens/{token}/import-checks",
             MANAGE_OBJECTS,
-            "Show what an import would create, without changing anything", NONE, Trait.SECRET, Trait.LOGIN, Trait.LONG, Trait.READ_ONLY), KEY_EXPORT(
+            "Show what an import would create, without changing anything",
+            NONE,
+            Trait.SECRET,
+            Trait.LOGIN,
+            Trait.LONG,
+            Trait.READ_ONLY),
+    KEY_EXPORT(
             "key.export",
             POST,
             "/api/v1/tokens/{token}/keys/{key}/export",
@@ -1336,8 +1348,8 @@ public enum AdminOperation {
         /** The request logs in to its token, which takes the user PIN if the token is attended. */
         LOGIN,
         /** The request can be longer than others. */
- LONG,
- /** The response contains a secret that approvers must not see. */
+        LONG,
+        /** The response contains a secret that approvers must not see. */
         RETURNS_SECRET,
         /** Although its method is not GET, it changes no keys, tokens, access or settings. */
         READ_ONLY
@@ -1360,7 +1372,7 @@ public enum AdminOperation {
     private final boolean carriesSecret;
     private final boolean returnsSecret;
     private final boolean logsIn;
-private final boolean mayBeLong;
+    private final boolean mayBeLong;
     private final boolean isReadOnly;
 
     AdminOperation(
@@ -1382,7 +1394,7 @@ private final boolean mayBeLong;
         this.carriesSecret = Arrays.asList(traits).contains(Trait.SECRET);
         this.isReadOnly = Arrays.asList(traits).contains(Trait.READ_ONLY);
         this.mayBeLong = Arrays.asList(traits).contains(Trait.LONG);
-this.logsIn = Arrays.asList(traits).contains(Trait.LOGIN);
+        this.logsIn = Arrays.asList(traits).contains(Trait.LOGIN);
         this.returnsSecret = Arrays.asList(traits).contains(Trait.RETURNS_SECRET);
     }
 
@@ -1487,7 +1499,8 @@ this.logsIn = Arrays.asList(traits).contains(Trait.LOGIN);
 
     /** Whether the request logs in to its token, which takes the user PIN if the token is attended. */
     public boolean logsIn() {
-        return logsIn; }
+        return logsIn;
+    }
 
     /** Whether its body can have the size of a secret, or of a part of a backup. */
     public boolean mayBeLong() {

@@ -29,7 +29,7 @@ public enum TokenTable {
     DEVICE_KEYS,
     ENCRYPTIONS,
     ENCRYPTIONS_BY_COUNT,
- OUTLINES;
+    OUTLINES;
 
     /** This table, empty. */
     public <K, V> Table<K, V> keyedBy(Function<K, byte[]> write, Function<byte[], K> read) {

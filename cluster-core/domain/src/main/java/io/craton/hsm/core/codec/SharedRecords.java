@@ -132,7 +132,9 @@ final class SharedRecords {
                 .setHandle(object.handle().value())
                 .setUid(object.uid().toByteString())
                 .setIsPrivate(object.isPrivate())
-                .setTerms(object.terms().toByteString()).setOutline(object.outline().toByteString()).setOmittedBytes(object.omittedBytes())
+                .setTerms(object.terms().toByteString())
+                .setOutline(object.outline().toByteString())
+                .setOmittedBytes(object.omittedBytes())
                 .setAttributes(object.attributes().toByteString());
         object.material()
                 .ifPresent(material -> proto.setMaterial(material.blob().toByteString()));
@@ -158,8 +160,8 @@ final class SharedRecords {
                                         : Optional.empty()))
                         : Optional.empty(),
                 Check.octets(object.getTerms(), 0, SearchDigests.MAX_BYTES, "search terms"),
- Check.octets(object.getOutline(), 0, RecordLimits.MAX_ATTRIBUTES_BYTES, "object outline"),
- (int) Check.within(0, RecordLimits.MAX_ATTRIBUTES_BYTES, object.getOmittedBytes(), "omitted bytes"));
+                Check.octets(object.getOutline(), 0, RecordLimits.MAX_ATTRIBUTES_BYTES, "object outline"),
+                (int) Check.within(0, RecordLimits.MAX_ATTRIBUTES_BYTES, object.getOmittedBytes(), "omitted bytes"));
     }
 
     /** The objects created by one request. */

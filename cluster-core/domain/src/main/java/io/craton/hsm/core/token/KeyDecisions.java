@@ -184,7 +184,10 @@ final class KeyDecisions {
 
     /** False for a private or secret key, also if it is locked or destroyed. */
     private boolean isPublic(ObjectHandle object) {
-        return keys.state().outline(object).filter(it -> it.material().isEmpty()).isPresent();
+        return keys.state()
+                .outline(object)
+                .filter(it -> it.material().isEmpty())
+                .isPresent();
     }
 
     private Decision<TokenEvent> setHold(KeyChange.SetHold it) {
@@ -235,8 +238,10 @@ final class KeyDecisions {
     private Decision<TokenEvent> setLimits(KeyChange.SetLimits it) {
         boolean isKey = keys.part(key)
                 .map(Part::isKey)
-                .orElseGet(() ->
-                        keys.state().outline(key).flatMap(StoredObject::material).isPresent());
+                .orElseGet(() -> keys.state()
+                        .outline(key)
+                        .flatMap(StoredObject::material)
+                        .isPresent());
         return isKey
                 ? new LimitDecisions(clock.epoch()).change(keys.state(), key, it.change(), clock.today())
                 : Decision.refused(KeyRefusal.NOT_A_KEY);

@@ -313,7 +313,13 @@ record NameDecisions(TokenKeys keys) {
             return Decision.refused(KeyRefusal.TOO_LARGE);
         }
         // Before the values of secrets are read.
-        if (renamed.stream().mapToLong(part -> keys.state().outline(part.handle()).orElseThrow().bytes()).sum() > RotationDecisions.MAX_ATTRIBUTE_BYTES) {
+        if (renamed.stream()
+                        .mapToLong(part -> keys.state()
+                                .outline(part.handle())
+                                .orElseThrow()
+                                .bytes())
+                        .sum()
+                > RotationDecisions.MAX_ATTRIBUTE_BYTES) {
             return Decision.refused(KeyRefusal.TOO_LARGE_TO_RENAME);
         }
         List<StoredObject> objects = renamed.stream()

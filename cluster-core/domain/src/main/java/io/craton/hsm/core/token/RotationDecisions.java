@@ -1,6 +1,5 @@
 package io.craton.hsm.core.token;
 
-import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.access.Right;
@@ -33,6 +32,7 @@ import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.usage.UserAndTime;

@@ -1,14 +1,14 @@
 package io.craton.hsm.core.token;
 
-import java.util.function.Function;
-import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.device.DeviceEntry;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.secret.SealedMaterial;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The replicated, stored form of an object.
@@ -27,13 +27,20 @@ public record StoredObject(
         boolean isPrivate,
         Octets attributes,
         Optional<SealedMaterial> material,
-        Octets terms, Octets outline, int omittedBytes) {
+        Octets terms,
+        Octets outline,
+        int omittedBytes) {
     /** A longer value is left out of the outline. Shorter ones are not worth a second record. */
     private static final int SHORT_SECRET_BYTES = 16 * 1024;
 
     /** An object without an outline. */
     public StoredObject(
-            ObjectHandle handle, Octets uid, boolean isPrivate, Octets attributes, Optional<SealedMaterial> material, Octets terms) {
+            ObjectHandle handle,
+            Octets uid,
+            boolean isPrivate,
+            Octets attributes,
+            Optional<SealedMaterial> material,
+            Octets terms) {
         this(handle, uid, isPrivate, attributes, material, terms, Octets.EMPTY, 0);
     }
 
@@ -73,7 +80,10 @@ public record StoredObject(
 
     /** The size of the attributes and the key material. */
     public int bytes() {
-        return attributes.length() + outline.length() + omittedBytes + material.map(SealedMaterial::length).orElse(0);
+        return attributes.length()
+                + outline.length()
+                + omittedBytes
+                + material.map(SealedMaterial::length).orElse(0);
     }
 
     /** Present for a key in a device. */

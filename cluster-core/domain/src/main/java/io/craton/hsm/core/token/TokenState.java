@@ -46,7 +46,9 @@ import org.pcollections.TreePMap;
 public record TokenState(
         SlotId slot,
         Optional<Identity> identity,
-        Table<ObjectHandle, StoredObject> objects, Table<ObjectHandle, StoredObject> outlines, ObjectCatalog catalog,
+        Table<ObjectHandle, StoredObject> objects,
+        Table<ObjectHandle, StoredObject> outlines,
+        ObjectCatalog catalog,
         ObjectCounts counts,
         PSortedMap<ApplicationId, ApplicationState> applications,
         Optional<Octets> loginKey,
@@ -142,7 +144,8 @@ public record TokenState(
         return new TokenState(
                 slot,
                 identity,
-                TokenTable.OBJECTS.byHandle(), TokenTable.OUTLINES.byHandle(),
+                TokenTable.OBJECTS.byHandle(),
+                TokenTable.OUTLINES.byHandle(),
                 ObjectCatalog.empty(encryptions.salt()),
                 ObjectCounts.NONE,
                 applications,
@@ -379,7 +382,9 @@ public record TokenState(
         return new TokenState(
                 slot,
                 it.identity,
-                it.objects, it.outlines, it.catalog,
+                it.objects,
+                it.outlines,
+                it.catalog,
                 it.counts,
                 it.applications,
                 it.loginKey,
@@ -397,7 +402,7 @@ public record TokenState(
         Optional<Identity> identity = identity();
         Table<ObjectHandle, StoredObject> objects = objects();
         Table<ObjectHandle, StoredObject> outlines = outlines();
-ObjectCatalog catalog = catalog();
+        ObjectCatalog catalog = catalog();
         ObjectCounts counts = counts();
         PSortedMap<ApplicationId, ApplicationState> applications = applications();
         Optional<Octets> loginKey = loginKey();
@@ -411,7 +416,11 @@ ObjectCatalog catalog = catalog();
         void put(StoredObject object, Optional<StoredObject> before) {
             ObjectHandle handle = object.handle();
             objects = before.isPresent() ? objects.plus(handle, object) : objects.plusNew(handle, object);
- if (!object.outline().isEmpty()) { outlines = outlines.plus(handle, object.outlined()); } else if (before.isPresent()) { outlines = outlines.minus(handle); }
+            if (!object.outline().isEmpty()) {
+                outlines = outlines.plus(handle, object.outlined());
+            } else if (before.isPresent()) {
+                outlines = outlines.minus(handle);
+            }
             catalog = catalog.with(handle, before.map(StoredObject::terms).orElse(Octets.EMPTY), object.terms());
             before.ifPresent(it -> count(it, -1));
             count(object, 1);
@@ -420,7 +429,7 @@ ObjectCatalog catalog = catalog();
         void remove(StoredObject object) {
             count(object, -1);
             objects = objects.minusPresent(object.handle());
-outlines = outlines.minus(object.handle());
+            outlines = outlines.minus(object.handle());
             catalog = catalog.with(object.handle(), object.terms(), Octets.EMPTY);
             usage = usage.without(object.handle());
         }

@@ -1,7 +1,6 @@
 package io.craton.hsm.ops.http;
 
 import io.craton.hsm.audit.OperatorTrail;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.core.token.TokenLimits;
@@ -105,7 +104,7 @@ public final class ApiListener implements AutoCloseable {
     private static void serve(Dispatcher dispatcher, Route<?, ?> route, Context context) throws IOException {
         int maxBytes = HttpsServer.MAX_BODY_BYTES;
         long announced = context.req().getContentLengthLong();
- if (route.operation().mayBeLong() && (announced < 0 || announced > maxBytes)) {
+        if (route.operation().mayBeLong() && (announced < 0 || announced > maxBytes)) {
             // The sender of a long body occupies a thread and memory, so it must be known first.
             Optional<ApiResponse> refusal =
                     dispatcher.refusalOfSender(route, request(context, new byte[0], TokenCredential.WithoutPin.ROLE));

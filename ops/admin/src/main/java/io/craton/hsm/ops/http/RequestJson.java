@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import io.craton.hsm.listener.HttpsServer;
 import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.token.TokenBackupApi;

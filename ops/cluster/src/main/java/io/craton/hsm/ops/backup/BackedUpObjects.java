@@ -100,23 +100,26 @@ record BackedUpObjects(
             restored.remove(AttributeType.VENDOR_FIPS_APPROVED);
         }
         Attributes stored = restored.build();
-        
+
         return new StoredObject(
-                saved.handle(),
-                saved.uid(),
-                saved.isPrivate(),
-                kept(saved, stored),
-                saved.material().map(blob -> {
-                    try (KeyMaterial material = opened(saved, blob)) {
-                        return material.seal(keeper(saved), SealContext.of(slot, saved.uid(), true));
-                    }
-                }),
-                SearchDigests.of(stored, saved.isPrivate() ? blind : LongUnaryOperator.identity())).withOutline(stored, it -> kept(saved, it));
+                        saved.handle(),
+                        saved.uid(),
+                        saved.isPrivate(),
+                        kept(saved, stored),
+                        saved.material().map(blob -> {
+                            try (KeyMaterial material = opened(saved, blob)) {
+                                return material.seal(keeper(saved), SealContext.of(slot, saved.uid(), true));
+                            }
+                        }),
+                        SearchDigests.of(stored, saved.isPrivate() ? blind : LongUnaryOperator.identity()))
+                .withOutline(stored, it -> kept(saved, it));
     }
 
     private Octets kept(StoredObject object, Attributes attributes) {
         byte[] encoded = AttributesCodec.encode(attributes);
-        return object.isPrivate() ? privateObjects.seal(encoded, SealContext.of(slot, object.uid(), false)) : Octets.wrap(encoded);
+        return object.isPrivate()
+                ? privateObjects.seal(encoded, SealContext.of(slot, object.uid(), false))
+                : Octets.wrap(encoded);
     }
 
     private KeyMaterial opened(StoredObject saved, SealedMaterial blob) {

@@ -1,6 +1,5 @@
 package io.craton.hsm.kms.contract;
 
-import io.craton.hsm.keys.secret.VersionedSecrets;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +13,7 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.keys.use.MechanismChoice;
 import io.craton.hsm.kms.KmsFixture;
@@ -185,11 +185,15 @@ class AdapterContractTest {
         for (int version = 0; version < values.size(); version++) {
             client.putSecret(name, values.get(version), version).value();
 
-            assertThat(client.getSecret(name).value().equals(values.get(version))).as("version %d", version + 1).isTrue();
+            assertThat(client.getSecret(name).value().equals(values.get(version)))
+                    .as("version %d", version + 1)
+                    .isTrue();
         }
     }
 
-    @ParameterizedTest @EnumSource void refusesAnUnsupportedOptionByName(Protocol protocol) {
+    @ParameterizedTest
+    @EnumSource
+    void refusesAnUnsupportedOptionByName(Protocol protocol) {
         ProtocolClient.Unsupported nonce = ownerOf(KeyKind.AES, protocol).encryptWithNonce(name);
 
         assertRefused(nonce.answer());

@@ -1,17 +1,11 @@
 package io.craton.hsm.kms.contract;
 
-import io.craton.hsm.kmip.ttlv.value.ObjectType;
-import io.craton.hsm.kmip.ttlv.value.KeyFormatType;
-import io.craton.hsm.kmip.ttlv.value.SecretDataType;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.craton.hsm.core.Octets;
-import io.craton.hsm.keys.secret.VersionedSecrets;
 import static io.craton.hsm.kmip.KmipClient.item;
 import static io.craton.hsm.kmip.KmipClient.name;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
@@ -27,6 +21,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.ResultReason;
@@ -36,9 +31,11 @@ import io.craton.hsm.kmip.ttlv.value.BatchErrorContinuationOption;
 import io.craton.hsm.kmip.ttlv.value.BlockCipherMode;
 import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.CryptographicUsageMask;
+import io.craton.hsm.kmip.ttlv.value.KeyFormatType;
 import io.craton.hsm.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kmip.ttlv.value.Operation;
 import io.craton.hsm.kmip.ttlv.value.RevocationReasonCode;
+import io.craton.hsm.kmip.ttlv.value.SecretDataType;
 import io.craton.hsm.kmip.ttlv.value.State;
 import io.craton.hsm.kms.KmsFixture;
 import java.time.Instant;
@@ -48,6 +45,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The rules of {@link AdapterContractTest} that fit KMIP. It has no {@link ProtocolClient}, because its clients name one
@@ -108,20 +107,26 @@ class KmipContractTest {
     @ValueSource(ints = {0, VersionedSecrets.MAX_BYTES})
     void storesEmptyAndLargeSecrets(int bytes) {
         Ttlv value = Tag.KEY_VALUE.of(Tag.KEY_MATERIAL.of(new byte[bytes]));
- Ttlv object = Tag.SECRET_DATA.of(SecretDataType.PASSWORD.item(), Tag.KEY_BLOCK.of(KeyFormatType.OPAQUE.item(), value));
- Ttlv stored = owner.call(Operation.REGISTER, ObjectType.SECRET_DATA.item(), owner.attributes(), object).get(Tag.UNIQUE_IDENTIFIER);
+        Ttlv object = Tag.SECRET_DATA.of(
+                SecretDataType.PASSWORD.item(), Tag.KEY_BLOCK.of(KeyFormatType.OPAQUE.item(), value));
+        Ttlv stored = owner.call(Operation.REGISTER, ObjectType.SECRET_DATA.item(), owner.attributes(), object)
+                .get(Tag.UNIQUE_IDENTIFIER);
 
-        assertThat(owner.call(Operation.GET, stored).get(Tag.SECRET_DATA).equals(object)).isTrue();
+        assertThat(owner.call(Operation.GET, stored).get(Tag.SECRET_DATA).equals(object))
+                .isTrue();
     }
 
     @Test
     void locatesAKeyBeforeALaterSecretWithItsName() {
         fixture.keys().secrets().create(label, Octets.EMPTY);
 
-        assertThat(owner.call(Operation.LOCATE, owner.attributes(name(label))).all(Tag.UNIQUE_IDENTIFIER)).hasSize(2).startsWith(id);
+        assertThat(owner.call(Operation.LOCATE, owner.attributes(name(label))).all(Tag.UNIQUE_IDENTIFIER))
+                .hasSize(2)
+                .startsWith(id);
     }
 
-    @Test void deniesEverythingWithoutAValidCredential() {
+    @Test
+    void deniesEverythingWithoutAValidCredential() {
         assertThat(tryEverything(KmipClient.of(fixture, "guessed")))
                 .map(it -> it.get(ResultReason.class))
                 .containsOnly(ResultReason.AUTHENTICATION_NOT_SUCCESSFUL);

@@ -131,14 +131,21 @@ class NameContractTest {
 
         client.rotate(path, 1).value();
 
-        assertThat(fixture.keys().find(KeySelector.name(name + "/prod/db")).versions()).hasSize(2);
+        assertThat(fixture.keys().find(KeySelector.name(name + "/prod/db")).versions())
+                .hasSize(2);
         client.decrypt(path, ciphertext, NONE).value();
-        assertThat(client.verify(path + "2", MESSAGE, client.sign(path + "2", MESSAGE).value()).value()).isEqualTo("true");
+        assertThat(client.verify(
+                                path + "2",
+                                MESSAGE,
+                                client.sign(path + "2", MESSAGE).value())
+                        .value())
+                .isEqualTo("true");
         client.destroy(path).value();
         assertThat(client.describe(path).status()).isEqualTo(Status.REFUSED);
     }
 
-    @Test void renamesToANameOfTheOtherKindOnly() {
+    @Test
+    void renamesToANameOfTheOtherKindOnly() {
         KeyService operator = fixture.loggedInOperator();
         Key key = operator.generate(name, KeySpec.named("aes"), KeyProperties.DEFAULT);
         Key secret = operator.secrets().create(name + "2", Octets.ofHex("01"));

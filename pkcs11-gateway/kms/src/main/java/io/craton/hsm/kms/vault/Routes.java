@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Routes {
     private static final String REST = "...}";
-private static final String NAME = "{name}";
+    private static final String NAME = "{name}";
 
     public interface Handler {
         Reply handle(VaultCall call);
@@ -91,12 +91,16 @@ private static final String NAME = "{name}";
             VaultRequest request, @Nullable Authenticated application, @Nullable Mount mount) {
         List<String> path =
                 request.path().subList(mount == null ? 0 : 1, request.path().size());
-        List<Route> matching = routes.stream().filter(it -> matches(it.pattern(), it.withWholeName(path))).toList();
-        int fewest = matching.stream().mapToInt(it -> it.slashesInName(path)).min().orElse(0);
+        List<Route> matching = routes.stream()
+                .filter(it -> matches(it.pattern(), it.withWholeName(path)))
+                .toList();
+        int fewest =
+                matching.stream().mapToInt(it -> it.slashesInName(path)).min().orElse(0);
         for (Route route : matching) {
             if (route.operation() == request.operation() && route.slashesInName(path) == fewest) {
                 RequestTrace.noteCall(route.name());
-                VaultCall call = new VaultCall(request, parameters(request, route, route.withWholeName(path)), application, mount);
+                VaultCall call = new VaultCall(
+                        request, parameters(request, route, route.withWholeName(path)), application, mount);
                 return Optional.of(route.handler().handle(call).response(type, call.warnings()));
             }
         }
@@ -132,7 +136,8 @@ private static final String NAME = "{name}";
             String segment = route.pattern().get(i);
             if (segment.startsWith("{")) {
                 boolean isRest = segment.endsWith(REST);
-                String name = segment.substring(1, segment.length() - (isRest ? REST.length() : 1)).split(":", 2)[0];
+                String name = segment.substring(1, segment.length() - (isRest ? REST.length() : 1))
+                        .split(":", 2)[0];
                 members.put(name, isRest ? String.join("/", path.subList(i, path.size())) : path.get(i));
                 parameters.ignore(name);
             }

@@ -1,12 +1,12 @@
 package io.craton.hsm.actors.token;
 
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.actors.seal.LoginKeys;
 import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.SearchDigests;
 import io.craton.hsm.core.secret.SealedMaterial;
@@ -183,13 +183,16 @@ final class ObjectVault implements AutoCloseable {
     /** Adds the search terms and the outline. The object must be readable. */
     private StoredObject completed(StoredObject object, Attributes attributes) {
         return object.withTerms(SearchDigests.of(
-                attributes, object.isPrivate() ? Objects.requireNonNull(dataKey)::blind : LongUnaryOperator.identity()))
+                        attributes,
+                        object.isPrivate() ? Objects.requireNonNull(dataKey)::blind : LongUnaryOperator.identity()))
                 .withOutline(attributes, it -> kept(object, it));
     }
 
     private Octets kept(StoredObject object, Attributes attributes) {
         byte[] encoded = AttributesCodec.encode(attributes);
-        return object.isPrivate() ? keeper(true).seal(encoded, context(object.uid(), Part.ATTRIBUTES)) : Octets.wrap(encoded);
+        return object.isPrivate()
+                ? keeper(true).seal(encoded, context(object.uid(), Part.ATTRIBUTES))
+                : Octets.wrap(encoded);
     }
 
     /** The data key of a token that is attended again must not wait for the next read. */
@@ -217,9 +220,16 @@ final class ObjectVault implements AutoCloseable {
         Attributes whole = object.outline().isEmpty() || attributes.has(AttributeType.VALUE)
                 ? attributes
                 : attributes.toBuilder()
-                        .put(AttributeType.VALUE, attributes(object, state).flatMap(it -> it.bytes(AttributeType.VALUE)).orElseThrow())
+                        .put(
+                                AttributeType.VALUE,
+                                attributes(object, state)
+                                        .flatMap(it -> it.bytes(AttributeType.VALUE))
+                                        .orElseThrow())
                         .build();
-        return completed(new StoredObject(object.handle(), object.uid(), object.isPrivate(), kept(object, whole), object.material()), whole);
+        return completed(
+                new StoredObject(
+                        object.handle(), object.uid(), object.isPrivate(), kept(object, whole), object.material()),
+                whole);
     }
 
     /** Loads or drops the data key to match the state. Dropping it also drops the private attributes opened with it. */

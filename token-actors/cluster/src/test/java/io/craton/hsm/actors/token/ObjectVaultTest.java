@@ -1,6 +1,5 @@
 package io.craton.hsm.actors.token;
 
-import io.craton.hsm.core.object.ObjectClass;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.seal.LoginKeys;
@@ -11,6 +10,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
@@ -48,19 +48,27 @@ class ObjectVaultTest {
 
     @Test
     void describesALongSecretWithoutItsValueAndKeepsThatInAChange() {
-        Attributes secret = LABELLED.toBuilder().put(ObjectClass.DATA).put(AttributeType.VALUE, Octets.wrap(new byte[20_000])).build();
+        Attributes secret = LABELLED.toBuilder()
+                .put(ObjectClass.DATA)
+                .put(AttributeType.VALUE, Octets.wrap(new byte[20_000]))
+                .build();
         StoredObject first = objects().getFirst();
         try (ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES]);
-                ObjectVault vault = new ObjectVault(SLOT, key, new LoginKeys(SLOT, key, LoginSecrets.inMemory(), _ -> {}))) {
+                ObjectVault vault =
+                        new ObjectVault(SLOT, key, new LoginKeys(SLOT, key, LoginSecrets.inMemory(), _ -> {}))) {
             StoredObject stored = vault.withAttributes(first, secret, TokenState.blank(SLOT));
             TokenState state = TokenState.blank(SLOT).withObjects(List.of(stored));
 
-            Attributes described = vault.keys(state).part(first.handle()).orElseThrow().attributes();
+            Attributes described =
+                    vault.keys(state).part(first.handle()).orElseThrow().attributes();
 
-            assertThat(described).isEqualTo(secret.toBuilder().remove(AttributeType.VALUE).build());
+            assertThat(described)
+                    .isEqualTo(secret.toBuilder().remove(AttributeType.VALUE).build());
             assertThat(state.outline(first.handle()).orElseThrow().bytes()).isEqualTo(stored.bytes());
-            assertThat(vault.attributes(vault.withAttributes(stored, described, state), state)).contains(secret);
-            assertThat(state.withObjects(List.of(first)).outline(first.handle())).contains(first);
+            assertThat(vault.attributes(vault.withAttributes(stored, described, state), state))
+                    .contains(secret);
+            assertThat(state.withObjects(List.of(first)).outline(first.handle()))
+                    .contains(first);
         }
     }
 

@@ -81,7 +81,8 @@ class TokenSnapshotsTest {
         return new TokenState(
                 it.slot(),
                 it.identity(),
-                it.objects(), it.outlines(),
+                it.objects(),
+                it.outlines(),
                 it.catalog(),
                 it.counts(),
                 it.applications(),

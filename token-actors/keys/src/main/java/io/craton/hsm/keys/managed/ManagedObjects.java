@@ -219,7 +219,8 @@ public record ManagedObjects(KeyService keys) {
         VersionedSecrets.checkSize(value.length);
         return Template.of(Attributes.builder()
                 .put(ObjectClass.DATA)
-                .put(AttributeType.PRIVATE, true) .put(AttributeType.VALUE, Octets.copyOf(value))
+                .put(AttributeType.PRIVATE, true)
+                .put(AttributeType.VALUE, Octets.copyOf(value))
                 .build());
     }
 

@@ -1,6 +1,5 @@
 package io.craton.hsm.keys.secret;
 
-import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Right;
@@ -30,6 +29,7 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.ObjectRules;
@@ -392,7 +392,8 @@ public final class VersionedSecrets {
 
     /** @throws Refusal unless a secret can have this many bytes */
     public static void checkSize(int bytes) {
-        if (bytes > MAX_BYTES) { throw Refusal.malformed("A secret can have at most " + MAX_BYTES + " bytes.");
+        if (bytes > MAX_BYTES) {
+            throw Refusal.malformed("A secret can have at most " + MAX_BYTES + " bytes.");
         }
     }
 

@@ -1,6 +1,5 @@
 package io.craton.hsm.core.object.rules;
 
-import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.limit.KeyLimits;
@@ -14,6 +13,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.KeyTags;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.object.ObjectMetadata;
@@ -56,7 +56,9 @@ final class ValueRules {
 
     /** As {@link #refusal(Template)}, for public values alone. */
     static Optional<Fault> refusal(Attributes attributes) {
-        for (Map.Entry<AttributeType, AttributeValue> entry : withoutSecret(attributes).asMap().entrySet()) { Optional<Fault> refusal = refusal(entry.getKey(), entry.getValue());
+        for (Map.Entry<AttributeType, AttributeValue> entry :
+                withoutSecret(attributes).asMap().entrySet()) {
+            Optional<Fault> refusal = refusal(entry.getKey(), entry.getValue());
             if (refusal.isPresent()) {
                 return refusal;
             }
@@ -73,7 +75,9 @@ final class ValueRules {
     private static Attributes withoutSecret(Attributes object) {
         return NameKind.of(object) == NameKind.SECRET
                         && object.flag(AttributeType.TOKEN)
-                        && object.bytes(AttributeType.VALUE).filter(it -> it.length() <= ObjectLimits.MAX_SECRET_BYTES).isPresent()
+                        && object.bytes(AttributeType.VALUE)
+                                .filter(it -> it.length() <= ObjectLimits.MAX_SECRET_BYTES)
+                                .isPresent()
                 ? object.toBuilder().remove(AttributeType.VALUE).build()
                 : object;
     }

@@ -214,11 +214,20 @@ final class ObjectCreationTest {
 
         assertThat(AttributesCodec.decode(AttributesCodec.encode(object))).isEqualTo(object);
         assertRefused(Fault.ATTRIBUTE_VALUE_INVALID, inSession);
-        assertRefused(Fault.ATTRIBUTE_VALUE_INVALID, with(largest, AttributeType.VALUE, AttributeValue.of(octets(limit + 1))));
-        assertThat(ObjectRules.copied(object, Attributes.builder().put(AttributeType.TOKEN, false).build()).isRefused(Fault.TEMPLATE_INCONSISTENT)).isTrue();
+        assertRefused(
+                Fault.ATTRIBUTE_VALUE_INVALID,
+                with(largest, AttributeType.VALUE, AttributeValue.of(octets(limit + 1))));
+        assertThat(ObjectRules.copied(
+                                object,
+                                Attributes.builder()
+                                        .put(AttributeType.TOKEN, false)
+                                        .build())
+                        .isRefused(Fault.TEMPLATE_INCONSISTENT))
+                .isTrue();
     }
 
-    @Test void acceptsObjectsUpToTheLimitAndNotOneByteMore() {
+    @Test
+    void acceptsObjectsUpToTheLimitAndNotOneByteMore() {
         int rest = ObjectLimits.MAX_OBJECT_BYTES - ObjectLimits.MAX_VALUE_BYTES;
         Template large =
                 with(creation(Kind.DATA), AttributeType.VALUE, AttributeValue.of(octets(ObjectLimits.MAX_VALUE_BYTES)));

@@ -86,7 +86,9 @@ final class KeyFileResource {
         }
         if (Stream.of(request.pem(), request.file(), request.password(), request.keyPassword())
                 .anyMatch(it -> it != null && it.length() > MAX_FILE_CHARS)) {
-            throw new Refusal(ProblemKind.TOO_LARGE, "A key file can have at most " + MAX_FILE_CHARS + " characters in PEM or Base64.");
+            throw new Refusal(
+                    ProblemKind.TOO_LARGE,
+                    "A key file can have at most " + MAX_FILE_CHARS + " characters in PEM or Base64.");
         }
         if (!readers.tryAcquire()) {
             throw new Refusal(ProblemKind.TOO_MANY_REQUESTS, "This node is busy with other imports.");

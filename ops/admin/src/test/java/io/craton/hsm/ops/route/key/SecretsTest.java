@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.route.key;
 
-import io.craton.hsm.core.key.KeySelector;
 import static io.craton.hsm.ops.route.KeyFixture.done;
 import static io.craton.hsm.ops.route.KeyFixture.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.nio.charset.StandardCharsets;
@@ -51,8 +51,10 @@ class SecretsTest {
         String key = keys.generate("aes", "aes");
 
         byte[] tooLong = new byte[VersionedSecrets.MAX_BYTES + 1];
- assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", version(secret, tooLong)))).contains("at most 557056 bytes");
- assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", Map.of("file", "A".repeat(64 * 1024 + 1))))).contains("A key file can have at most");
+        assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", version(secret, tooLong))))
+                .contains("at most 557056 bytes");
+        assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", Map.of("file", "A".repeat(64 * 1024 + 1)))))
+                .contains("A key file can have at most");
         assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", first("db", VALUE))))
                 .contains("already has a secret");
         assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", version(key, VALUE))))
@@ -67,7 +69,8 @@ class SecretsTest {
         assertThat(read(KeySelector.secret("team/db").text())).isEmpty();
     }
 
-    @Test void showsTheValueNowhereElse() {
+    @Test
+    void showsTheValueNowhereElse() {
         String secret = create("db", VALUE);
 
         assertThat(keys.show("secret:db").toString() + keys.list(Map.of()))

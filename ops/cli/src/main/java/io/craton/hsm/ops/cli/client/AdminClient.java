@@ -130,8 +130,7 @@ public final class AdminClient {
                     exchange(method, path + (query.isEmpty() ? "" : "?" + query), null, headers, ApiReply::document),
                     endpoint.response());
         }
-        int maxBytes =
-                operation.mayBeLong() ? TokenBackupApi.MAX_UPLOAD_BYTES : MAX_BODY_BYTES;
+        int maxBytes = operation.mayBeLong() ? TokenBackupApi.MAX_UPLOAD_BYTES : MAX_BODY_BYTES;
         return Response.read(
                 exchange(method, path, RequestFields.body(request, maxBytes), headers, ApiReply::document),
                 endpoint.response());

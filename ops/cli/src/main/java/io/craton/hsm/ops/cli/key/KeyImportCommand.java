@@ -176,7 +176,8 @@ final class KeyImportCommand extends AdminCommand {
     }
 
     /** Reads a file, or standard input for {@code -}, into Base64. */
-    static Pin content(String file, int maxBytes) throws CliException { byte[] content = read(file, maxBytes);
+    static Pin content(String file, int maxBytes) throws CliException {
+        byte[] content = read(file, maxBytes);
         try {
             return RequestFields.base64(content);
         } finally {
@@ -184,7 +185,8 @@ final class KeyImportCommand extends AdminCommand {
         }
     }
 
-    private static byte[] read(String file, int maxBytes) throws CliException { byte[] bytes = new byte[maxBytes + 1];
+    private static byte[] read(String file, int maxBytes) throws CliException {
+        byte[] bytes = new byte[maxBytes + 1];
         try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
             int length = in.readNBytes(bytes, 0, bytes.length);
             if (length > maxBytes) {

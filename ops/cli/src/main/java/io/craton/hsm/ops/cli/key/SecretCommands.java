@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.cli.key;
 
-import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.NameKind;
+import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyFiles;

@@ -52,7 +52,9 @@ class LargeSecretsIT {
 
             assertReadable(admin, token);
             Path read = directory.resolve("read");
-            ClientCommand.pkcs11Tool(cluster, "--read-object", "--type", "data", "--label", NAMES.getFirst(), "-o", read).run();
+            ClientCommand.pkcs11Tool(
+                            cluster, "--read-object", "--type", "data", "--label", NAMES.getFirst(), "-o", read)
+                    .run();
             assertThat(Files.mismatch(read, value(VERSIONS))).isNegative();
 
             restore(cluster, admin, token);
@@ -62,7 +64,8 @@ class LargeSecretsIT {
 
     private static void allowTokenBackups(Path home) throws IOException {
         for (String node : List.of("n1", "n2", "n3")) {
-            Files.writeString(home.resolve(node + "/node.conf"), "backup.token-backups = true\n", StandardOpenOption.APPEND);
+            Files.writeString(
+                    home.resolve(node + "/node.conf"), "backup.token-backups = true\n", StandardOpenOption.APPEND);
         }
     }
 
@@ -73,13 +76,17 @@ class LargeSecretsIT {
         admin.doneApproved(cluster, "token delete --yes --token " + cluster.token());
         admin.doneApproved(
                 cluster,
-                "token restore %1$s --slot 0 --share-file %1$s.share-1 --share-file %1$s.share-2 --pin-file %2$s".formatted(file, cluster.pinFile()) + so);
+                "token restore %1$s --slot 0 --share-file %1$s.share-1 --share-file %1$s.share-2 --pin-file %2$s"
+                                .formatted(file, cluster.pinFile())
+                        + so);
     }
 
     private void assertReadable(AdminProgram admin, String token) throws IOException {
         for (String name : NAMES) {
-            assertThat(Files.mismatch(read(admin, name + token), value(VERSIONS))).isNegative();
-            assertThat(Files.mismatch(read(admin, name + ".v1" + token), value(1))).isNegative();
+            assertThat(Files.mismatch(read(admin, name + token), value(VERSIONS)))
+                    .isNegative();
+            assertThat(Files.mismatch(read(admin, name + ".v1" + token), value(1)))
+                    .isNegative();
         }
         assertThat(read(admin, "empty" + token)).isEmptyFile();
     }

@@ -81,7 +81,11 @@ public final class TransitKeys {
     private static Reply create(VaultCall call) {
         NewKey key = newKey(call);
         int slash = key.name().lastIndexOf('/');
-        if (slash > 0 && call.keys().namedKeys().lookUp(key.name().substring(0, slash)).isPresent()) {
+        if (slash > 0
+                && call.keys()
+                        .namedKeys()
+                        .lookUp(key.name().substring(0, slash))
+                        .isPresent()) {
             call.warn("The end of the path is no operation on a key, so the whole path is the name of another key.");
         }
         return TransitKeyView.of(

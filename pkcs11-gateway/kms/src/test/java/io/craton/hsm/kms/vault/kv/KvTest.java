@@ -281,7 +281,8 @@ class KvTest {
         assertThat(stored("t").tags()).containsEntry("team", "shop");
     }
 
-    @Test void showsValuesThatOtherInterfacesStored() {
+    @Test
+    void showsValuesThatOtherInterfacesStored() {
         fixture.keys().secrets().create("text", Octets.ofHex("6869"));
         fixture.keys().secrets().create("binary", Octets.ofHex("ff00"));
 

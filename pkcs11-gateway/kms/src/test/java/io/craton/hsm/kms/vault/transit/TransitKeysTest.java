@@ -37,13 +37,20 @@ class TransitKeysTest {
         vault.post("transit/keys/team/a/rotate", "{}").data();
 
         vault.post("transit/sign/team/a/sha2-512", "{'input':''}").data();
-        assertThat(vault.get("transit/export/public-key/team/a").data().get("keys")).hasSize(2);
-        assertThat(vault.get("transit/export/public-key/team/a/1").data().get("keys")).hasSize(1);
+        assertThat(vault.get("transit/export/public-key/team/a").data().get("keys"))
+                .hasSize(2);
+        assertThat(vault.get("transit/export/public-key/team/a/1").data().get("keys"))
+                .hasSize(1);
         vault.get("transit/keys/team/a/rotate").error(405);
-        assertThat(vault.post("transit/keys/team/a/rotat", "{}").json().get("warnings").toString()).contains("name of another key");
+        assertThat(vault.post("transit/keys/team/a/rotat", "{}")
+                        .json()
+                        .get("warnings")
+                        .toString())
+                .contains("name of another key");
     }
 
-    @Test void createsRotatesAndUsesEveryType() {
+    @Test
+    void createsRotatesAndUsesEveryType() {
         for (String type : List.of(
                 "aes128-gcm96",
                 "aes256-gcm96",
