@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Finds the applications whose rights on a key a rotation or a rename would change. A grant can name a key by something
+ * What the grants of all applications mean for a new name, a rotation or a rename. A grant can name a key by something
  * that every version changes, such as its ID.
  *
  * @param applications their present policies, by name; must not block

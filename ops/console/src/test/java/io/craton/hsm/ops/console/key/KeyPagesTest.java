@@ -15,6 +15,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -382,6 +383,26 @@ class KeyPagesTest {
                                 .contains("\"b25l\"", "secret get --token demo --secret db.v1"));
         assertThat(post("/slots/{slot}/keys/{key}/destroy", "0", first, "")).isInstanceOf(FormResult.Done.class);
         assertThat(keys.list(Map.of()).findValuesAsText("label")).containsExactly("db");
+    }
+
+    @Test
+    void tellsAKeyFromASecretWithTheSameName() {
+        open();
+        assertThat(post("/slots/{slot}/import", "0", "", "secret=true&label=team%2Fdb&file=b25l"))
+                .isInstanceOf(FormResult.Done.class);
+        String name = KeySelector.name("team/db").text();
+        assertThat(page("/slots/{slot}/keys/{key}", name, Map.of()))
+                .contains("key destroy --token demo --secret team/db");
+        String key = keys.generate("aes", "team/db");
+
+        assertThat(page("/slots/{slot}/keys/{key}", name, Map.of()))
+                .contains("/keys/" + key + "\"")
+                .doesNotContain("key destroy");
+        assertThat(page(
+                        "/slots/{slot}/keys/{key}",
+                        KeySelector.secret("team/db").text(),
+                        Map.of()))
+                .contains("Secret in token");
     }
 
     @Test
