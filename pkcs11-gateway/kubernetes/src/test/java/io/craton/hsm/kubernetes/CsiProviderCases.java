@@ -102,11 +102,11 @@ abstract class CsiProviderCases {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            'type':'secret','name':'private'                     | not a secret
-            'type':'secret','name':'wrappable'                   | not a secret
+            'type':'secret','name':'private'                     | no secret named
+            'type':'secret','name':'wrappable'                   | no secret named
             'type':'public-key','name':'wrappable'               | no public key
             'type':'certificate','name':'private'                | no certificate
-            'type':'certificate','name':'db'                     | no certificate
+            'type':'certificate','name':'db'                     | no key named
             'type':'private-key','name':'private'                | must be secret
             'type':'secret','name':'missing'                     | NOT_FOUND
             'type':'secret','name':'db','version':'1'            | positive number

@@ -36,7 +36,9 @@ public record Problem(
         /** The request gives another size for a key type that takes the field {@code curve}. */
         SIZE_SET_BY_CURVE,
         /** The key has no label in its device, so the request needs the field {@code name}. */
-        NAME_REQUIRED
+        NAME_REQUIRED,
+        /** No key has the name, but a secret has. {@code secret:NAME} selects that. */
+        NAME_OF_SECRET
     }
 
     public static final String CONTENT_TYPE = "application/problem+json";

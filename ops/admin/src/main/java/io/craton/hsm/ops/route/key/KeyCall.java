@@ -11,6 +11,7 @@ import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.usage.KeyStatistics;
 import io.craton.hsm.core.usage.RecentKeyUse;
 import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.ops.api.Problem;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
@@ -42,10 +43,8 @@ record KeyCall<Q>(ApiCall<Q> api, NodeAccess node, KeyService keys) {
                     && selector instanceof KeySelector.Named it
                     && it.kind() == NameKind.KEY
                     && keys.secrets().lookUp(it.name()).isPresent()) {
-                throw Refusal.of(
-                        Fault.OBJECT_HANDLE_INVALID,
-                        refusal.getMessage()
-                                + " To select the secret with this name, add --secret, or write secret:NAME in the API.");
+                throw Refusal.of(Fault.OBJECT_HANDLE_INVALID, refusal.getMessage() + " A secret has this name.")
+                        .because(Problem.Cause.NAME_OF_SECRET);
             }
             throw refusal;
         }

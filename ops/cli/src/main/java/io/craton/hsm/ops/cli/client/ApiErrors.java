@@ -29,6 +29,7 @@ final class ApiErrors {
             Map.entry(KeyRefusal.NO_DEVICE, " Use 'craton-admin token create --device NAME'."),
             Map.entry(KeyRefusal.LABEL_REQUIRED, " Give one with --label."),
             Map.entry(Problem.Cause.NAME_REQUIRED, " Give one with --new-label."),
+            Map.entry(Problem.Cause.NAME_OF_SECRET, " To select it, add --secret."),
             Map.entry(Problem.Cause.SIZE_SET_BY_CURVE, " Use --curve."));
 
     private ApiErrors() {}

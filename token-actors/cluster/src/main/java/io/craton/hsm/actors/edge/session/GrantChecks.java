@@ -3,6 +3,7 @@ package io.craton.hsm.actors.edge.session;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.MissingRight;
 import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.access.PartGrants;
@@ -274,10 +275,12 @@ public final class GrantChecks {
                 && applications.get().entrySet().stream()
                         .filter(it -> !it.getKey().equals(name))
                         .flatMap(it -> it.getValue().grants().stream())
-                        .anyMatch(grant -> own.plantsOn(grant, slot, after)
-                                && !(grant.selects(slot, after)
-                                        ? grant.selects(slot, before)
-                                        : grant.selectsInAnyCase(slot, before)));
+                        .anyMatch(grant -> own.plantsOn(grant, slot, after) && comesCloser(grant, slot, before, after));
+    }
+
+    /** Whether the object newly has the grant's name in any case, or newly has its exact spelling. */
+    private static boolean comesCloser(Grant grant, SlotId slot, Attributes before, Attributes after) {
+        return grant.selects(slot, after) ? !grant.selects(slot, before) : !grant.selectsInAnyCase(slot, before);
     }
 
     /** Without the attributes that a caller could choose to match a grant. */
