@@ -176,7 +176,7 @@ class VaultProgramsIT {
     }
 
     @Test
-    void cephsGatewayReadsAnObjectOnlyWhileItsKeyIsEnabled() throws IOException, InterruptedException {
+    void cephsGatewayStoresObjectsOnlyWhileItHasItsGrant() throws IOException, InterruptedException {
         ProgramHost.needs("radosgw", "ceph-mon", "ceph-osd");
         assumeTrue(Files.exists(Path.of("/usr/lib/python3/dist-packages/boto3")), "python3-boto3 is not installed");
         ProgramHost host = guides.registered("ceph");
@@ -188,7 +188,7 @@ class VaultProgramsIT {
 
         KmsGuides.awaitServer(host, startCeph(host, port), KmsGuides.check(guide, "order 1001"));
 
-        host.operate("key disable --token " + cluster.token() + " --label buckets --reason test");
+        host.grants().removeAll();
         assertThatThrownBy(() -> guide.follow(CHECK)).hasMessageContaining("Failed to retrieve the actual key");
         host.stop();
     }
