@@ -189,6 +189,8 @@ class AdapterContractTest {
                     .as("version %d", version + 1)
                     .isTrue();
         }
+        // It would end the first page of a list, which other tests read.
+        fixture.keys().destroy(fixture.keys().find(KeySelector.secret(name)), true);
     }
 
     @ParameterizedTest
