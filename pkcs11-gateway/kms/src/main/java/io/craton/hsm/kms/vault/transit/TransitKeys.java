@@ -80,19 +80,19 @@ public final class TransitKeys {
 
     private static Reply create(VaultCall call) {
         NewKey key = newKey(call);
-        int slash = key.name().lastIndexOf('/');
-        if (slash > 0
-                && call.keys()
-                        .namedKeys()
-                        .lookUp(key.name().substring(0, slash))
-                        .isPresent()) {
-            call.warn("The end of the path is no operation on a key, so the whole path is the name of another key.");
+        NamedKeys named = call.keys().namedKeys();
+        String parent = key.name().substring(0, Math.max(0, key.name().lastIndexOf('/')));
+        // Otherwise a mistyped "rotate" would seem to succeed.
+        if (!parent.isEmpty()
+                && named.lookUp(parent).isPresent()
+                && named.lookUp(key.name()).isEmpty()) {
+            throw new Refusal(
+                    ProblemKind.NOT_FOUND,
+                    "unsupported path: " + Wording.quote(parent)
+                            + " is a key, and the rest of the path is no operation on it. For a new key, choose another name.");
         }
         return TransitKeyView.of(
-                call,
-                call.keys()
-                        .namedKeys()
-                        .generate(key.name(), key.spec(), key.properties(), period(call, Duration.ZERO)));
+                call, named.generate(key.name(), key.spec(), key.properties(), period(call, Duration.ZERO)));
     }
 
     static NewKey newKey(VaultCall call) {

@@ -42,11 +42,8 @@ class TransitKeysTest {
         assertThat(vault.get("transit/export/public-key/team/a/1").data().get("keys"))
                 .hasSize(1);
         vault.get("transit/keys/team/a/rotate").error(405);
-        assertThat(vault.post("transit/keys/team/a/rotat", "{}")
-                        .json()
-                        .get("warnings")
-                        .toString())
-                .contains("name of another key");
+        assertThat(vault.post("transit/keys/team/a/rotat", "{}").error(400)).contains("no operation on it");
+        vault.get("transit/keys/team/a/rotat").error(404);
     }
 
     @Test
