@@ -78,7 +78,7 @@ public record AvailabilityRules(
 
     public Availability of(Key.Version version) {
         Stops main = ofMainPart(version);
-        if (!version.main().isKey()) {
+        if (!version.main().isKey() || isOnlyRead(version)) {
             return withoutUsages(version, main);
         }
         Set<Obstacle> obstacles = EnumSet.noneOf(Obstacle.class);
@@ -115,11 +115,17 @@ public record AvailabilityRules(
         return stops.obstacles;
     }
 
+    /** Its applications fetch such a key, and compute with it themselves. */
+    private static boolean isOnlyRead(Key.Version version) {
+        return version.main().isReadable()
+                && version.parts().stream().allMatch(it -> usages(it).isEmpty());
+    }
+
     /** A secret is used by reading it, which the states of SP 800-57 allow even when they stop a key. */
     private Availability withoutUsages(Key.Version version, Stops stops) {
         Attributes object = version.main().attributes();
         boolean isStopped = stops.operations.containsAll(ALL);
-        if (version.main().is(ObjectClass.DATA)) {
+        if (version.main().is(ObjectClass.DATA) || version.main().isKey()) {
             stops.addIf(
                     object.has(AttributeType.VENDOR_PLACEHOLDER) && !Placeholder.ALIAS.marks(object),
                     Obstacle.NO_VALUE,

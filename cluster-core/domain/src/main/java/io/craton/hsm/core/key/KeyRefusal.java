@@ -64,9 +64,8 @@ public enum KeyRefusal implements Reason.WithFault {
     DEVICE_COPY("In a device, a key can be copied only from a token object to a token object."),
     NO_DEVICE("The token does not keep its keys in a device."),
     CURRENT_VERSION(
-            "The current version cannot be destroyed while the key has other versions. Destroy the whole key, or the"
-                    + " other versions first. Or rotate the key, or have an operator undo its last rotation, and then"
-                    + " destroy this version."),
+            "The current version cannot be destroyed while there are other versions. Destroy those first, or make"
+                    + " another version current."),
     WAITING_PERIOD(
             "The key or secret is in a waiting period before its deletion, which only an operator can shorten. Wait"
                     + " until it ends, or cancel the deletion."),

@@ -29,8 +29,11 @@ public final class TlsFailure {
                     + "); check that it is meant to connect to this port";
         }
         if (message.contains("no cipher suites in common")) {
-            return "the client offers no cipher suite that this port accepts with its certificate; an older KMIP product"
-                    + " may need the setting kmip.older-cipher-suites, or an RSA key in kmip.certificate";
+            return "the client offers no cipher suite that this port accepts; an older KMIP product may need the setting"
+                    + " kmip.older-cipher-suites = all";
+        }
+        if (message.contains("No supported signature algorithm")) {
+            return "the client accepts only signatures that this port cannot make, such as those with SHA-1";
         }
         return message;
     }

@@ -252,6 +252,7 @@ class KmipContractTest {
                         Refusal.class, it -> assertThat(it.fault()).contains(Fault.KEY_FUNCTION_NOT_PERMITTED));
         assertThat(keys.object(handle).attributes().mechanisms(AttributeType.ALLOWED_MECHANISMS))
                 .containsExactly(Mechanism.GENERIC_SECRET_KEY_GEN);
+        assertThat(keys.availability(keys.find(handle)).inWords()).isEqualTo("enabled");
         assertThat(owner.call(Operation.GET, second)
                         .get(Tag.SYMMETRIC_KEY)
                         .get(Tag.KEY_BLOCK)

@@ -11,6 +11,7 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.tls.PemText;
 import java.nio.charset.StandardCharsets;
@@ -157,7 +158,9 @@ public record TokenObject(ObjectHandle handle, Attributes attributes) {
 
     /** For example {@code the private key "signing" (ID 01)}. */
     public String inWords() {
-        String kind = attributes.objectClass().map(KeyWording::word).orElse("object");
+        String kind = NameKind.of(attributes) == NameKind.SECRET
+                ? "secret"
+                : attributes.objectClass().map(KeyWording::word).orElse("object");
         Octets id = bytes(AttributeType.ID);
         return "the " + kind.replace('-', ' ') + " "
                 + (label().isEmpty() ? KeyWording.handle(handle) : Wording.quote(label()))

@@ -269,6 +269,7 @@ class KeyCommandsTest {
                 .contains("db.v1", "current");
         assertThat(key(ExitCode.FAILED, "destroy db --all-versions --yes")).contains("add --secret");
         keys.generate("aes", "db");
+        assertThat(key(ExitCode.USAGE, "destroy db --all-versions --yes")).contains("--secret", "--handle");
         assertThat(key("destroy --secret db --all-versions --yes")).contains("the secret \"db\"");
         run(ExitCode.FAILED, "secret get db");
         assertThat(key("show db")).contains("AES");

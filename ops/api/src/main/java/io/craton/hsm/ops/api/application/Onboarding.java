@@ -194,8 +194,9 @@ public final class Onboarding<X extends Exception> {
                         .allMatch(it -> wanted != null
                                 && it.hasSameKeys(wanted)
                                 && wanted.rights().containsAll(it.rights()))) {
-            throw api.refusal(
-                    subject + " exists with other grants, which a new credential would get; use another name");
+            throw api.refusal(subject
+                    + " exists with other grants, which a new credential would get; use another name, or give it a credential with"
+                    + " 'application credential create' or 'application certificate'");
         }
     }
 

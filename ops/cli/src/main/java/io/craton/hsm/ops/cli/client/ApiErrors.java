@@ -18,7 +18,7 @@ final class ApiErrors {
     private static final Map<Reason, String> ADVICE_BY_REASON = Map.ofEntries(
             Map.entry(
                     KeyRefusal.CURRENT_VERSION,
-                    " Destroy the whole key with 'craton-admin key destroy --all-versions'. Or make another version current with 'key rotate' or 'key rotate --undo', and then destroy this one."),
+                    " To destroy all versions, add --all-versions to this command. A key gets another current version with 'key rotate' or 'key rotate --undo'."),
             Map.entry(KeyRefusal.NO_CERTIFICATE, FORCE),
             Map.entry(KeyRefusal.NOT_TRUSTED, FORCE),
             Map.entry(KeyRefusal.NO_LIMITS, FORCE),

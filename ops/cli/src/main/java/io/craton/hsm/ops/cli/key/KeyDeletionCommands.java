@@ -58,6 +58,7 @@ final class KeyDeletionCommands {
             if (only != null) {
                 return destroyPart(key, only);
             }
+            selection().requireUnambiguous(key);
             confirmation.require(() -> key.details().loss()
                     + (allVersions ? " All other versions of the " + key.words() + " are destroyed too." : ""));
             return report(

@@ -50,6 +50,18 @@ final class KeySelection {
         }
     }
 
+    /** For a command that cannot be undone, where a forgotten {@code --secret} would cost the key. */
+    void requireUnambiguous(SelectedKey found) throws CliException {
+        if (label != null
+                && !isSecret
+                && SelectedKey.secret(found.client(), found.token(), label).isPresent()) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "a key and a secret have this name. For the secret, add --secret." + " For the key, write --handle "
+                            + found.handle() + " in place of the name.");
+        }
+    }
+
     /** The handle, if the command line gives it. */
     Optional<String> givenHandle() {
         return Optional.ofNullable(handle);

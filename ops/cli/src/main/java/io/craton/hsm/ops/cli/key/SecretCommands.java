@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cli.key;
 
-import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.ops.api.Pin;
@@ -66,15 +65,9 @@ public final class SecretCommands {
 
         /** The handle of the current version, so that of two concurrent commands only one succeeds. */
         private @Nullable String current(AdminClient client, TokenTarget token) throws CliException {
-            try {
-                return SelectedKey.find(client, token, KeySelector.secret(name).text())
-                        .handle();
-            } catch (CliException e) {
-                if (e.isMissingKey()) {
-                    return null;
-                }
-                throw e;
-            }
+            return SelectedKey.secret(client, token, name)
+                    .map(SelectedKey::handle)
+                    .orElse(null);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.key.KeyApi;
@@ -10,6 +11,7 @@ import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.client.TokenTarget;
 import io.craton.hsm.ops.program.CliException;
+import java.util.Optional;
 
 /**
  * A key that was found in a token. Requests address it by its handle, so that a confirmation or an approval
@@ -20,6 +22,18 @@ record SelectedKey(AdminClient client, TokenTarget token, String handle, Respons
     static SelectedKey find(AdminClient client, TokenTarget token, String selector) throws CliException {
         Response<KeyDetails> found = client.call(KeyApi.SHOW, new Empty(), token, selector);
         return new SelectedKey(client, token, found.value().key().key(), found);
+    }
+
+    /** Empty if the token has no secret with this name. */
+    static Optional<SelectedKey> secret(AdminClient client, TokenTarget token, String name) throws CliException {
+        try {
+            return Optional.of(find(client, token, KeySelector.secret(name).text()));
+        } catch (CliException e) {
+            if (e.isMissingKey()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     KeyDetails details() {

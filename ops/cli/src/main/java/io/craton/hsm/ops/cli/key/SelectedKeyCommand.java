@@ -43,6 +43,10 @@ abstract class SelectedKeyCommand extends AdminCommand {
     /** Checks the options before the PIN is asked for. */
     void check() throws CliException {}
 
+    final KeySelection selection() {
+        return key;
+    }
+
     abstract int run(SelectedKey selected) throws CliException;
 
     @Override

@@ -57,7 +57,12 @@ public final class SignIn {
                 .read("auth/token/lookup-self", SignIn::lookUp)
                 .write("auth/token/lookup-self", SignIn::lookUp)
                 .write("auth/token/renew-self", this::renew)
-                .write("auth/token/revoke-self", this::revoke);
+                .write("auth/token/revoke-self", this::revoke)
+                .write("auth/token/{path:(lookup|renew|revoke)(-accessor)?}", _ -> {
+                    throw Refusal.malformed(
+                            "A token can look up, renew and revoke only itself. Put it into VAULT_TOKEN,"
+                                    + " and run the command without it, or with -self.");
+                });
     }
 
     /** The parameters decide the method, so that a client can keep the path at which Vault had mounted it. */

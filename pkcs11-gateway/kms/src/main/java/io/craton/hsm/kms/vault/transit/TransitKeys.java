@@ -148,8 +148,9 @@ public final class TransitKeys {
         // As in Vault, false changes nothing.
         if (request.isSet("exportable") && !TransitKeyView.isExportable(key)) {
             throw Refusal.malformed(
-                    "A key cannot become \"exportable\" after it was created. Create another key, or ask an"
-                            + " operator for \"craton-admin transfer\".");
+                    "A key cannot become \"exportable\" after it was created. Terraform tries that with new keys too."
+                            + " If this key has no use yet, set deletion_allowed, delete it, and create it with"
+                            + " \"vault write MOUNT/keys/NAME exportable=true\" before you run Terraform again.");
         }
         List<KeyEdit> edits = new ArrayList<>();
         int oldest = key.versions().getFirst().number();

@@ -42,6 +42,12 @@ class SystemPathsTest {
     }
 
     @Test
+    void pointsFromTheTokensOfOthersToTheOwnOne() {
+        assertThat(vault.post("auth/token/revoke", "{'token':'other'}").error(400))
+                .contains("-self");
+    }
+
+    @Test
     void aWebPageCannotUseTheCertificateOfABrowser(@TempDir Path directory) {
         X509Certificate certificate = PemFiles.certificates(
                         TestAuthority.create(directory, "ca", "owner").certificate())

@@ -43,7 +43,7 @@ class TransitKeysTest {
                 .hasSize(1);
         vault.get("transit/keys/team/a/rotate").error(405);
         assertThat(vault.post("transit/keys/team/a/rotat", "{}").error(400)).contains("no operation on it");
-        vault.get("transit/keys/team/a/rotat").error(404);
+        vault.get("transit/keys/team/a/rotat").isNotFound();
     }
 
     @Test
