@@ -78,7 +78,7 @@ public final class AllowList {
         return bearers;
     }
 
-    SignInEnds signIns() {
+    public SignInEnds signIns() {
         return signIns;
     }
 

@@ -196,9 +196,12 @@ class SignInEndsTest {
     @Test
     void aFullTableCostsOnlyTheApplicationsThatHaveFilledIt() {
         String bystander = signIn(secret);
+        renew(bystander, DAY);
+        assertThat(usage()).isEqualTo(new SignInEnds.Usage(1, 0, false));
         for (int i = 0; i < SignInEnds.MAX_OF_CLUSTER / SignInEnds.MAX_OF_APPLICATION; i++) {
             String busy = application("busy" + i, YEAR);
             IntStream.range(0, SignInEnds.MAX_OF_APPLICATION).forEach(_ -> revoke(signIn(busy)));
+            assertThat(usage()).isEqualTo(new SignInEnds.Usage(1, (i + 1) * SignInEnds.MAX_OF_APPLICATION, true));
         }
         String token = signIn(secret);
 
@@ -207,5 +210,11 @@ class SignInEndsTest {
         registry.assertRefused(token, "was revoked");
         assertThat(registry.nameOf(bystander)).isEqualTo("web");
         assertThat(ApplicationCodec.encode(registry.current())).hasSizeLessThan(13 << 10);
+        registry.pass(SignInEnds.MAX_LIFETIME.plus(HOUR));
+        assertThat(usage()).isEqualTo(new SignInEnds.Usage(0, 0, false));
+    }
+
+    private SignInEnds.Usage usage() {
+        return registry.current().signIns().usageAt(registry.now.toEpochMilli());
     }
 }

@@ -17,6 +17,7 @@ public enum EditDetail {
     DELETION_PROTECTION,
     IMPORT_ONLY,
     PLAINTEXT_BACKUP,
+    VAULT_CREATION_MILLIS,
     KEPT_VERSIONS,
     CHECK_AND_SET,
     VERSION_LIFETIME_MILLIS,
@@ -40,6 +41,7 @@ public enum EditDetail {
             case KeyEdit.DeletionProtection it -> DELETION_PROTECTION.with(it.isOn());
             case KeyEdit.ImportOnly it -> IMPORT_ONLY.with(it.isOn());
             case KeyEdit.PlaintextBackup it -> PLAINTEXT_BACKUP.with(it.isAllowed());
+            case KeyEdit.VaultCreation it -> VAULT_CREATION_MILLIS.with(it.millis());
             case KeyEdit.KeptVersions it -> KEPT_VERSIONS.with(it.count());
             case KeyEdit.CheckAndSet it -> CHECK_AND_SET.with(it.isRequired());
             case KeyEdit.VersionLifetime it -> VERSION_LIFETIME_MILLIS.with(it.millis());

@@ -48,6 +48,9 @@ public record SignInEnds(Map<Long, List<Entry>> byApplication) {
         }
     }
 
+    /** @param isFull whether the cluster or an application has reached its limit of renewals or of revocations */
+    public record Usage(int renewed, int revoked, boolean isFull) {}
+
     public SignInEnds {
         Map<Long, List<Entry>> copy = new TreeMap<>(byApplication);
         copy.replaceAll((_, entries) -> List.copyOf(entries));
@@ -63,6 +66,17 @@ public record SignInEnds(Map<Long, List<Entry>> byApplication) {
             }
         }
         return expiresMillis;
+    }
+
+    public Usage usageAt(long nowMillis) {
+        SignInEnds ends = at(nowMillis);
+        return new Usage(ends.count(false), ends.count(true), ends.isFull(false) || ends.isFull(true));
+    }
+
+    private boolean isFull(boolean revoked) {
+        return count(revoked) >= MAX_OF_CLUSTER
+                || byApplication.keySet().stream()
+                        .anyMatch(it -> tokens(it, revoked).size() >= MAX_OF_APPLICATION);
     }
 
     /** Without the entries that are no longer needed. */
@@ -116,10 +130,13 @@ public record SignInEnds(Map<Long, List<Entry>> byApplication) {
     }
 
     private boolean fits(long application, boolean revoked) {
-        int all = byApplication.keySet().stream()
+        return count(revoked) <= MAX_OF_CLUSTER && tokens(application, revoked).size() <= MAX_OF_APPLICATION;
+    }
+
+    private int count(boolean revoked) {
+        return byApplication.keySet().stream()
                 .mapToInt(it -> tokens(it, revoked).size())
                 .sum();
-        return all <= MAX_OF_CLUSTER && tokens(application, revoked).size() <= MAX_OF_APPLICATION;
     }
 
     /** The oldest first. */

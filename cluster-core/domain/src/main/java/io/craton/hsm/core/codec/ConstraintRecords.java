@@ -52,6 +52,7 @@ final class ConstraintRecords {
                 .setKeptVersions(key.keptVersions())
                 .setNeedsCheckAndSet(key.needsCheckAndSet())
                 .setVersionLifetimeMillis(key.versionLifetimeMillis())
+                .setVaultCreationMillis(key.vaultCreationMillis())
                 .setEditedMillis(constraints.editedMillis())
                 .setIsDeleted(version.isDeleted())
                 .setPermitted(version.permitted().stream()
@@ -89,7 +90,8 @@ final class ConstraintRecords {
                 proto.getAllowsPlaintextBackup(),
                 (int) Check.within(0, KeyEdit.KeptVersions.MAX, proto.getKeptVersions(), "kept versions"),
                 proto.getNeedsCheckAndSet(),
-                Check.within(0, KeyConstraints.MAX_LIFETIME_MILLIS, proto.getVersionLifetimeMillis(), "lifetime"));
+                Check.within(0, KeyConstraints.MAX_LIFETIME_MILLIS, proto.getVersionLifetimeMillis(), "lifetime"),
+                time(proto.getVaultCreationMillis()));
     }
 
     private static VersionConstraints ofVersion(ConstraintsProto proto) {

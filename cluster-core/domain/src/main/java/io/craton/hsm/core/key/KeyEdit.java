@@ -43,7 +43,14 @@ public sealed interface KeyEdit {
 
     record PlaintextBackup(boolean isAllowed) implements OfKey {}
 
-    /** @param count 0 for as many as possible */
+    /** Only for a new key or secret. See {@link KeyConstraints#vaultCreationMillis}. */
+    record VaultCreation(long millis) implements OfKey {
+        public VaultCreation {
+            checkTime(millis, 0);
+        }
+    }
+
+    /** @param count 0 for the default */
     record KeptVersions(int count) implements OfKey {
         /** A write adds its version before it destroys the oldest. */
         public static final int MAX = VersionLedger.MAX_VERSIONS - 1;

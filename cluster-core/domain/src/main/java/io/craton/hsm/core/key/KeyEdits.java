@@ -26,7 +26,8 @@ public final class KeyEdits {
     private static Set<Right> rightsFor(KeyEdit edit) {
         return switch (edit) {
             case KeyEdit.OfText _ -> Set.of(Right.CREATE, Right.DESTROY);
-            case KeyEdit.KeptVersions _, KeyEdit.SoftDeletionAt _ -> Set.of(Right.LIFECYCLE, Right.DESTROY);
+            case KeyEdit.KeptVersions _, KeyEdit.VaultCreation _, KeyEdit.SoftDeletionAt _ ->
+                Set.of(Right.LIFECYCLE, Right.DESTROY);
             case KeyEdit.SoftDeletion it -> it.isDeleted() ? Set.of(Right.DESTROY) : Set.of(Right.LIFECYCLE);
             case KeyEdit.OfKey _, KeyEdit.OfVersion _ -> Set.of(Right.LIFECYCLE);
         };
@@ -46,6 +47,7 @@ public final class KeyEdits {
         int kept = before.keptVersions();
         boolean needsCheck = before.needsCheckAndSet();
         long lifetime = before.versionLifetimeMillis();
+        long created = before.vaultCreationMillis();
         for (KeyEdit.OfKey edit : only(KeyEdit.OfKey.class, edits)) {
             switch (edit) {
                 case KeyEdit.MinDecryptionVersion it -> decryption = it.version();
@@ -56,10 +58,11 @@ public final class KeyEdits {
                 case KeyEdit.KeptVersions it -> kept = it.count();
                 case KeyEdit.CheckAndSet it -> needsCheck = it.isRequired();
                 case KeyEdit.VersionLifetime it -> lifetime = it.millis();
+                case KeyEdit.VaultCreation it -> created = it.millis();
             }
         }
         return new KeyConstraints(
-                decryption, encryption, isProtected, isImportOnly, allowsBackup, kept, needsCheck, lifetime);
+                decryption, encryption, isProtected, isImportOnly, allowsBackup, kept, needsCheck, lifetime, created);
     }
 
     /** The constraints of a version after those edits that concern them. */

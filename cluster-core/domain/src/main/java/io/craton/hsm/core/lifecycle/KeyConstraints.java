@@ -13,6 +13,8 @@ import java.time.Duration;
  * @param keptVersions how many of the newest versions of a secret a write keeps; 0 if it is not set
  * @param needsCheckAndSet whether a write to a secret must name the version that it follows
  * @param versionLifetimeMillis after which a new version of a key expires, and one of a secret is deleted; 0 for never
+ * @param vaultCreationMillis when KV has created the secret, or when a Vault has generated the key that was restored from
+ *     its backup; 0 for all others. Vault's defaults then apply to later versions.
  */
 public record KeyConstraints(
         int minDecryptionVersion,
@@ -22,8 +24,9 @@ public record KeyConstraints(
         boolean allowsPlaintextBackup,
         int keptVersions,
         boolean needsCheckAndSet,
-        long versionLifetimeMillis) {
-    public static final KeyConstraints NONE = new KeyConstraints(1, 0, false, false, false, 0, false, 0);
+        long versionLifetimeMillis,
+        long vaultCreationMillis) {
+    public static final KeyConstraints NONE = new KeyConstraints(1, 0, false, false, false, 0, false, 0, 0);
 
     /** A hundred years. */
     public static final long MAX_LIFETIME_MILLIS = Duration.ofDays(36_500).toMillis();
@@ -52,6 +55,7 @@ public record KeyConstraints(
                 allowsPlaintextBackup,
                 keptVersions,
                 needsCheckAndSet,
-                versionLifetimeMillis);
+                versionLifetimeMillis,
+                vaultCreationMillis);
     }
 }

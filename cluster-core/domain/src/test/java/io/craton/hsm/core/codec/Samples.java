@@ -183,7 +183,7 @@ final class Samples {
                     List.of(new TokenEvent.ConstraintsChanged.Entry(
                             OBJECT.handle(),
                             new Constraints(
-                                    new KeyConstraints(2, 3, true, true, true, 4, true, 5),
+                                    new KeyConstraints(2, 3, true, true, true, 4, true, 5, 6),
                                     new VersionConstraints(
                                             6,
                                             7,

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.node;
 
 import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.admin.NodeDescription.Counter;
+import io.craton.hsm.core.application.SignInEnds;
 import io.craton.hsm.core.tls.HandshakeQueue;
 import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.core.tls.RefusedHandshakes;
@@ -146,6 +147,9 @@ final class ApplicationListeners {
                 Optional.ofNullable(kms).map(KmsListener::counts).orElseGet(List::of)) {
             counts.add(new Counter(KmsMetrics.REQUESTS, List.of(it.protocol(), it.outcome()), it.requests()));
         }
+        SignInEnds signIns = services.applications().admission().list().signIns();
+        counts.addAll(
+                KmsMetrics.counters(signIns.usageAt(services.admin().time().millis())));
         return counts;
     }
 }

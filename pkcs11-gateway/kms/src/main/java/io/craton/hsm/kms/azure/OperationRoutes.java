@@ -4,7 +4,6 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Operation;
-import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.explicit.ExplicitOperations;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.keys.use.VersionDetails;
@@ -181,15 +180,8 @@ final class OperationRoutes {
         }
     }
 
-    /** With the half of the key that performs the operation. */
     private ExplicitOperations explicit(Operation operation) {
-        Key selected = named.version()
-                .first(ObjectClass.PUBLIC_KEY)
-                .filter(_ -> operation == Operation.ENCRYPT || operation == Operation.WRAP)
-                .map(it -> call.keys().find(it.handle()))
-                .orElseGet(() -> key.selecting(named.version()));
-        return new ExplicitOperations(
-                call.keys(), selected, operation == Operation.WRAP || operation == Operation.UNWRAP);
+        return ExplicitOperations.of(call.keys(), key, named.version(), operation);
     }
 
     private int number() {

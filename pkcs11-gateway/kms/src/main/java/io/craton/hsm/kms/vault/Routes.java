@@ -101,7 +101,8 @@ public final class Routes {
                 RequestTrace.noteCall(route.name());
                 VaultCall call = new VaultCall(
                         request, parameters(request, route, route.withWholeName(path)), application, mount);
-                return Optional.of(route.handler().handle(call).response(type, call.warnings()));
+                Reply reply = route.handler().handle(call);
+                return Optional.of(reply.response(type, call.warnings(reply)));
             }
         }
         return matching.isEmpty() ? Optional.empty() : Optional.of(VaultErrors.response(405, "unsupported operation"));

@@ -20,6 +20,7 @@ public final class VaultCall {
     private final @Nullable Authenticated application;
     private final @Nullable Mount mount;
     private final List<String> warnings = new ArrayList<>();
+    private boolean hasWarnedOfNested;
 
     VaultCall(VaultRequest request, Parameters parameters, @Nullable Authenticated application, @Nullable Mount mount) {
         this.request = request;
@@ -75,10 +76,12 @@ public final class VaultCall {
         }
     }
 
-    /** Warns of the members of a nested object that the handler has not asked for, unless there is a warning already. */
+    /** Warns of the members of a nested object that the handler has not asked for, for the first such object. */
     public void warnOfUnknown(Parameters nested) {
-        if (warnings.isEmpty()) {
-            warnOf(nested.unknown());
+        if (!hasWarnedOfNested) {
+            List<String> unknown = nested.unknown();
+            hasWarnedOfNested = !unknown.isEmpty();
+            warnOf(unknown);
         }
     }
 
@@ -89,10 +92,15 @@ public final class VaultCall {
     }
 
     /** Called once, after the handler. */
-    List<String> warnings() {
+    List<String> warnings(Reply reply) {
         warnOf(parameters.unknown());
         if (request.hasBody() && !request.query().isEmpty()) {
             warn("Endpoint ignored the query. Send the parameters in the body.");
+        }
+        String namespace = request().header("x-vault-namespace").orElse("");
+        // A warning would turn the status 204 into 200, which some clients take for a failure.
+        if (reply.content() != null && !namespace.matches("/*(root/*)?")) {
+            warn("The namespace was ignored. Only mounts and grants separate keys and secrets.");
         }
         return warnings;
     }

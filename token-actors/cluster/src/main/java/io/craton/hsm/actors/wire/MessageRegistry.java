@@ -496,7 +496,8 @@ public final class MessageRegistry {
             new Entry(1123, KeyEdit.Description.class),
             new Entry(1124, KeyEdit.ContentType.class),
             new Entry(1130, KeyEdit.SetAwsPolicy.class),
-            new Entry(1131, AwsPolicy.class));
+            new Entry(1131, AwsPolicy.class),
+            new Entry(1132, KeyEdit.VaultCreation.class));
 
     /** 940 to 949: login secrets. */
     private static final List<Entry> LOGIN_SECRETS = List.of(

@@ -226,6 +226,7 @@ class TravellingMessagesTest {
                                 new KeyEdit.DeletionProtection(true),
                                 new KeyEdit.ImportOnly(true),
                                 new KeyEdit.PlaintextBackup(true),
+                                new KeyEdit.VaultCreation(2),
                                 new KeyEdit.KeptVersions(3),
                                 new KeyEdit.CheckAndSet(true),
                                 new KeyEdit.VersionLifetime(4),

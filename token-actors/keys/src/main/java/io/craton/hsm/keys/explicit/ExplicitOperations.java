@@ -4,6 +4,7 @@ import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.keys.use.MechanismChoice;
@@ -24,6 +25,15 @@ public record ExplicitOperations(KeyService keys, Key key, boolean wrapsData) {
 
     public ExplicitOperations(KeyService keys, Key key) {
         this(keys, key, false);
+    }
+
+    /** With the half of this version that performs an operation. Wrapping and unwrapping are those of a data key. */
+    public static ExplicitOperations of(KeyService keys, Key key, Key.Version version, Operation operation) {
+        Key selected = version.first(ObjectClass.PUBLIC_KEY)
+                .filter(_ -> operation == Operation.ENCRYPT || operation == Operation.WRAP)
+                .map(it -> keys.find(it.handle()))
+                .orElseGet(() -> key.selecting(version));
+        return new ExplicitOperations(keys, selected, operation == Operation.WRAP || operation == Operation.UNWRAP);
     }
 
     /** What is signed, and how. */

@@ -3,6 +3,7 @@ package io.craton.hsm.keys.lifecycle;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -74,6 +75,11 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
         return KeyEdits.applied(properties.edits(), KeyConstraints.NONE);
     }
 
+    /** Without the origin, which changes when Vault rotates an imported key. */
+    private static KeyConstraints settings(KeyConstraints all) {
+        return KeyEdits.applied(List.of(new KeyEdit.VaultCreation(0)), all);
+    }
+
     private void check(int first, int count) {
         if (count == 0 || count > VersionLedger.MAX_VERSIONS) {
             throw Refusal.malformed("A key can have 1 to " + VersionLedger.MAX_VERSIONS
@@ -113,7 +119,7 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
                 && present.stream()
                         .allMatch(it ->
                                 it.creator().equals(Optional.of(keys.token().user())))
-                && found.constraints().equals(constraints())
+                && settings(found.constraints()).equals(settings(constraints()))
                 && IntStream.range(0, present.size())
                         .allMatch(i -> present.get(i).number() == first + i
                                 && isSame(keys.token().object(present.get(i).handle()), facts.get(i)));

@@ -252,9 +252,32 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
 
     /** The users of a generated key rely on nobody knowing its value, so only an operator may add a known one. */
     public static void requireImported(Key key) {
-        if (key.main().isGenerated()) {
+        if (!isImported(key)) {
             throw Refusal.conflict("The latest version of the key was generated, so it takes no imported versions.");
         }
+    }
+
+    /** False if the current version was generated, by a token or by the Vault from whose backup it comes. */
+    public static boolean isImported(Key key) {
+        return !key.main().isGenerated()
+                && (key.constraints().vaultCreationMillis() == 0
+                        || key.current().isOfOperator());
+    }
+
+    /** Stores a key that has only this public key, so that it verifies and encrypts. It gets no further versions. */
+    public Key importPublic(String name, KeySpec spec, KeyProperties properties, Octets info) {
+        NameRules.check(name);
+        ObjectCreator objects = new ObjectCreator(keys.token());
+        Attributes value = ObjectCreator.publicKey(info);
+        Template part = Template.of(properties.attributes(name, ObjectClass.PUBLIC_KEY, spec.type()).toBuilder()
+                .putAll(value)
+                .build());
+        if (!value.keyType().equals(Optional.of(spec.type()))
+                || !KeySpec.describe(objects.check(part)).equals(spec.toString())) {
+            throw Refusal.malformed("The public key is not of the type " + spec + ".");
+        }
+        return keys.find(
+                objects.createKey(name, properties.creation(), List.of(part)).getFirst());
     }
 
     /** Destroys the versions before {@code oldest}, which must all be below both minimum versions. */

@@ -10,6 +10,9 @@ import java.util.stream.IntStream;
 
 /** A snapshot of a secret with all its versions, without their values. */
 public record StoredSecret(Key key) {
+    /** Vault's default. The clients of other interfaces expect the versions of their secrets to stay. */
+    private static final int KEPT_OF_KV = 10;
+
     /** Zero if the secret has only settings so far. */
     public int currentVersion() {
         return SecretVersion.of(key.current()).isNotWritten()
@@ -22,7 +25,8 @@ public record StoredSecret(Key key) {
         int chosen = key.constraints().keptVersions() == 0
                 ? defaults.keptVersions()
                 : key.constraints().keptVersions();
-        return chosen == 0 ? KeyEdit.KeptVersions.MAX : chosen;
+        int usual = key.constraints().vaultCreationMillis() == 0 ? KeyEdit.KeptVersions.MAX : KEPT_OF_KV;
+        return chosen == 0 ? usual : chosen;
     }
 
     /**

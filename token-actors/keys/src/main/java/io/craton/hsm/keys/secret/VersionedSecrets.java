@@ -45,6 +45,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Secrets such as passwords, which applications store and read back. A secret is a {@link Key} whose versions are private
@@ -74,11 +75,25 @@ public final class VersionedSecrets {
     private final TokenAccess token;
     private final UnaryOperator<String> spelling;
 
+    /** What a secret gets when it is created, and never later. */
+    private final List<KeyEdit> ofNewSecret;
+
     /** @param spelling gives a new secret its label */
     public VersionedSecrets(TokenKeyAccess keys, UnaryOperator<String> spelling) {
+        this(keys, spelling, List.of());
+    }
+
+    private VersionedSecrets(TokenKeyAccess keys, UnaryOperator<String> spelling, List<KeyEdit> ofNewSecret) {
+        this.ofNewSecret = ofNewSecret;
         this.keys = keys;
         this.spelling = spelling;
         this.token = keys.token();
+    }
+
+    /** The same secrets. Those that it creates have the defaults of Vault's KV engine, in all interfaces. */
+    public VersionedSecrets withVaultDefaults() {
+        return new VersionedSecrets(
+                keys, spelling, List.of(new KeyEdit.VaultCreation(keys.time().millis())));
     }
 
     /** Empty also for the name of a setting, and for the label of a single version. */
@@ -149,7 +164,10 @@ public final class VersionedSecrets {
         Template first = template(spelling.apply(name), KeyEdits.applied(edits, content));
         try {
             ObjectHandle created = token.create(
-                    name, KeyCreation.DEFAULT.with(edits), session -> new HsmRequest.CreateObject(session, first));
+                    name,
+                    KeyCreation.DEFAULT.with(
+                            Stream.concat(ofNewSecret.stream(), edits.stream()).toList()),
+                    session -> new HsmRequest.CreateObject(session, first));
             return keys.find(created);
         } catch (Refusal refusal) {
             throw refusal.is(KeyRefusal.NAME_TAKEN) && !Placeholder.standsForKey(content)
@@ -259,10 +277,16 @@ public final class VersionedSecrets {
     }
 
     private Optional<Refusal> trim(Key secret, int kept) {
+        List<Key.Version> surplus = secret.versions().stream()
+                .filter(it -> it.number() <= secret.selectedVersion().number() - kept)
+                .toList();
+        // The caller has not asked for this, so it must not count as a denied request.
+        if (!surplus.isEmpty() && !token.permits(Right.DESTROY, secret.main().attributes())) {
+            return Optional.of(
+                    TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, "destroy versions", Right.DESTROY.text()));
+        }
         try {
-            secret.versions().stream()
-                    .filter(it -> it.number() <= secret.selectedVersion().number() - kept)
-                    .forEach(it -> destroyObject(secret.selecting(it)));
+            surplus.forEach(it -> destroyObject(secret.selecting(it)));
             return Optional.empty();
         } catch (Refusal refusal) {
             return Optional.of(refusal);

@@ -354,7 +354,8 @@ public final class KeyOperations {
         return key.selectedVersion();
     }
 
-    Key.Version version(String name, int number) {
+    /** @param number may be {@link #CURRENT} */
+    public Key.Version version(String name, int number) {
         if (number == CURRENT) {
             return current(name);
         }

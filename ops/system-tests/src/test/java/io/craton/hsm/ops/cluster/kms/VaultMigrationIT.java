@@ -107,6 +107,9 @@ class VaultMigrationIT {
             old.post("keys/back-trimmed/config", "{'min_decryption_version':2}");
             new Check("decrypt/back-trimmed", retired.body(), "plaintext", HELLO).passesOn(old);
             signsAlikeWithoutAHash(old, here);
+            padsAlike(old, here);
+            padsAlike(here, old);
+            importsAPublicKeyAlike(old, here);
             Check wrapped = use(old, "orders").getFirst();
             new Check("decrypt/wrapped-orders", wrapped.body(), "plaintext", HELLO).passesOn(here);
 
@@ -216,13 +219,7 @@ class VaultMigrationIT {
     /** The description of a key, without what a migration changes. */
     private static ObjectNode settings(Server server, String name) throws Exception {
         ObjectNode key = ((ObjectNode) server.get("keys/" + name))
-                .remove(List.of(
-                        "exportable",
-                        "allow_plaintext_backup",
-                        "backup_info",
-                        "restore_info",
-                        "imported_key",
-                        "imported_key_allow_rotation"));
+                .remove(List.of("exportable", "allow_plaintext_backup", "backup_info", "restore_info"));
         key.path("keys")
                 .properties()
                 .forEach(version -> version.setValue(
@@ -269,6 +266,29 @@ class VaultMigrationIT {
                         "signature",
                         old.post(path, request).path("signature").asText())
                 .passesOn(here);
+    }
+
+    private static void padsAlike(Server from, Server to) throws Exception {
+        String request = "{'padding_scheme':'pkcs1v15','%s':'%s'}";
+        String ciphertext = from.post("encrypt/rsa-2048", request.formatted("plaintext", HELLO))
+                .path("ciphertext")
+                .asText();
+        new Check("decrypt/rsa-2048", request.formatted("ciphertext", ciphertext), "plaintext", HELLO).passesOn(to);
+    }
+
+    private static void importsAPublicKeyAlike(Server old, Server here) throws Exception {
+        for (String type : List.of("ecdsa-p384", "rsa-3072")) {
+            String request = "{'type':'" + type + "','public_key':"
+                    + old.get("keys/" + type).at("/keys/1/public_key") + "}";
+            JsonNode signature =
+                    old.post("sign/" + type, "{'input':'','key_version':1}").path("signature");
+            for (Server server : List.of(old, here)) {
+                server.post("keys/public-" + type + "/import", request);
+                new Check("verify/public-" + type, "{'input':'','signature':" + signature + "}", "valid", "true")
+                        .passesOn(server);
+            }
+            assertThat(settings(here, "public-" + type)).isEqualTo(settings(old, "public-" + type));
+        }
     }
 
     private static String exported(Server server, String path) throws Exception {

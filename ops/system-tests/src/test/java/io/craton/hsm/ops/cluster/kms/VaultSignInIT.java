@@ -10,6 +10,7 @@ import com.nimbusds.jose.JOSEException;
 import io.craton.hsm.core.Shell;
 import io.craton.hsm.ops.CondaProgram;
 import io.craton.hsm.ops.cluster.AdminProgram;
+import io.craton.hsm.ops.cluster.ApiClient;
 import io.craton.hsm.ops.cluster.AuditLogs;
 import io.craton.hsm.ops.cluster.KmsApplication;
 import io.craton.hsm.ops.cluster.TestCluster;
@@ -62,6 +63,9 @@ class VaultSignInIT {
         vault("n2", apiToken, "kv metadata delete secret/" + NAME);
         vault("n2", apiToken, "token revoke -self");
         assertThatThrownBy(() -> vault("n1", apiToken, "token lookup")).hasMessageContaining("permission denied");
+        try (ApiClient api = ApiClient.demo(cluster.home(), "n2")) {
+            assertThat(api.get("/metrics").body()).containsPattern("(?m)^craton_kms_sign_in_tokens_revoked [1-9]");
+        }
         assertThat(Stream.of("RenewSignInToken", "RevokeSignInToken", "RevokeCredential")
                         .map(this::records))
                 .containsExactly(4L, 4L, 1L);

@@ -128,7 +128,7 @@ public final class KvData {
         call.ignore(call.parameters(), "cas", "Send it in the member \"options\".");
         VersionedSecrets.Written written;
         try {
-            written = call.keys().secrets().put(path(call), cas, value);
+            written = call.keys().secrets().withVaultDefaults().put(path(call), cas, value);
         } catch (Refusal refusal) {
             throw refusal.reason().map(CAS_ERRORS::get).map(Refusal::malformed).orElse(refusal);
         }

@@ -66,13 +66,12 @@ public final class KvMetadata {
             return Reply.notFound();
         }
         List<SecretVersion> versions = secret.versions(call.keys().secrets().defaults());
-        List<Key.Version> objects = secret.key().versions();
         int oldest = versions.isEmpty() ? 1 : versions.getFirst().number();
         ObjectNode data = describe(secret.key().constraints())
                 .put("current_version", secret.currentVersion())
                 .put("oldest_version", oldest == 1 ? 0 : oldest)
-                .put("created_time", time(objects.getFirst().totals().created()))
-                .put("updated_time", time(objects.getLast().totals().created()));
+                .put("created_time", creationTime(secret.key()))
+                .put("updated_time", time(secret.key().current().totals().created()));
         data.set("custom_metadata", tags(secret));
         data.set("last_updated_by", versions.isEmpty() ? null : author(versions.getLast()));
         ObjectNode byNumber = data.putObject("versions");
@@ -85,6 +84,14 @@ public final class KvMetadata {
             call.warnIfRestricted(secret.key());
         }
         return Reply.of(data);
+    }
+
+    /** The first version may have been destroyed. For a secret of another interface, the oldest one stands in. */
+    private static String creationTime(Key secret) {
+        long millis = secret.constraints().vaultCreationMillis();
+        return millis == 0
+                ? time(secret.versions().getFirst().totals().created())
+                : Reply.time(Instant.ofEpochMilli(millis));
     }
 
     /** What a read or a write says about its version. */
@@ -144,7 +151,7 @@ public final class KvMetadata {
         call.ignore(given, "metadata_cas", "Only writes of data have check-and-set.");
         List<KeyEdit> edits = settings(given);
         given.json("custom_metadata").ifPresent(it -> edits.addAll(tags(it, isPatch)));
-        call.keys().secrets().configure(KvData.path(call), List.copyOf(edits));
+        call.keys().secrets().withVaultDefaults().configure(KvData.path(call), List.copyOf(edits));
         return Reply.noContent();
     }
 

@@ -6,13 +6,21 @@ import static io.craton.hsm.kms.vault.transit.TransitCryptography.operations;
 import static io.craton.hsm.kms.vault.transit.TransitCryptography.word;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.keys.FaultText;
+import io.craton.hsm.keys.explicit.CipherChoice;
+import io.craton.hsm.keys.explicit.ExplicitOperations;
+import io.craton.hsm.keys.explicit.Padding;
 import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.keys.use.KeyOperations;
@@ -29,8 +37,9 @@ final class TransitCiphers {
     private static final Batch DECRYPTIONS = new Batch(400, result -> result.put("plaintext", ""));
     private static final Batch REWRAPPINGS = new Batch(200, result -> result);
 
-    private static final List<String> PADDINGS =
-            List.of("padding_scheme", "encrypt_padding_scheme", "decrypt_padding_scheme");
+    private static final String PADDING = "padding_scheme";
+    private static final CipherChoice PKCS1 =
+            new CipherChoice(Algorithm.RSA_PKCS1, MechanismParameters.None.NONE, Padding.NONE, Octets.EMPTY);
 
     private TransitCiphers() {}
 
@@ -38,12 +47,10 @@ final class TransitCiphers {
         // They describe the key that is created if there is none.
         call.parameters().ignore("type", "convergent_encryption");
         return ENCRYPTIONS.run(call, item -> {
-            refuseUnsupported(call, item);
-            item.refuse("nonce", "The token chooses every nonce.");
-            KeyOperations operations = operations(call, item);
+            refuseNonce(call, item);
             byte[] plaintext = item.requiredBase64("plaintext");
             try {
-                return encrypted(encrypt(call, item, operations, plaintext));
+                return encryptOrCreate(call, item, plaintext);
             } finally {
                 Arrays.fill(plaintext, (byte) 0);
             }
@@ -51,17 +58,33 @@ final class TransitCiphers {
     }
 
     /** Creates a missing key only after the item has been checked, so that bad input changes nothing. */
-    private static KeyOperations.Result encrypt(
-            VaultCall call, Parameters item, KeyOperations operations, byte[] plaintext) {
+    private static ObjectNode encryptOrCreate(VaultCall call, Parameters item, byte[] plaintext) {
+        boolean isPkcs1 = isPkcs1(call, item, PADDING);
         try {
-            return operations.encrypt(call.name(), plaintext, associatedData(call, item));
+            return encrypt(call, item, isPkcs1, plaintext, associatedData(call, item));
         } catch (Refusal missing) {
             if (!missing.is(Fault.OBJECT_HANDLE_INVALID) || TransitCryptography.version(call, item) > 1) {
                 throw missing;
             }
             upsert(call, item, missing);
-            return operations.encrypt(call.name(), plaintext, associatedData(call, item));
+            return encrypt(call, item, isPkcs1, plaintext, associatedData(call, item));
         }
+    }
+
+    private static ObjectNode encrypt(
+            VaultCall call, Parameters item, boolean isPkcs1, byte[] plaintext, byte[] associatedData) {
+        KeyOperations operations = operations(call, item);
+        if (!isPkcs1) {
+            return encrypted(operations.encrypt(call.name(), plaintext, associatedData));
+        }
+        ExplicitOperations use = explicit(call, TransitCryptography.version(call, item), Operation.ENCRYPT);
+        return encrypted(use.key().selectedVersion().number(), use.encrypt(PKCS1, plaintext));
+    }
+
+    private static ExplicitOperations explicit(VaultCall call, int version, Operation operation) {
+        Key key = call.keys().operations().key(call.name());
+        return ExplicitOperations.of(
+                call.keys(), key, call.keys().operations().version(call.name(), version), operation);
     }
 
     private static void upsert(VaultCall call, Parameters item, Refusal missing) {
@@ -108,28 +131,54 @@ final class TransitCiphers {
     }
 
     static Reply decrypt(VaultCall call) {
-        return DECRYPTIONS.run(
-                call, item -> Reply.object().put("plaintext", decrypt(call, item, associatedData(call, item))));
+        return DECRYPTIONS.run(call, item -> {
+            ignoreIv(call, item);
+            item.ignore("nonce");
+            byte[] plaintext = decrypt(call, item, isPkcs1(call, item, PADDING), associatedData(call, item));
+            return Reply.object().put("plaintext", plaintext);
+        });
     }
 
-    private static byte[] decrypt(VaultCall call, Parameters item, byte[] associatedData) {
-        refuseUnsupported(call, item);
-        item.ignore("nonce");
+    private static byte[] decrypt(VaultCall call, Parameters item, boolean isPkcs1, byte[] associatedData) {
         VersionedValue ciphertext = VersionedValue.read(item, "ciphertext", false);
-        return operations(call, item).decrypt(call.name(), ciphertext.version(), ciphertext.bytes(), associatedData);
+        KeyOperations operations = operations(call, item);
+        return isPkcs1
+                ? explicit(call, ciphertext.version(), Operation.DECRYPT).decrypt(PKCS1, ciphertext.bytes())
+                : operations.decrypt(call.name(), ciphertext.version(), ciphertext.bytes(), associatedData);
     }
 
+    /** Vault ignores associated data here, so a ciphertext that has none is rewrapped without it. */
     static Reply rewrap(VaultCall call) {
         return REWRAPPINGS.run(call, item -> {
-            item.refuse("nonce", "The token chooses every nonce.");
-            call.ignore(item, "associated_data", "For a ciphertext that has some, use decrypt and encrypt.");
-            byte[] plaintext = decrypt(call, item, EMPTY);
-            try {
-                return encrypted(operations(call, item).encrypt(call.name(), plaintext, EMPTY));
-            } finally {
-                Arrays.fill(plaintext, (byte) 0);
+            refuseNonce(call, item);
+            if (item.isGiven("associated_data") && keyType(call) != KeyType.RSA) {
+                try {
+                    return rewrap(call, item, associatedData(call, item));
+                } catch (Refusal refusal) {
+                    if (!refusal.is(Fault.ENCRYPTED_DATA_INVALID)) {
+                        throw refusal;
+                    }
+                }
             }
+            ObjectNode result = rewrap(call, item, EMPTY);
+            call.ignore(item, "associated_data", "The ciphertext has none, and so the new one has none either.");
+            return result;
         });
+    }
+
+    private static ObjectNode rewrap(VaultCall call, Parameters item, byte[] associatedData) {
+        boolean wasPkcs1 = isPkcs1(call, item, "decrypt_padding_scheme");
+        boolean isPkcs1 = isPkcs1(call, item, "encrypt_padding_scheme");
+        if (wasPkcs1) {
+            call.warn("With pkcs1v15, a wrong ciphertext decrypts to random bytes. Check the result before you"
+                    + " discard the old ciphertext.");
+        }
+        byte[] plaintext = decrypt(call, item, wasPkcs1, associatedData);
+        try {
+            return encrypt(call, item, isPkcs1, plaintext, associatedData);
+        } finally {
+            Arrays.fill(plaintext, (byte) 0);
+        }
     }
 
     static Reply dataKey(VaultCall call) {
@@ -142,24 +191,34 @@ final class TransitCiphers {
         if (bits != 128 && bits != 256 && bits != 512) {
             throw Refusal.malformed("The parameter \"bits\" must be 128, 256 or 512.");
         }
-        refuseUnsupported(call, request);
-        request.refuse("nonce", "The token chooses every nonce.");
+        refuseNonce(call, request);
         call.ignore(request, "associated_data", "To bind a data key to some, use random and encrypt.");
-        KeyOperations.DataKey key = operations(call, request).dataKey(call.name(), bits / Byte.SIZE, EMPTY);
-        ObjectNode result = encrypted(key.encrypted());
+        boolean isPkcs1 = isPkcs1(call, request, PADDING);
+        byte[] key;
+        ObjectNode result;
+        if (isPkcs1) {
+            key = call.keys().operations().random(bits / Byte.SIZE);
+            result = encrypt(call, request, true, key, EMPTY);
+        } else {
+            KeyOperations.DataKey made = operations(call, request).dataKey(call.name(), bits / Byte.SIZE, EMPTY);
+            key = made.plaintext();
+            result = encrypted(made.encrypted());
+        }
         if (form.equals("wrapped")) {
-            Arrays.fill(key.plaintext(), (byte) 0);
+            Arrays.fill(key, (byte) 0);
             return Reply.of(result);
         }
-        return Reply.of(result.put("plaintext", key.plaintext()));
+        return Reply.of(result.put("plaintext", key));
     }
 
     private static ObjectNode encrypted(KeyOperations.Result result) {
+        return encrypted(result.version(), result.value().toByteArray());
+    }
+
+    private static ObjectNode encrypted(int version, byte[] ciphertext) {
         return Reply.object()
-                .put(
-                        "ciphertext",
-                        new VersionedValue(result.version(), result.value().toByteArray()).text(false))
-                .put("key_version", result.version());
+                .put("ciphertext", new VersionedValue(version, ciphertext).text(false))
+                .put("key_version", version);
     }
 
     /** The key service would take it as the label of OAEP, and Vault could not decrypt the result. */
@@ -172,16 +231,24 @@ final class TransitCiphers {
         return data;
     }
 
-    private static void refuseUnsupported(VaultCall call, Parameters item) {
+    private static void refuseNonce(VaultCall call, Parameters item) {
+        ignoreIv(call, item);
+        item.refuse("nonce", "The token chooses every nonce.");
+    }
+
+    private static void ignoreIv(VaultCall call, Parameters item) {
         for (Parameters given : List.of(call.parameters(), item)) {
             call.ignore(given, "iv", "The token chooses every nonce.");
-            for (String name : PADDINGS) {
-                if (!word(given, name, "oaep").equals("oaep")) {
-                    throw Refusal.malformed("The option \"" + name
-                            + "\" must be oaep. PKCS#1 v1.5 encryption is not supported, because its errors reveal"
-                            + " plaintexts. Encrypt with oaep.");
-                }
-            }
         }
+    }
+
+    /** As in Vault, each item of a batch has its own padding. */
+    private static boolean isPkcs1(VaultCall call, Parameters item, String option) {
+        return switch (word(item, option, "oaep")) {
+            case "oaep" -> false;
+            case String it when it.equals("pkcs1v15") && keyType(call) == KeyType.RSA -> true;
+            default ->
+                throw Refusal.malformed("The option \"" + option + "\" must be oaep, or pkcs1v15 for an RSA key.");
+        };
     }
 }

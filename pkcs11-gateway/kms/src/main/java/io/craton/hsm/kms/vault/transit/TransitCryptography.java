@@ -44,7 +44,7 @@ public final class TransitCryptography {
                 .write("rewrap/{name}", TransitCiphers::rewrap)
                 .write("datakey/{plaintext}/{name}", TransitCiphers::dataKey)
                 .write("cmac/{name}", TransitSignatures::cmac)
-                .write("cmac/{name}/{mac_length}", TransitSignatures::cmac)
+                .write("cmac/{name}/{mac_length:[0-9]+}", TransitSignatures::cmac)
                 .write("random", TransitCryptography::random)
                 .write("random/{urlbytes}", TransitCryptography::random)
                 .write("random/{source}/{urlbytes}", TransitCryptography::random);

@@ -9,6 +9,7 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.keys.exchange.ReadableKey;
 import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.keys.lifecycle.WrappedImport;
@@ -48,6 +49,9 @@ final class TransitExchange {
 
     private static Reply importKey(VaultCall call) {
         Parameters request = call.parameters();
+        if (request.isGiven("public_key") && !request.isGiven("ciphertext")) {
+            return importPublicKey(call);
+        }
         request.refuse("exportable", "Everyone who has seen the wrapped key could then import and read it.");
         KeyEstablishment.NewKey key = TransitKeys.newKey(call);
         KeyProperties properties =
@@ -61,7 +65,25 @@ final class TransitExchange {
         return Reply.noContent();
     }
 
+    private static Reply importPublicKey(VaultCall call) {
+        Parameters request = call.parameters();
+        request.ignore("hash_function", "ciphertext");
+        request.refuse("derived", "A public key cannot be derived.");
+        for (String name : List.of("allow_rotation", "auto_rotate_period")) {
+            call.ignore(request, name, "A key without a private key has only one version.");
+        }
+        KeyEstablishment.NewKey key = TransitKeys.newKey(call);
+        byte[] info = PemText.read("PUBLIC KEY", request.requiredText("public_key"))
+                .orElseThrow(() -> Refusal.malformed("The parameter \"public_key\" must be a PUBLIC KEY in PEM."));
+        KeyProperties properties = key.properties().with(List.of(new KeyEdit.ImportOnly(true)));
+        call.keys().namedKeys().importPublic(key.name(), key.spec(), properties, Octets.wrap(info));
+        return Reply.noContent();
+    }
+
     private static Reply importVersion(VaultCall call) {
+        if (!call.parameters().isGiven("ciphertext")) {
+            call.parameters().refuse("public_key", "Import each public key under a name of its own.");
+        }
         call.parameters().refuse("version", "The new version follows the latest one.");
         WrappedImport.Wrapped wrapped = wrapped(call.parameters());
         Key key = TransitKeys.find(call);
@@ -71,7 +93,8 @@ final class TransitExchange {
     }
 
     private static WrappedImport.Wrapped wrapped(Parameters request) {
-        request.refuse("public_key", "An operator imports public keys with \"craton-admin key import\".");
+        // As in Vault, the private key takes precedence.
+        request.ignore("public_key");
         Hash hash = switch (TransitCryptography.word(request, "hash_function", "SHA256")
                 .toUpperCase(Locale.ROOT)) {
             case "SHA1" -> Hash.SHA_1;

@@ -59,7 +59,7 @@ record TransitKeyType(String word, int number, KeySpec spec, Set<KeyPurpose> pur
         request.ignore("parameter_set");
         if (type.isHmac()) {
             int bytes = request.number("key_size", 0);
-            return type.withBytes(bytes == 0 ? MIN_HMAC_BYTES : bytes);
+            return bytes == 0 ? type : type.withBytes(bytes);
         }
         request.refuse("key_size", "Only keys of the type hmac have it.");
         if (type.hasParameterSet()) {

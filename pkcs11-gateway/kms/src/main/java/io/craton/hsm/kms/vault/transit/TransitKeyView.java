@@ -3,6 +3,7 @@ package io.craton.hsm.kms.vault.transit;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -40,12 +41,12 @@ final class TransitKeyView {
                 .put("exportable", isExportable(key))
                 .put("allow_plaintext_backup", settings.allowsPlaintextBackup())
                 .put("auto_rotate_period", NamedKeys.periodOf(key).toSeconds())
-                .put("imported_key", !main.isGenerated())
+                .put("imported_key", NamedKeys.isImported(key))
                 .put("supports_encryption", encrypts)
-                .put("supports_decryption", main.decrypts())
-                .put("supports_signing", !isSecret && main.signs())
+                .put("supports_decryption", isSecret ? main.decrypts() : encrypts)
+                .put("supports_signing", !isSecret && KeyPurpose.SIGN.isAllowedBy(main.attributes()))
                 .put("supports_derivation", KeyDerivation.CONTEXT.suits(type(key)) && (encrypts || !isSecret));
-        if (!main.isGenerated()) {
+        if (NamedKeys.isImported(key)) {
             data.put("imported_key_allow_rotation", !settings.isImportOnly());
         }
         addDerivation(data, KeyDerivation.of(main.attributes()));

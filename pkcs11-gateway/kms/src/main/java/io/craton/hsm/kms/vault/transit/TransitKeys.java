@@ -6,6 +6,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.keys.transfer.WrappingKey;
@@ -80,6 +81,9 @@ public final class TransitKeys {
 
     private static Reply create(VaultCall call) {
         NewKey key = newKey(call);
+        if (key.spec().type() == KeyType.GENERIC_SECRET && !call.parameters().isGiven("key_size")) {
+            throw Refusal.malformed("A key of the type hmac needs a \"key_size\" in bytes, such as 32.");
+        }
         NamedKeys named = call.keys().namedKeys();
         String parent = key.name().substring(0, Math.max(0, key.name().lastIndexOf('/')));
         // Otherwise a mistyped "rotate" would seem to succeed.

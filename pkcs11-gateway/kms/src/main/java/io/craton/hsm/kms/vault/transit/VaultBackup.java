@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The plaintext backup of a key that Vault writes. Its policy has the settings and the versions from the minimum decryption
@@ -81,16 +82,17 @@ final class VaultBackup {
     private void restoreAs(VaultCall call, String name) {
         KeyProperties properties =
                 TransitKeys.exposed(type.properties(), call.parameters()).withDerivation(derivation);
+        int first = Math.max(1, policy.number("min_available_version", 0));
         List<KeyEdit> settings = List.of(
                 new KeyEdit.MinDecryptionVersion(Math.max(1, policy.number("min_decryption_version", 1))),
                 new KeyEdit.MinEncryptionVersion(policy.number("min_encryption_version", 0)),
                 new KeyEdit.DeletionProtection(!policy.isSet("deletion_allowed")),
                 new KeyEdit.ImportOnly(policy.isSet("Imported") && !policy.isSet("AllowImportedKeyRotation")),
+                new KeyEdit.VaultCreation(policy.isSet("Imported") ? 0 : creationMillis(entry(first))),
                 new KeyEdit.PlaintextBackup(
                         call.parameters().isSet("exportable") && policy.isSet("allow_plaintext_backup")));
         Duration period = Duration.ofNanos(
                 policy.json("auto_rotate_period").map(JsonNode::asLong).orElse(0L));
-        int first = Math.max(1, policy.number("min_available_version", 0));
         long count = (long) policy.number("latest_version", 0) - first + 1;
         if (count > VersionLedger.MAX_VERSIONS) {
             throw Refusal.malformed(
@@ -106,6 +108,12 @@ final class VaultBackup {
         } finally {
             versions.forEach(SuppliedKey::close);
         }
+    }
+
+    /** Never 0, which stands for an imported key. */
+    private static long creationMillis(Parameters entry) {
+        long seconds = entry.json("creation_time").map(JsonNode::asLong).orElse(0L);
+        return Math.clamp(TimeUnit.SECONDS.toMillis(seconds), 1, KeyEdit.MAX_MILLIS);
     }
 
     private Parameters entry(int number) {

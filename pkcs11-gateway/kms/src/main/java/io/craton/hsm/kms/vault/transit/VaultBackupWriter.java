@@ -94,7 +94,8 @@ record VaultBackupWriter(VaultCall call, Key key, TransitKeyType type) {
                 .put("min_decryption_version", Math.max(oldest, settings.minDecryptionVersion()))
                 .put("min_encryption_version", minEncryption == 0 ? 0 : Math.max(oldest, minEncryption))
                 .put("auto_rotate_period", NamedKeys.periodOf(key).toNanos())
-                .put("Imported", settings.isImportOnly());
+                .put("Imported", NamedKeys.isImported(key))
+                .put("AllowImportedKeyRotation", NamedKeys.isImported(key) && !settings.isImportOnly());
     }
 
     private ObjectNode entry(Key.Version version) {

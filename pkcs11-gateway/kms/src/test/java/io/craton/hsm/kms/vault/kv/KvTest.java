@@ -227,11 +227,33 @@ class KvTest {
     }
 
     @Test
-    void destroysTheOldestVersionOnlyAtTheLimitOfTheToken() {
+    void keepsTenVersionsOfItsOwnSecretsAndTheTimeOfTheirCreation() {
+        put("written", "{}");
+        vault.post("secret/metadata/described", "{}").isEmpty();
+
+        for (String name : List.of("written", "described")) {
+            String created = vault.get("secret/metadata/" + name).text("created_time");
+            while (put(name, "{}") < 12) {
+                assertThat(storedVersions(name)).hasSizeLessThanOrEqualTo(10);
+            }
+
+            Answer metadata = vault.get("secret/metadata/" + name);
+            assertThat(storedVersions(name)).hasSize(10).startsWith(3);
+            assertThat(metadata.text("max_versions")).isEqualTo("0");
+            assertThat(metadata.text("created_time")).isEqualTo(created);
+            assertThat(metadata.data().get("updated_time"))
+                    .isEqualTo(metadata.data().at("/versions/12/created_time"));
+        }
+        vault.post("secret/config", "{'max_versions':11}").isEmpty();
+        put("written", "{}");
+        assertThat(storedVersions("written")).hasSize(11);
+    }
+
+    @Test
+    void keepsTheVersionsOfTheSecretOfAnotherInterfaceUpToTheLimitOfTheToken() {
         // A write costs as much as the secret has versions, so only the long tier keeps those in the middle.
         int stored = Boolean.getBoolean("craton.long") ? KeyEdit.KeptVersions.MAX : 5;
-        put("s", "{}");
-        Key secret = stored("s");
+        Key secret = fixture.keys().secrets().create("s", Octets.ofHex("7b7d"));
         for (int previous = 1; previous < KeyEdit.KeptVersions.MAX; previous++) {
             secret = fixture.keys().secrets().addVersion(secret, Octets.ofHex("7b7d"));
             if (previous >= stored) {

@@ -208,8 +208,21 @@ class SystemPathsTest {
     @Test
     void ignoresANamespaceAndRepeatedSlashesButNeverPretendsToWrap() {
         assertThat(vault.send(get("/sys//mounts", Map.of("x-vault-token", KmsFixture.OWNER, "x-vault-namespace", "a")))
-                        .data())
-                .isNotEmpty();
+                        .warning())
+                .contains("namespace");
+        for (String root : List.of("", "/", "root", "root/")) {
+            assertThat(vault.send(get(
+                                    "sys/mounts", Map.of("x-vault-token", KmsFixture.OWNER, "x-vault-namespace", root)))
+                            .json()
+                            .get("warnings"))
+                    .isEmpty();
+        }
+        vault.send(KmsFixture.request(
+                        "DELETE",
+                        "/v1/secret/data/s",
+                        Map.of("x-vault-token", KmsFixture.OWNER, "x-vault-namespace", "a"),
+                        new byte[0]))
+                .isEmpty();
         assertThat(vault.send(get("sys/mounts", Map.of("x-vault-token", KmsFixture.OWNER, "x-vault-wrap-ttl", "60")))
                         .error(400))
                 .contains("not supported");

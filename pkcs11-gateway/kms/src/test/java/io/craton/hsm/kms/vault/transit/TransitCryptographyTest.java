@@ -54,6 +54,11 @@ class TransitCryptographyTest {
                         .get("warnings")
                         .isNull())
                 .isTrue();
+        assertThat(post("encrypt/misspelt", "{'context':'AA==','batch_input':[{'plaintext':'','aad':'AA=='}]}")
+                        .json()
+                        .get("warnings")
+                        .toString())
+                .contains("[aad]");
     }
 
     @Test
@@ -89,6 +94,60 @@ class TransitCryptographyTest {
                 .isEqualTo("1");
         assertRefused(post("encrypt/k", "{'plaintext':'','key_version':3}"), "version 3");
         assertRefused(post("encrypt/k", "{'plaintext':'','key_version':-1}"), "negative");
+    }
+
+    @Test
+    void rewrapsACiphertextWithItsAssociatedData() {
+        generate("k", "aes");
+        String request = "{'ciphertext':'%s','associated_data':'%s'}";
+        String first = post("encrypt/k", "{'plaintext':'%s','associated_data':'%s'}", HELLO, OTHER)
+                .text("ciphertext");
+
+        String second = post("rewrap/k", request, first, OTHER).text("ciphertext");
+
+        assertThat(post("decrypt/k", request, second, OTHER).text("plaintext")).isEqualTo(HELLO);
+        assertRefused(post("rewrap/k", request, first, HELLO), "damaged");
+    }
+
+    @Test
+    void padsWithPkcs1OnRequestAndUnderTheRightsOfTheToken() {
+        post("keys/k", "{'type':'rsa-2048'}").data();
+        String first = post("encrypt/k", "{'plaintext':'%s','padding_scheme':'pkcs1v15'}", HELLO)
+                .text("ciphertext");
+        post("keys/k/rotate", "{}").data();
+        String request = "{'ciphertext':'%s','%spadding_scheme':'pkcs1v15'}";
+
+        assertThat(post("decrypt/k", request, first, "").text("plaintext")).isEqualTo(HELLO);
+        assertRefused(post("decrypt/k", "{'ciphertext':'%s'}", first), "damaged");
+        Answer oaep = post("rewrap/k", request, first, "decrypt_");
+        assertThat(oaep.warning()).contains("random bytes");
+        String second =
+                post("rewrap/k", request, oaep.text("ciphertext"), "encrypt_").text("ciphertext");
+        assertThat(second).startsWith("vault:v2:");
+        assertThat(post("decrypt/k", request, second, "").text("plaintext")).isEqualTo(HELLO);
+        Answer key = post("datakey/plaintext/k", "{'padding_scheme':'pkcs1v15','key_version':1}");
+        assertThat(key.text("key_version")).isEqualTo("1");
+        assertThat(post("decrypt/k", request, key.text("ciphertext"), "").text("plaintext"))
+                .isEqualTo(key.text("plaintext"));
+
+        // A wrong padding gives no error, and the right to decrypt is not enough for a key that signs.
+        assertThat(post("decrypt/k", request, oaep.text("ciphertext"), "").text("plaintext"))
+                .isNotEqualTo(HELLO);
+        assertThat(vault.as("reader", "slot=0 keys=all allow=decrypt")
+                        .post("transit/decrypt/k", request, first, "")
+                        .error(403))
+                .contains("needs sign");
+        post("keys/k/config", "{'min_decryption_version':2}").data();
+        assertRefused(post("decrypt/k", request, first, ""), "too old");
+        assertRefused(post("encrypt/missing", "{'plaintext':'','padding_scheme':'pkcs1v15'}"), "no key named");
+    }
+
+    @Test
+    void computesACmacWithAKeyWhoseNameHasASlash() {
+        post("keys/shop/mac", "{'type':'aes256-cmac'}").data();
+
+        assertThat(post("cmac/shop/mac", "{'input':''}").text("cmac")).hasSize(33);
+        assertThat(post("cmac/shop/mac/3", "{'input':''}").text("cmac")).hasSize(13);
     }
 
     @Test

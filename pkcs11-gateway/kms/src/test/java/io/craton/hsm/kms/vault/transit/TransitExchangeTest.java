@@ -66,6 +66,80 @@ class TransitExchangeTest {
     }
 
     @Test
+    void aBackupKeepsWhetherItsKeyWasImported() {
+        ObjectNode backup = backup(1, 2);
+        backup.withObject("/policy").put("allow_plaintext_backup", true).put("AllowImportedKeyRotation", true);
+        for (boolean isImported : List.of(false, true)) {
+            backup.withObject("/policy").put("Imported", isImported);
+            restore(backup, ",'exportable':true,'name':'" + isImported + "'").isEmpty();
+            vault.post(
+                            "transit/restore/copy-" + isImported,
+                            "{'backup':'%s'}",
+                            vault.get("transit/backup/" + isImported).text("backup"))
+                    .isEmpty();
+
+            JsonNode copy = vault.get("transit/keys/copy-" + isImported).data();
+            assertThat(copy.get("imported_key").asBoolean()).isEqualTo(isImported);
+            assertThat(copy.path("imported_key_allow_rotation").asBoolean()).isEqualTo(isImported);
+        }
+        // Vault has rotated the imported key, which then no longer counts as one.
+        ObjectNode rotated = backup(1, 3);
+        rotated.withObject("/policy").put("allow_plaintext_backup", true);
+        restore(rotated, ",'exportable':true,'name':'true'").isEmpty();
+    }
+
+    @Test
+    void importsAPublicKeyThatOnlyVerifiesAndEncrypts() {
+        for (String type : List.of("ecdsa-p256", "rsa-2048")) {
+            String pem = vault.post("transit/keys/" + type, "{'type':'%s'}", type)
+                    .data()
+                    .at("/keys/1/public_key")
+                    .toString();
+            String request = "{'type':'%s','public_key':%s}";
+            String name = "public-" + type;
+            String path = "transit/keys/" + name;
+            for (String other : List.of("ecdsa-p384", "rsa-3072", "aes256-gcm96")) {
+                assertRefused(vault.post(path + "/import", request, other, pem), "not of the type");
+            }
+            assertDenied(
+                    vault.as("user-" + type, "slot=0 keys=all allow=use").post(path + "/import", request, type, pem),
+                    "create");
+
+            vault.post(path + "/import", request, type, pem).isEmpty();
+
+            assertThat(vault.get(path).data().at("/keys/1/public_key")).hasToString(pem);
+            JsonNode signature =
+                    vault.post("transit/sign/" + type, "{'input':''}").data().get("signature");
+            assertThat(vault.post("transit/verify/" + name, "{'input':'','signature':%s}", signature)
+                            .text("valid"))
+                    .isEqualTo("true");
+            assertRefused(vault.post("transit/sign/" + name, "{'input':''}"), "no private key");
+            assertRefused(vault.post(path + "/import", request, type, pem), "already has");
+            assertRefused(vault.post(path + "/import_version", request, type, pem), "name of its own");
+            vault.post("transit/hmac/" + name, "{'input':''}").error(400);
+            vault.post(path + "/rotate", "{}").error(400);
+            assertRefused(vault.delete(path), "Deletion is not allowed");
+        }
+        for (String padding : List.of("oaep", "pkcs1v15")) {
+            String ciphertext = vault.post(
+                            "transit/encrypt/public-rsa-2048", "{'plaintext':'AQ==','padding_scheme':'%s'}", padding)
+                    .text("ciphertext");
+            assertThat(vault.post(
+                                    "transit/decrypt/rsa-2048",
+                                    "{'ciphertext':'%s','padding_scheme':'%s'}",
+                                    ciphertext,
+                                    padding)
+                            .text("plaintext"))
+                    .isEqualTo("AQ==");
+        }
+        vault.post("transit/keys/public-rsa-2048/config", "{'deletion_allowed':true}")
+                .data();
+        vault.delete("transit/keys/public-rsa-2048").isEmpty();
+        vault.post("transit/sign/rsa-2048", "{'input':''}").data();
+        assertRefused(vault.post("transit/keys/k/import", "{'type':'ed25519','public_key':'AAAA'}"), "PEM");
+    }
+
+    @Test
     void addsNoVersionToAGeneratedKey() {
         vault.post("transit/keys/k", "{'exportable':true}").data();
         ObjectNode backup = backup(1, 2);
@@ -138,7 +212,11 @@ class TransitExchangeTest {
     @Test
     void restoresItsOwnBackups() {
         for (String type : List.of("aes256-gcm96", "hmac", "ed25519", "ecdsa-p256")) {
-            vault.post("transit/keys/" + type, "{'type':'%s','exportable':true,'allow_plaintext_backup':true}", type)
+            vault.post(
+                            "transit/keys/" + type,
+                            "{'type':'%s','key_size':%d,'exportable':true,'allow_plaintext_backup':true}",
+                            type,
+                            type.equals("hmac") ? 32 : 0)
                     .data();
             String hmac = vault.post("transit/hmac/" + type, "{'input':''}").text("hmac");
             vault.post("transit/keys/" + type + "/rotate", "{}").data();
@@ -213,6 +291,10 @@ class TransitExchangeTest {
                 .isEqualTo(204);
         assertThat(vault.post("transit/keys/d/rotate", "{}").text("derived")).isEqualTo("true");
         assertRefused(imported("d/import_version", value(2), ""), "generated");
+        restore(backup(1, 2), ",'name':'restored'").isEmpty();
+        assertRefused(imported("restored/import_version", value(3), ""), "generated");
+        imported("mac/import", new byte[40], ",'type':'hmac','public_key':'unused'")
+                .isEmpty();
         importsKeyPairs();
     }
 

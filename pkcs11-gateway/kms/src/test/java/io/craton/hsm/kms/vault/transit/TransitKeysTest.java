@@ -65,7 +65,9 @@ class TransitKeysTest {
                 "slh-dsa")) {
             // One signature with the default parameter set of SLH-DSA takes seconds.
             boolean isFast = type.equals("slh-dsa") && !Boolean.getBoolean("craton.long");
-            String body = isFast ? "{'type':'%s','parameter_set':'sha2-128f'}" : "{'type':'%s'}";
+            String body = isFast
+                    ? "{'type':'%s','parameter_set':'sha2-128f'}"
+                    : type.equals("hmac") ? "{'type':'%s','key_size':32}" : "{'type':'%s'}";
             assertThat(vault.post("transit/keys/" + type, body, type).text("type"))
                     .isEqualTo(type);
             JsonNode key = vault.post("transit/keys/" + type + "/rotate", "{}").data();
@@ -145,6 +147,7 @@ class TransitKeysTest {
         assertRefused(vault.post("transit/keys/k", "{'type':'ecdsa-p256','derived':true}"), "derived");
         assertRefused(vault.post("transit/keys/k", "{'type':'aes256-cmac','derived':true}"), "derived");
         assertRefused(vault.post("transit/keys/k", "{'key_size':32}"), "key_size");
+        assertRefused(vault.post("transit/keys/k", "{'type':'hmac'}"), "key_size");
         assertRefused(vault.post("transit/keys/k", "{'type':'hmac','key_size':513}"), "key_size");
         assertRefused(vault.post("transit/keys/k", "{'auto_rotate_period':'59m'}"), "one hour");
         assertRefused(vault.post("transit/keys/k.v2", "{}"), "name");
