@@ -449,6 +449,9 @@ class TransitCryptographyTest {
         approved.post("transit/hmac/generic-secret", "{'input':''}").data();
         assertRefused(approved.post("transit/sign/ec", input, HELLO_SHA_256, true), "exemption prehashed-signing");
         approved.post("transit/encrypt/rsa-2048", "{'plaintext':'%s'}", HELLO).data();
+        assertRefused(
+                approved.post("transit/encrypt/rsa-2048", "{'plaintext':'AA==','padding_scheme':'pkcs1v15'}"),
+                "approved mode");
         approved.post("transit/keys/cmac", "{'type':'aes256-cmac'}").data();
         approved.post("transit/cmac/cmac", "{'input':''}").data();
         assertRefused(approved.post("transit/hmac/aes", "{'input':''}"), "approved mode");

@@ -19,6 +19,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.Signature;
 import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
@@ -136,7 +137,23 @@ class TransitExchangeTest {
                 .data();
         vault.delete("transit/keys/public-rsa-2048").isEmpty();
         vault.post("transit/sign/rsa-2048", "{'input':''}").data();
-        assertRefused(vault.post("transit/keys/k/import", "{'type':'ed25519','public_key':'AAAA'}"), "PEM");
+    }
+
+    @Test
+    void importsAnEd25519PublicKeyOnlyInPem() throws GeneralSecurityException {
+        KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+        Signature signer = Signature.getInstance("Ed25519");
+        signer.initSign(pair.getPrivate());
+        String pem = PemText.of("PUBLIC KEY", pair.getPublic().getEncoded()).replace("\n", "\\n");
+        String request = "{'type':'ed25519','public_key':'%s','derived':%s}";
+
+        assertRefused(vault.post("transit/keys/k/import", request, "AAAA", false), "PEM");
+        assertRefused(vault.post("transit/keys/k/import", request, pem, true), "derived");
+        vault.post("transit/keys/k/import", request, pem, false).isEmpty();
+
+        assertThat(vault.post("transit/verify/k", "{'input':'','signature':'vault:v1:%s'}", text(signer.sign()))
+                        .text("valid"))
+                .isEqualTo("true");
     }
 
     @Test
