@@ -66,7 +66,8 @@
   @template.ui.fact(name = "Protection", value = String.join(" ", shown.details().protection()))
   @if(shown.details().hasUnenforcedAwsPolicy())
     @template.ui.fact(name = "AWS key policy", content = @`
-      @template.ui.badge(text = "Not enforced", tone = "warn") The policy is only stored. Grants decide who can use this key.
+      @template.ui.badge(text = "Not enforced", tone = "warn")
+      The policy and AWS's grants are only stored. The grants of applications decide who can use this key.
     `)
   @endif
   @if(shown.details().owner() != null)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AwsPolicy;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,7 +32,8 @@ public enum EditDetail {
     TAGS_REMOVED,
     DESCRIPTION_CHANGED,
     CONTENT_TYPE_CHANGED,
-    AWS_POLICY;
+    AWS_POLICY,
+    AWS_GRANT;
 
     /** Free text is not recorded, because an application may have put anything into it. */
     static AuditAction.Detail of(KeyEdit edit) {
@@ -57,7 +59,9 @@ public enum EditDetail {
             case KeyEdit.RemoveTags it -> TAGS_REMOVED.with(it.names().size());
             case KeyEdit.Description _ -> DESCRIPTION_CHANGED.with(true);
             case KeyEdit.ContentType _ -> CONTENT_TYPE_CHANGED.with(true);
-            case KeyEdit.SetAwsPolicy it -> AWS_POLICY.with(it.policy().word());
+            case KeyEdit.SetAwsPolicy it ->
+                AWS_POLICY.with(it.appliedTo(AwsPolicy.DEFAULT).word());
+            case KeyEdit.SetAwsGrant it -> AWS_GRANT.with(it.text().isEmpty() ? "removed" : "unenforced");
         };
     }
 

@@ -30,6 +30,7 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.NameKind;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.keys.lifecycle.KeyCreator;
@@ -130,6 +131,11 @@ public final class KeyService {
 
     public String tokenLabel() {
         return token.label();
+    }
+
+    /** The token applies it to every request itself. */
+    public TokenPolicy tokenPolicy() {
+        return token.view().policy();
     }
 
     /** Where the token keeps its private and secret keys. Empty for a software token. */

@@ -157,9 +157,31 @@ public sealed interface KeyEdit {
     }
 
     /** The policy of the token decides whether it stores one that does more than delegate. */
-    record SetAwsPolicy(AwsPolicy policy) implements OfText {
+    record SetAwsPolicy(String text, boolean onlyDelegates) implements OfText {
         public SetAwsPolicy {
-            checkLength("key policy", policy.text(), AwsPolicy.MAX_BYTES);
+            checkAwsText("key policy", text);
+        }
+
+        public AwsPolicy appliedTo(AwsPolicy before) {
+            return new AwsPolicy(text, onlyDelegates, before.grants());
+        }
+    }
+
+    /**
+     * Stores one of AWS's grants, if the policy of the token allows that.
+     *
+     * @param text empty to remove it
+     */
+    record SetAwsGrant(String id, String text) implements OfText {
+        public SetAwsGrant {
+            checkAwsText("grant", id + text);
+        }
+    }
+
+    private static void checkAwsText(String what, String text) {
+        checkLength(what, text, AwsPolicy.MAX_BYTES);
+        if (text.contains(AwsPolicy.SEPARATOR)) {
+            throw Refusal.malformed("A " + what + " must not contain the character U+0000.");
         }
     }
 

@@ -7,11 +7,13 @@ import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.KeyTags;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** What {@link KeyEdit}s do, and which rights they need. Pure. */
@@ -107,11 +109,16 @@ public final class KeyEdits {
                 case KeyEdit.RemoveTags it -> it.names().forEach(tags::remove);
                 case KeyEdit.Description it -> after.putText(AttributeType.VENDOR_DESCRIPTION, it.text());
                 case KeyEdit.ContentType it -> after.putText(AttributeType.VENDOR_CONTENT_TYPE, it.text());
-                case KeyEdit.SetAwsPolicy it ->
-                    after.put(AttributeType.VENDOR_AWS_POLICY, it.policy().encoded());
+                case KeyEdit.SetAwsPolicy it -> putAwsPolicy(after, it::appliedTo);
+                case KeyEdit.SetAwsGrant it -> putAwsPolicy(after, policy -> policy.withGrant(it.id(), it.text()));
             }
         }
         return (tags.isEmpty() ? after : after.put(AttributeType.VENDOR_TAGS, KeyTags.encoded(tags))).build();
+    }
+
+    private static void putAwsPolicy(Attributes.Builder object, UnaryOperator<AwsPolicy> change) {
+        AwsPolicy before = AwsPolicy.of(object.build()).orElse(AwsPolicy.DEFAULT);
+        object.put(AttributeType.VENDOR_AWS_POLICY, change.apply(before).encoded());
     }
 
     /** The attributes with the tags, the description and the AWS policy of another object, such as the previous version. */

@@ -3,6 +3,7 @@ package io.craton.hsm.core.key;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.KeyTags;
 import java.util.List;
 
@@ -61,6 +62,9 @@ public enum KeyRefusal implements Reason.WithFault {
                     + " be below the minimum decryption version."),
     INVALID_PERIOD(Fault.ARGUMENTS_BAD, "A version must not expire before it starts."),
     TOO_MANY_TAGS(Fault.ARGUMENTS_BAD, KeyTags.LIMITS),
+    TOO_MANY_AWS_GRANTS(
+            Fault.ARGUMENTS_BAD,
+            "The AWS policy and the AWS grants of a key can have " + AwsPolicy.MAX_BYTES + " bytes together."),
     DEVICE_COPY("In a device, a key can be copied only from a token object to a token object."),
     NO_DEVICE("The token does not keep its keys in a device."),
     CURRENT_VERSION(

@@ -17,6 +17,7 @@ import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
@@ -149,6 +150,9 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
 
     /** Why an object cannot have the texts that edits have given it, if so. */
     static Optional<KeyRefusal> sizeProblem(Attributes edited) {
+        if (!AwsPolicy.isValid(edited.bytes(AttributeType.VENDOR_AWS_POLICY).orElse(Octets.EMPTY))) {
+            return Optional.of(KeyRefusal.TOO_MANY_AWS_GRANTS);
+        }
         return KeyTags.isValid(edited.bytes(AttributeType.VENDOR_TAGS).orElse(Octets.EMPTY))
                         && ObjectRules.fitsOneObject(edited)
                 ? Optional.empty()

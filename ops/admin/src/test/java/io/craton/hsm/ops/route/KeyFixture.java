@@ -37,7 +37,6 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.Exemption;
@@ -164,8 +163,7 @@ public final class KeyFixture implements AutoCloseable {
     public String generateWithUnenforcedAwsPolicy(String label) {
         SlotId token = new SlotId(slot);
         fixture.node.setPolicy(token, new TokenPolicy(KeyPolicy.STRICT, List.of(Exemption.UNENFORCED_AWS_POLICIES)));
-        KeyProperties properties =
-                KeyProperties.DEFAULT.with(List.of(new KeyEdit.SetAwsPolicy(new AwsPolicy("{}", false))));
+        KeyProperties properties = KeyProperties.DEFAULT.with(List.of(new KeyEdit.SetAwsPolicy("{}", false)));
         Template key = Template.of(KeySpec.named("aes").template(label, properties, ObjectClass.SECRET_KEY));
         Refusal.valueOf(once(session -> new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, key)));
         fixture.node.setPolicy(token, TokenPolicy.DEFAULT);

@@ -46,7 +46,9 @@ public final class AwsAdapter implements KmsAdapter {
 
     @Override
     public boolean serves(KmsRequest request) {
-        return request.method().equals("POST") && PATH.matcher(request.path()).matches();
+        boolean isPresignedGet = request.method().equals("GET") && SignatureV4.isPresigned(request);
+        return (request.method().equals("POST") || isPresignedGet)
+                && PATH.matcher(request.path()).matches();
     }
 
     @Override

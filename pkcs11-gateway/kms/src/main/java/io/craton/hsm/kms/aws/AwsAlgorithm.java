@@ -25,6 +25,7 @@ enum AwsAlgorithm {
     HMAC_SHA_384(Usage.GENERATE_VERIFY_MAC, Algorithm.HMAC, Hash.SHA_384),
     HMAC_SHA_512(Usage.GENERATE_VERIFY_MAC, Algorithm.HMAC, Hash.SHA_512),
     ED25519_SHA_512(Usage.SIGN_VERIFY, Algorithm.EDDSA, null),
+    ED25519_PH_SHA_512(Usage.SIGN_VERIFY, new MechanismChoice(Algorithm.EDDSA, null).withPrehashedEddsa(true)),
     ML_DSA_SHAKE_256(Usage.SIGN_VERIFY, Algorithm.ML_DSA, null),
     ECDH(Usage.KEY_AGREEMENT, Algorithm.ECDH, null);
 
@@ -48,7 +49,11 @@ enum AwsAlgorithm {
     final MechanismChoice choice;
 
     AwsAlgorithm(Usage usage, Algorithm algorithm, @Nullable Hash hash) {
+        this(usage, new MechanismChoice(algorithm, hash).withDer(true));
+    }
+
+    AwsAlgorithm(Usage usage, MechanismChoice choice) {
         this.usage = usage;
-        this.choice = new MechanismChoice(algorithm, hash).withDer(true);
+        this.choice = choice;
     }
 }

@@ -2,9 +2,13 @@ package io.craton.hsm.kms.aws;
 
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.keys.KeyService;
@@ -36,6 +40,8 @@ final class AwsCall implements AutoCloseable {
 
     private final List<byte[]> secrets = new ArrayList<>(2);
 
+    private boolean isDryRun;
+
     AwsCall(KeyService keys) {
         this(keys, keys.tokenLabel());
     }
@@ -57,10 +63,45 @@ final class AwsCall implements AutoCloseable {
 
     KeyOperations using(AwsKey key, AwsAlgorithm algorithm) {
         // The token would refuse this too, but as the use of a disabled key.
-        if (key.validToMillis() <= keys.time().millis()) {
+        if (key.isExpired(keys)) {
             throw AwsError.INVALID_STATE.because("The key material has expired. Import it again.");
         }
         return using(key.key(), algorithm).withVersion(key.version());
+    }
+
+    /** For an operation whose outcome says nothing about the key's value, so that its dry run need not count as a use. */
+    KeyOperations using(AwsKey key, AwsAlgorithm algorithm, Operation operation) {
+        KeyOperations operations = using(key, algorithm);
+        if (isDryRun && hasLimits(refreshed(key)) && seemsAllowed(key, operation)) {
+            endIfDryRun();
+        }
+        return operations;
+    }
+
+    private static boolean hasLimits(AwsKey key) {
+        return key.chosen().parts().stream().anyMatch(it -> it.limits().isPresent());
+    }
+
+    /** By the caller's rights and the key's state. If not, the token should be asked, which refuses and records it. */
+    boolean seemsAllowed(AwsKey key, Operation operation) {
+        Availability now = refreshed(key).availability(keys);
+        return keys.permits(Right.of(operation), key.key())
+                && now.level() != Availability.Level.DISABLED
+                && !now.refused().contains(LimitedOperation.of(operation).orElseThrow());
+    }
+
+    void setDryRun(boolean isAsked) {
+        isDryRun = isAsked;
+    }
+
+    boolean isDryRun() {
+        return isDryRun;
+    }
+
+    void endIfDryRun() {
+        if (isDryRun) {
+            throw AwsError.DRY_RUN.because("The request would have succeeded, but the DryRun option is set.");
+        }
     }
 
     String arn(AwsKey key) {

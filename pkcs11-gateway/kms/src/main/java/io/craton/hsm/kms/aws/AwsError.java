@@ -2,6 +2,7 @@ package io.craton.hsm.kms.aws;
 
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.keys.FaultText;
@@ -21,6 +22,7 @@ enum AwsError {
     INVALID_ALIAS_NAME("InvalidAliasName"),
     INVALID_ARN("InvalidArn"),
     INVALID_CIPHERTEXT("InvalidCiphertext", XksError.INVALID_CIPHERTEXT),
+    INVALID_GRANT_TOKEN("InvalidGrantToken"),
     INVALID_IMPORT_TOKEN("InvalidImportToken"),
     INVALID_KEY_USAGE("InvalidKeyUsage", XksError.INVALID_KEY_USAGE),
     INVALID_MAC("KMSInvalidMac"),
@@ -105,9 +107,10 @@ enum AwsError {
 
     static Raised of(Refusal refusal) {
         if (refusal.is(KeyRule.UNENFORCED_AWS_POLICY)) {
-            return UNSUPPORTED_OPERATION.because(
-                    "Key policies are not enforced here, and this one does more than" + " delegate to the account."
-                            + KeyPolicies.ADVICE + " " + Exemption.UNENFORCED_AWS_POLICIES.advice());
+            return unenforced();
+        }
+        if (refusal.is(KeyRefusal.TOO_MANY_AWS_GRANTS)) {
+            return LIMIT_EXCEEDED.because(FaultText.of(refusal));
         }
         AwsError error = switch (refusal.kind()) {
             case MALFORMED_REQUEST, REFUSED -> ofInput(refusal);
@@ -125,6 +128,13 @@ enum AwsError {
             case UNAVAILABLE, OUTCOME_UNKNOWN, SEALED -> DEPENDENCY_TIMEOUT;
         };
         return refusal.is(Fault.ENCRYPTED_DATA_INVALID) ? undecryptable() : error.because(FaultText.of(refusal));
+    }
+
+    static Raised unenforced() {
+        return UNSUPPORTED_OPERATION.because(
+                "Key policies and AWS's grants are not enforced here, so only a policy that"
+                        + " delegates to the account is accepted." + KeyPolicies.ADVICE + " "
+                        + Exemption.UNENFORCED_AWS_POLICIES.advice());
     }
 
     private static AwsError ofInput(Refusal refusal) {

@@ -85,6 +85,10 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages, int versi
         return origin() == Origin.EXTERNAL ? chosen().constraints().deletionMillis() : VersionConstraints.NEVER;
     }
 
+    boolean isExpired(KeyService keys) {
+        return validToMillis() <= keys.time().millis();
+    }
+
     /** Empty if the key has no such version, or if that is staged. */
     Optional<AwsKey> inVersion(int number) {
         return key.version(number)

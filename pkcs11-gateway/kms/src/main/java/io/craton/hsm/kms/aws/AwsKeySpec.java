@@ -21,7 +21,7 @@ enum AwsKeySpec {
     ECC_NIST_P384("ec-p-384", AwsAlgorithm.ECDSA_SHA_384, AwsAlgorithm.ECDH),
     ECC_NIST_P521("ec-p-521", AwsAlgorithm.ECDSA_SHA_512, AwsAlgorithm.ECDH),
     ECC_SECG_P256K1("ec-secp256k1", AwsAlgorithm.ECDSA_SHA_256),
-    ECC_NIST_EDWARDS25519("ed25519", AwsAlgorithm.ED25519_SHA_512),
+    ECC_NIST_EDWARDS25519("ed25519", AwsAlgorithm.ED25519_SHA_512, AwsAlgorithm.ED25519_PH_SHA_512),
     ML_DSA_44("ml-dsa-44", AwsAlgorithm.ML_DSA_SHAKE_256),
     ML_DSA_65("ml-dsa-65", AwsAlgorithm.ML_DSA_SHAKE_256),
     ML_DSA_87("ml-dsa-87", AwsAlgorithm.ML_DSA_SHAKE_256),

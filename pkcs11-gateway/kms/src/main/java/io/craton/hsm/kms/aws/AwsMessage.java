@@ -11,7 +11,7 @@ interface AwsMessage {
 
     record OfKey(@Required String keyId) implements AwsMessage {}
 
-    /** Whether the request asks only for a check. Those that have this option change nothing, and implement it with a component. */
+    /** Whether the request asks only for a check. Those that have this option implement it with a component. */
     default boolean dryRun() {
         return false;
     }

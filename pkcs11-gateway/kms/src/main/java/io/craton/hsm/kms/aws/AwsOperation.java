@@ -41,8 +41,11 @@ record AwsOperation<R extends AwsMessage>(String name, Class<R> type, BiFunction
             row("GetKeyPolicy", KeyPolicies.Get.class, KeyPolicies::get),
             change("PutKeyPolicy", KeyPolicies.Put.class, KeyPolicies::put),
             row("ListKeyPolicies", Page.OfKey.class, KeyPolicies::list),
-            row("ListGrants", KeyPolicies.GrantsOfKey.class, KeyPolicies::listGrants),
-            row("ListRetirableGrants", KeyPolicies.RetirableGrants.class, (_, _) -> new KeyPolicies.NoGrants()),
+            row("CreateGrant", AwsGrants.Create.class, AwsGrants::create),
+            change("RevokeGrant", AwsGrants.End.class, AwsGrants::end),
+            change("RetireGrant", AwsGrants.End.class, AwsGrants::end),
+            row("ListGrants", AwsGrants.OfKey.class, AwsGrants::list),
+            row("ListRetirableGrants", AwsGrants.Retirable.class, AwsGrants::listRetirable),
             row("Encrypt", Ciphers.Encrypt.class, Ciphers::encrypt),
             row("Decrypt", Ciphers.Decrypt.class, Ciphers::decrypt),
             row("ReEncrypt", Ciphers.ReEncrypt.class, Ciphers::reEncrypt),
@@ -87,17 +90,15 @@ record AwsOperation<R extends AwsMessage>(String name, Class<R> type, BiFunction
         }
         AwsError error = target.startsWith(PREFIX) ? AwsError.UNSUPPORTED_OPERATION : AwsError.UNKNOWN_OPERATION;
         throw error.because("The operation " + Printable.shortened(target.replace(PREFIX, "")) + " is not supported."
-                + (target.contains("Grant") ? KeyPolicies.ADVICE : "")
                 + (target.endsWith("ReplicateKey") ? " Every key can already be used in every region." : ""));
     }
 
     AwsMessage call(AwsCall call, byte[] body) {
         R request = Json.read(body, type);
+        call.setDryRun(request.dryRun());
         AwsMessage answer = handler.apply(call, request);
-        // Only the token knows whether it allows an operation, so a dry run is made and its result withheld.
-        if (request.dryRun()) {
-            throw AwsError.DRY_RUN.because("The request would have succeeded, but the DryRun option is set.");
-        }
+        // Only the token knows whether it allows an operation, so a dry run is usually made and its result withheld.
+        call.endIfDryRun();
         return answer;
     }
 }

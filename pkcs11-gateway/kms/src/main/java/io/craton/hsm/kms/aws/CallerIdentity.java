@@ -23,7 +23,11 @@ final class CallerIdentity {
     private CallerIdentity() {}
 
     static KmsResponse answer(KmsRequest request, String application, ArnScope scope) {
-        if (!FORMS.contains(new String(request.body(), StandardCharsets.ISO_8859_1))) {
+        Map<String, String> query = request.parameters();
+        String form = request.body().length == 0
+                ? "Action=" + query.get("Action") + "&Version=" + query.get("Version")
+                : new String(request.body(), StandardCharsets.ISO_8859_1);
+        if (!FORMS.contains(form)) {
             throw AwsError.UNKNOWN_OPERATION.because(
                     "Of STS, only GetCallerIdentity is supported. Do not assume a role.");
         }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class Ciphers {
     private static final int MAX_PLAINTEXT_BYTES = 4_096;
     private static final int MAX_CIPHERTEXT_BYTES = 6_144;
+
+    enum Modifier {
+        IGNORE_CIPHERTEXT
+    }
 
     record Encrypt(
             @Required String keyId,
@@ -31,7 +36,8 @@ final class Ciphers {
 
     record Decrypt(
             @Nullable String keyId,
-            @Required byte[] ciphertextBlob,
+            byte @Nullable [] ciphertextBlob,
+            @Nullable Set<Modifier> dryRunModifiers,
             @Nullable Map<String, String> encryptionContext,
             @Nullable AwsAlgorithm encryptionAlgorithm,
             @Nullable List<String> grantTokens,
@@ -39,7 +45,8 @@ final class Ciphers {
             implements AwsMessage {}
 
     record ReEncrypt(
-            @Required byte[] ciphertextBlob,
+            byte @Nullable [] ciphertextBlob,
+            @Nullable Set<Modifier> dryRunModifiers,
             @Nullable String sourceKeyId,
             @Nullable Map<String, String> sourceEncryptionContext,
             @Nullable AwsAlgorithm sourceEncryptionAlgorithm,
@@ -87,8 +94,8 @@ final class Ciphers {
 
         Encrypted encrypt(byte[] plaintext) {
             String uid = key.key().uid();
-            KeyOperations.Result result =
-                    call.using(key, algorithm).encrypt(key.id(), plaintext, version -> headed(uid, version, context));
+            KeyOperations.Result result = call.using(key, algorithm, Operation.ENCRYPT)
+                    .encrypt(key.id(), plaintext, version -> headed(uid, version, context));
             return new Encrypted(
                     call.arn(key, result.version()),
                     headed(uid, result.version(), result.value().toByteArray()),
@@ -131,7 +138,15 @@ final class Ciphers {
     }
 
     static Decrypted decrypt(AwsCall call, Decrypt request) {
-        byte[] blob = AwsMessage.sized("CiphertextBlob", request.ciphertextBlob(), MAX_CIPHERTEXT_BYTES);
+        if (call.isDryRun()
+                && request.dryRunModifiers() != null
+                && request.dryRunModifiers().contains(Modifier.IGNORE_CIPHERTEXT)) {
+            return checkDecryption(call, request);
+        }
+        byte[] blob = AwsMessage.sized(
+                "CiphertextBlob",
+                Objects.requireNonNullElse(request.ciphertextBlob(), new byte[0]),
+                MAX_CIPHERTEXT_BYTES);
         Function<AwsKey, Cipher> with =
                 key -> Cipher.of(call, key, request.encryptionAlgorithm(), request.encryptionContext());
         Optional<AwsKey> namedKey = Optional.ofNullable(request.keyId()).map(call::key);
@@ -170,6 +185,20 @@ final class Ciphers {
                         : AwsError.INCORRECT_KEY.because("The ciphertext was made with another key."));
     }
 
+    /** The result only lets the dry run of ReEncrypt go on. */
+    private static Decrypted checkDecryption(AwsCall call, Decrypt request) {
+        if (request.keyId() == null) {
+            throw Refusal.malformed("IGNORE_CIPHERTEXT needs the ID of the key that would decrypt.");
+        }
+        Cipher cipher =
+                Cipher.of(call, call.key(request.keyId()), request.encryptionAlgorithm(), request.encryptionContext());
+        AwsKey key = cipher.key();
+        if (key.isExpired(call.keys()) || !call.seemsAllowed(key, Operation.DECRYPT)) {
+            cipher.decrypt(key.key().uid(), List.of(key.chosen().number()), new byte[MAX_PLAINTEXT_BYTES]);
+        }
+        return new Decrypted(call.arn(key), new byte[1], cipher.algorithm(), null);
+    }
+
     static AwsMessage reEncrypt(AwsCall call, ReEncrypt request) {
         Cipher target = Cipher.of(
                 call,
@@ -181,6 +210,7 @@ final class Ciphers {
                 new Decrypt(
                         request.sourceKeyId(),
                         request.ciphertextBlob(),
+                        request.dryRunModifiers(),
                         request.sourceEncryptionContext(),
                         request.sourceEncryptionAlgorithm(),
                         null,

@@ -5,6 +5,7 @@ import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.keys.exchange.SessionKeys;
 import io.craton.hsm.keys.use.KeyEstablishment;
@@ -120,7 +121,7 @@ final class DataKeys {
         AwsKey key = call.key(request.keyId()).usedFor(Usage.KEY_AGREEMENT, algorithm);
         var how = new KeyEstablishment.Derivation(peer, Octets.EMPTY, Octets.EMPTY);
         KeyEstablishment.SharedSecret shared =
-                call.using(key, algorithm).establishment().derive(key.id(), how, 0);
+                call.using(key, algorithm, Operation.DERIVE).establishment().derive(key.id(), how, 0);
         return new Derived(call.arn(key, shared.version()), call.secret(shared.secret()), algorithm, key.origin());
     }
 

@@ -15,6 +15,7 @@ import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.keys.transfer.TransportKeys;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.Json;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The operations on keys with the origin EXTERNAL. */
@@ -103,10 +104,10 @@ final class Imports {
         Octets material =
                 Octets.wrap(AwsMessage.sized("EncryptedKeyMaterial", request.encryptedKeyMaterial(), MAX_BYTES));
         AwsKey key = external(call, request.keyId());
-        Material imported = material(call, key, request.keyMaterialId());
-        AwsError.unsupportedIf(
-                request.importType() == ImportType.NEW_KEY_MATERIAL && DeferredImport.hasHadValue(key.key()),
-                "The rotation of an imported key");
+        Optional<Integer> meant = version(key, request.keyMaterialId());
+        boolean isRotation =
+                request.importType() == ImportType.NEW_KEY_MATERIAL && DeferredImport.hasHadValue(key.key());
+        AwsError.unsupportedIf(isRotation && key.hasArnPerVersion(), "The rotation of an asymmetric or HMAC key");
         ImportToken token = token(AwsMessage.sized("ImportToken", request.importToken(), MAX_BYTES), key);
         DeferredImport steps = new DeferredImport(call.keys(), key.id());
         TokenObject wrappingKey = steps.findWrappingKey(token.wrapping.mechanism, token.bits)
@@ -114,11 +115,14 @@ final class Imports {
                 .orElseThrow(() -> AwsError.EXPIRED_IMPORT_TOKEN.because(
                         "The wrapping key no longer exists. Call GetParametersForImport again."));
         var wrapped = new WrappedImport.Wrapped(token.wrapping.mechanism, token.wrapping.hash, material);
-        if (!steps.complete(key.key(), key.spec().spec, wrappingKey, wrapped, validTo)) {
-            throw AwsError.INCORRECT_KEY_MATERIAL.because("The key material is not of the type " + key.spec()
-                    + ", or differs from that of the first import.");
-        }
-        return imported;
+        var value = new DeferredImport.Material(wrappingKey, wrapped, validTo);
+        Optional<Integer> version = isRotation
+                ? steps.stage(key.withMaterial().key(), key.spec().spec, value)
+                : steps.complete(key.key(), key.spec().spec, value, it -> meant.orElse(it) == it);
+        return version.map(it -> new Material(call.arn(key), key.materialId(it)))
+                .orElseThrow(() ->
+                        AwsError.INCORRECT_KEY_MATERIAL.because("The key material is not of the type " + key.spec()
+                                + (isRotation ? ", or is not new." : ", or differs from that of earlier imports.")));
     }
 
     private static long validToMillis(Import request, long nowMillis) {
@@ -133,21 +137,28 @@ final class Imports {
         return millis;
     }
 
-    /** An imported key has only one version. */
-    private static Material material(AwsCall call, AwsKey key, @Nullable String wantedId) {
-        if (wantedId != null && !wantedId.equals(key.materialId(1))) {
-            throw AwsError.NOT_FOUND.because("The key has no material with this KeyMaterialId.");
-        }
-        return new Material(call.arn(key), key.materialId(1));
+    /** Empty if the request names none. */
+    private static Optional<Integer> version(AwsKey key, @Nullable String materialId) {
+        return Optional.ofNullable(materialId)
+                .map(id -> key.key().versions().stream()
+                        .map(Key.Version::number)
+                        .filter(it -> id.equals(key.materialId(it)))
+                        .findFirst()
+                        .orElseThrow(
+                                () -> AwsError.NOT_FOUND.because("The key has no material with this KeyMaterialId.")));
     }
 
     static AwsMessage withdraw(AwsCall call, Material request) {
         AwsKey key = external(call, request.keyId());
-        Material withdrawn = material(call, key, request.keyMaterialId());
-        if (!key.isPendingImport()) {
+        Key.Version version = version(key, request.keyMaterialId())
+                .flatMap(key.key()::version)
+                .orElseGet(key::chosen);
+        if (version.stage() == Key.Stage.STAGED) {
+            call.keys().destroy(key.key().selecting(version), false);
+        } else if (!key.isPendingImport()) {
             new DeferredImport(call.keys(), key.id()).withdraw(key.key(), key.spec().spec, key.usage().purpose);
         }
-        return withdrawn;
+        return new Material(call.arn(key), key.materialId(version.number()));
     }
 
     private static ImportToken token(byte[] encoded, AwsKey key) {
@@ -166,7 +177,7 @@ final class Imports {
         AwsKey key = call.managed(keyId).notDeleted();
         if (!DeferredImport.manages(key.key())) {
             throw AwsError.UNSUPPORTED_OPERATION.because(
-                    "The key was not created with the Origin EXTERNAL, or has been rotated.");
+                    "The key was not created with the Origin EXTERNAL, or an operator has rotated it.");
         }
         return key;
     }

@@ -1,6 +1,5 @@
 package io.craton.hsm.kms.aws;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.object.AwsPolicy;
@@ -15,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The operations on key policies and on AWS's grants. Neither has an effect: the grants of applications decide. */
+/** The operations on key policies. They have no effect: the grants of applications decide. */
 final class KeyPolicies {
     static final String ADVICE = " An operator controls access with \"craton-admin application grant\".";
 
@@ -41,19 +40,6 @@ final class KeyPolicies {
             boolean bypassPolicyLockoutSafetyCheck)
             implements AwsMessage {}
 
-    @JsonIgnoreProperties({"Limit", "Marker", "GrantId", "GranteePrincipal", "GranteeServicePrincipal"})
-    record GrantsOfKey(@Required String keyId) implements AwsMessage {}
-
-    /** No filter changes an empty list. */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    record RetirableGrants() implements AwsMessage {}
-
-    record NoGrants(List<String> grants, boolean truncated) implements AwsMessage {
-        NoGrants() {
-            this(List.of(), false);
-        }
-    }
-
     private record Policy(String policy, String policyName) implements AwsMessage {}
 
     private record Listed(List<String> policyNames, boolean truncated) implements AwsMessage {}
@@ -63,11 +49,13 @@ final class KeyPolicies {
     static AwsMessage get(AwsCall call, Get request) {
         AwsKey key = keyOf(call, request.keyId(), request.policyName());
         ArnScope scope = call.scopeOf(key);
-        return new Policy(
-                AwsPolicy.of(call.keys().object(key.key().main().handle()).attributes())
-                        .map(AwsPolicy::text)
-                        .orElseGet(() -> DEFAULT.formatted(scope.partition(), scope.account())),
-                NAME);
+        String text = stored(call, key).text();
+        return new Policy(text.isEmpty() ? DEFAULT.formatted(scope.partition(), scope.account()) : text, NAME);
+    }
+
+    static AwsPolicy stored(AwsCall call, AwsKey key) {
+        return AwsPolicy.of(call.keys().object(key.key().main().handle()).attributes())
+                .orElse(AwsPolicy.DEFAULT);
     }
 
     static void put(AwsCall call, Put request) {
@@ -95,7 +83,7 @@ final class KeyPolicies {
                 .orElseThrow(
                         () -> AwsError.MALFORMED_POLICY.because(
                                 "A policy is a JSON object with a Statement, and perhaps a Version and an Id. Each statement has an Effect."));
-        return new KeyEdit.SetAwsPolicy(new AwsPolicy(text, onlyDelegates(statements)));
+        return new KeyEdit.SetAwsPolicy(text, onlyDelegates(statements));
     }
 
     /**
@@ -145,12 +133,6 @@ final class KeyPolicies {
     /** A policy may have a single value in place of a list. */
     private static Stream<JsonNode> each(JsonNode values) {
         return values.isArray() ? values.valueStream() : Stream.of(values);
-    }
-
-    /** Nobody can create one of AWS's grants, so there are none. */
-    static AwsMessage listGrants(AwsCall call, GrantsOfKey request) {
-        call.managed(request.keyId());
-        return new NoGrants();
     }
 
     static AwsMessage list(AwsCall call, Page.OfKey request) {

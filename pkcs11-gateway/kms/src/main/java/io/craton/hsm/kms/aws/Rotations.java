@@ -3,6 +3,7 @@ package io.craton.hsm.kms.aws;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.keys.transfer.DeferredImport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -53,6 +54,7 @@ final class Rotations {
         int days = Objects.requireNonNullElse(request.rotationPeriodInDays(), DEFAULT_DAYS);
         Duration period = Duration.ofDays(AwsMessage.inRange("RotationPeriodInDays", days, MIN_DAYS, MAX_DAYS));
         Key key = rotatable(call, request.keyId()).key();
+        AwsError.unsupportedIf(key.constraints().isImportOnly(), "The automatic rotation of an imported key");
         if (key.schedule().isEmpty()) {
             call.keys().namedKeys().scheduleFromNow(key, period);
         } else {
@@ -66,7 +68,13 @@ final class Rotations {
 
     static AwsMessage rotate(AwsCall call, AwsMessage.OfKey request) {
         AwsKey key = rotatable(call, request.keyId());
-        call.keys().namedKeys().rotate(key.key());
+        if (!DeferredImport.manages(key.key())) {
+            call.keys().namedKeys().rotate(key.key());
+        } else if (key.key().inStage(Key.Stage.STAGED).isPresent()) {
+            call.keys().namedKeys().rotateToStaged(key.key());
+        } else {
+            throw AwsError.INVALID_STATE.because("First import material with the ImportType NEW_KEY_MATERIAL.");
+        }
         return new AwsMessage.OfKey(call.arn(key));
     }
 
@@ -86,21 +94,28 @@ final class Rotations {
     static AwsMessage list(AwsCall call, Query request) {
         AwsKey key = call.managed(request.keyId());
         List<Entry> rotations = key.key().versions().stream()
-                .filter(it -> it.number() > 1 || request.includeKeyMaterial() == Included.ALL_KEY_MATERIAL)
-                .filter(it -> it.stage() != Key.Stage.STAGED)
+                .filter(it -> isRotation(it) || request.includeKeyMaterial() == Included.ALL_KEY_MATERIAL)
                 .map(it -> entry(call, key, it))
                 .toList();
         Page<Entry> page = Page.of(rotations, request);
         return new Listed(page.items(), page.next(), page.isTruncated());
     }
 
+    private static boolean isRotation(Key.Version version) {
+        return version.number() > 1 && version.stage() != Key.Stage.STAGED;
+    }
+
     private static Entry entry(AwsCall call, AwsKey key, Key.Version version) {
-        boolean isRotation = version.number() > 1;
+        boolean isRotation = isRotation(version);
         boolean isAutomatic = version.creator().equals(Optional.of(KeyUser.of(Caller.NODE)));
         return new Entry(
                 call.arn(key),
                 key.materialId(version.number()),
-                version.stage() == Key.Stage.CURRENT ? "CURRENT" : "NON_CURRENT",
+                switch (version.stage()) {
+                    case CURRENT -> "CURRENT";
+                    case PREVIOUS -> "NON_CURRENT";
+                    case STAGED -> "PENDING_ROTATION";
+                },
                 isRotation ? AwsKey.createdSeconds(version) : null,
                 isRotation ? (isAutomatic ? "AUTOMATIC" : "ON_DEMAND") : null);
     }
@@ -108,7 +123,6 @@ final class Rotations {
     private static AwsKey rotatable(AwsCall call, String keyId) {
         AwsKey key = call.managed(keyId).enabled();
         AwsError.unsupportedIf(key.spec() != AwsKeySpec.SYMMETRIC_DEFAULT, "The rotation of an asymmetric or HMAC key");
-        AwsError.unsupportedIf(key.key().constraints().isImportOnly(), "The rotation of an imported key");
         return key;
     }
 }

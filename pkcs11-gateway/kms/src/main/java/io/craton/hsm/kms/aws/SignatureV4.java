@@ -3,6 +3,7 @@ package io.craton.hsm.kms.aws;
 import io.craton.hsm.auth.application.ApplicationAuthenticator;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.kms.KmsRequest;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -10,11 +11,16 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** The signature of a request (AWS Signature Version 4, in the Authorization header), ready to be verified. */
+/** The signature of a request (AWS Signature Version 4, in the Authorization header or in the query), ready to be verified. */
 record SignatureV4(String region, ApplicationAuthenticator.Proof.SignedRequest proof) {
     /** As at AWS. An intercepted request can be repeated for this long. */
     static final Duration MAX_SKEW = Duration.ofMinutes(5);
@@ -22,35 +28,64 @@ record SignatureV4(String region, ApplicationAuthenticator.Proof.SignedRequest p
     private static final Pattern AUTHORIZATION = Pattern.compile("AWS4-HMAC-SHA256 +Credential=(?<id>[^/]{1,128}+)/"
             + "(?<scope>(?<day>\\d{8})/(?<region>[^/]{0,64}+)/(?<service>[^/]{1,32}+)/aws4_request), *"
             + "SignedHeaders=(?<headers>[^,]{1,1024}+), *Signature=(?<signature>.{64})");
+    private static final String SIGNATURE = "X-Amz-Signature";
     private static final Pattern TIME = Pattern.compile("(\\d{4})(\\d\\d)(\\d\\d)T(\\d\\d)(\\d\\d)(\\d\\d)Z");
     private static final Pattern BLANKS = Pattern.compile("[ \t]+");
     private static final List<String> MUST_BE_SIGNED = List.of("host", "x-amz-date", "x-amz-target");
 
     /** @param request with a path that needs no percent-encoding */
     static SignatureV4 of(KmsRequest request, String service, Instant now) {
-        Matcher header = AUTHORIZATION.matcher(request.header("authorization")
-                .orElseThrow(() -> AwsError.MISSING_AUTHENTICATION.because("Sign the request with an access key.")));
-        if (!header.matches() || !request.query().isEmpty()) {
-            throw AwsError.INCOMPLETE_SIGNATURE.because(
-                    "The Authorization header must have the form of AWS4-HMAC-SHA256, and the URL must have no query.");
+        Map<String, String> query = request.parameters();
+        Matcher header = AUTHORIZATION.matcher(authorization(request, query));
+        if (!header.matches()) {
+            throw AwsError.INCOMPLETE_SIGNATURE.because("The signature must have the form of AWS4-HMAC-SHA256.");
         }
-        String time = request.header("x-amz-date").orElse("");
+        String time = isPresigned(request)
+                ? query.getOrDefault("X-Amz-Date", "")
+                : request.header("x-amz-date").orElse("");
         checkSkew(parse(time), now);
+        checkExpiry(parse(time), query.get("X-Amz-Expires"), now);
         if (!time.startsWith(header.group("day")) || !header.group("service").equals(service)) {
             throw AwsError.INVALID_REQUEST_SIGNATURE.because(
                     "The credential must be scoped to the day of X-Amz-Date and to the service " + service + ".");
         }
         String scope = header.group("scope");
         String signed = "AWS4-HMAC-SHA256\n" + time + "\n" + scope + "\n"
-                + Sha256.hex(canonical(request, header.group("headers")));
+                + Sha256.hex(canonical(request, query, header.group("headers")));
         return new SignatureV4(
                 header.group("region"),
                 new ApplicationAuthenticator.Proof.SignedRequest(
                         header.group("id"), scope, signed, header.group("signature")));
     }
 
+    static boolean isPresigned(KmsRequest request) {
+        return ("&" + request.query()).contains("&" + SIGNATURE + "=");
+    }
+
+    /** The header, or what it would be for a presigned URL. */
+    private static String authorization(KmsRequest request, Map<String, String> query) {
+        Optional<String> header = request.header("authorization");
+        if (!isPresigned(request)) {
+            return header.orElseThrow(
+                    () -> AwsError.MISSING_AUTHENTICATION.because("Sign the request with an access key."));
+        }
+        if (header.isPresent()) {
+            throw AwsError.INCOMPLETE_SIGNATURE.because("A presigned URL takes no Authorization header.");
+        }
+        return query.get("X-Amz-Algorithm") + " Credential=" + query.get("X-Amz-Credential") + ",SignedHeaders="
+                + query.get("X-Amz-SignedHeaders") + ",Signature=" + query.get(SIGNATURE);
+    }
+
+    /** Leaves only the unreserved characters of RFC 3986. */
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A")
+                .replace("%7E", "~");
+    }
+
     /** It has the digest of the body that arrived, whatever X-Amz-Content-SHA256 says. */
-    private static byte[] canonical(KmsRequest request, String signedHeaders) {
+    private static byte[] canonical(KmsRequest request, Map<String, String> query, String signedHeaders) {
         List<String> names = Arrays.asList(signedHeaders.split(";", -1));
         for (String name : MUST_BE_SIGNED) {
             if (request.headers().containsKey(name) && !names.contains(name)) {
@@ -61,7 +96,13 @@ record SignatureV4(String region, ApplicationAuthenticator.Proof.SignedRequest p
                 .append(request.method())
                 .append('\n')
                 .append(request.path())
-                .append("\n\n");
+                .append('\n')
+                .append(query.keySet().stream()
+                        .filter(name -> !name.equals(SIGNATURE))
+                        .sorted(Comparator.comparing(SignatureV4::encoded))
+                        .map(name -> encoded(name) + "=" + encoded(query.getOrDefault(name, "")))
+                        .collect(Collectors.joining("&")))
+                .append('\n');
         String previous = "";
         for (String name : names) {
             List<String> values = request.headers().getOrDefault(name, List.of());
@@ -98,7 +139,17 @@ record SignatureV4(String region, ApplicationAuthenticator.Proof.SignedRequest p
         } catch (DateTimeException _) {
             // Refused below.
         }
-        throw AwsError.INCOMPLETE_SIGNATURE.because("The header X-Amz-Date must have the form 20260131T120000Z.");
+        throw AwsError.INCOMPLETE_SIGNATURE.because("X-Amz-Date must have the form 20260131T120000Z.");
+    }
+
+    /** It can only shorten {@link #MAX_SKEW}. */
+    private static void checkExpiry(Instant signed, @Nullable String seconds, Instant now) {
+        if (seconds != null
+                && (!seconds.matches("\\d{1,9}")
+                        || signed.plusSeconds(Long.parseLong(seconds)).isBefore(now))) {
+            throw AwsError.INVALID_REQUEST_SIGNATURE.because(
+                    "Signature expired: the seconds in X-Amz-Expires have passed.");
+        }
     }
 
     private static void checkSkew(Instant signed, Instant now) {

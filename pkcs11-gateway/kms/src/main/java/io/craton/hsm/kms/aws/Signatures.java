@@ -1,5 +1,7 @@
 package io.craton.hsm.kms.aws;
 
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
@@ -67,24 +69,25 @@ final class Signatures {
 
     static AwsMessage sign(AwsCall call, Sign request) {
         byte[] message = message(call, request.message());
+        boolean isDigest = skipsHash(request.signingAlgorithm(), request.messageType(), message);
         AwsKey key = call.key(request.keyId()).usedFor(Usage.SIGN_VERIFY, request.signingAlgorithm());
-        KeyOperations operations = call.using(key, request.signingAlgorithm());
-        KeyOperations.Result signature = request.messageType() == MessageType.DIGEST
-                ? operations.signDigest(key.id(), message)
-                : operations.sign(key.id(), message);
+        KeyOperations operations = call.using(key, request.signingAlgorithm(), Operation.SIGN);
+        KeyOperations.Result signature =
+                isDigest ? operations.signDigest(key.id(), message) : operations.sign(key.id(), message);
         return new Signed(
                 call.arn(key, signature.version()), signature.value().toByteArray(), request.signingAlgorithm());
     }
 
     static AwsMessage verify(AwsCall call, Verify request) {
         byte[] message = message(call, request.message());
+        boolean isDigest = skipsHash(request.signingAlgorithm(), request.messageType(), message);
         byte[] signature = AwsMessage.sized("Signature", request.signature(), MAX_SIGNATURE_BYTES);
         AwsKey key = call.key(request.keyId()).usedFor(Usage.SIGN_VERIFY, request.signingAlgorithm());
         KeyOperations operations = call.using(key, request.signingAlgorithm());
         int valid = validVersion(
                 key,
                 AwsError.INVALID_SIGNATURE,
-                version -> request.messageType() == MessageType.DIGEST
+                version -> isDigest
                         ? operations.verifyDigest(key.id(), version, message, signature)
                         : operations.verify(key.id(), version, message, signature));
         return new Verified(call.arn(key, valid), true, request.signingAlgorithm());
@@ -93,7 +96,8 @@ final class Signatures {
     static AwsMessage mac(AwsCall call, GenerateMac request) {
         byte[] message = message(call, request.message());
         AwsKey key = call.key(request.keyId()).usedFor(Usage.GENERATE_VERIFY_MAC, request.macAlgorithm());
-        KeyOperations.Result mac = call.using(key, request.macAlgorithm()).mac(key.id(), message);
+        KeyOperations.Result mac =
+                call.using(key, request.macAlgorithm(), Operation.SIGN).mac(key.id(), message);
         return new GeneratedMac(call.arn(key, mac.version()), mac.value().toByteArray(), request.macAlgorithm());
     }
 
@@ -105,6 +109,15 @@ final class Signatures {
         int valid = validVersion(
                 key, AwsError.INVALID_MAC, version -> operations.verifyMac(key.id(), version, message, mac));
         return new VerifiedMac(call.arn(key, valid), true, request.macAlgorithm());
+    }
+
+    /** AWS takes only a digest for Ed25519ph, and hashes it again. */
+    private static boolean skipsHash(AwsAlgorithm algorithm, @Nullable MessageType type, byte[] message) {
+        boolean hashesAgain = algorithm == AwsAlgorithm.ED25519_PH_SHA_512;
+        if (hashesAgain && (type != MessageType.DIGEST || message.length != Hash.SHA_512.bytes())) {
+            throw Refusal.malformed(algorithm + " needs the MessageType DIGEST, and a SHA-512 digest.");
+        }
+        return type == MessageType.DIGEST && !hashesAgain;
     }
 
     private static int validVersion(AwsKey key, AwsError error, Predicate<Integer> verifies) {

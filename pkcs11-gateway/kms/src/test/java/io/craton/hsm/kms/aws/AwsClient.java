@@ -32,7 +32,7 @@ public record AwsClient(KmsFixture fixture, String application, String region, D
     static final String ALL_RIGHTS = " allow=use,create,destroy,lifecycle";
     static final byte[] DATA = "attack at dawn".getBytes(UTF_8);
 
-    private static final DateTimeFormatter TIME =
+    static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
     public record Reply(KmsResponse response) {

@@ -20,6 +20,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.security.spec.EdDSAParameterSpec;
 import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.PSSParameterSpec;
@@ -134,6 +135,24 @@ class AwsCryptographyTest {
         client.verify(key, algorithm, signature).ok();
         signature[20] ^= 1;
         client.verify(key, algorithm, signature).fails("KMSInvalidSignature");
+    }
+
+    @Test
+    void hashesADigestAgainForEd25519ph() throws GeneralSecurityException {
+        String key = client.create("ECC_NIST_EDWARDS25519", "SIGN_VERIFY");
+        String fields = "'KeyId':'%s','Message':'%s','MessageType':'DIGEST','SigningAlgorithm':'ED25519_PH_SHA_512'";
+        byte[] digest = new byte[64];
+        byte[] signature = client.call("Sign", fields, key, digest).bytes("Signature");
+        Signature verifier = Signature.getInstance("Ed25519");
+        verifier.setParameter(new EdDSAParameterSpec(true));
+        verifier.initVerify(publicKey("Ed25519", client.on(key, "GetPublicKey")));
+        verifier.update(digest);
+
+        assertThat(verifier.verify(signature)).isTrue();
+        client.call("Verify", fields + ",'Signature':'%s'", key, digest, signature)
+                .ok();
+        client.call("Sign", fields, key, DATA).fails("Validation");
+        client.call("Sign", fields.replace("DIGEST", "RAW"), key, digest).fails("Validation");
     }
 
     @Test

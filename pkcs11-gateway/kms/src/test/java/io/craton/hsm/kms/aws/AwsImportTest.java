@@ -29,6 +29,8 @@ import java.io.ByteArrayOutputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -138,7 +140,8 @@ class AwsImportTest {
         importValue(parameters, VALUE).ok();
         importValue(parameters, new byte[32]).fails("IncorrectKeyMaterial");
         byte[] blob = client.encrypt("alias/k-alias").bytes("CiphertextBlob");
-        client.on("k", "RotateKeyOnDemand").fails("UnsupportedOperation");
+        client.on("k", "RotateKeyOnDemand").fails("KMSInvalidState");
+        client.on("k", "EnableKeyRotation").fails("UnsupportedOperation");
         client.on("k", "DeleteImportedKeyMaterial").ok();
         client.on("k", "DeleteImportedKeyMaterial").ok();
         assertThat(client.state("k")).isEqualTo("PendingImport");
@@ -259,8 +262,6 @@ class AwsImportTest {
         fixture.keys().edit(client.stored("k"), List.of(new KeyEdit.SoftDeletionAt(1)));
         client.decrypt(blob).fails("KMSInvalidState");
         assertThat(client.state("k")).isEqualTo("PendingImport");
-        client.call("ImportKeyMaterial", fields, token, wrapped, "'ImportType':'NEW_KEY_MATERIAL','ValidTo':" + end)
-                .fails("UnsupportedOperation", "rotation");
 
         importValue(parameters, VALUE).ok();
         assertThat(client.decrypt(blob).bytes("Plaintext")).isEqualTo(DATA);
@@ -271,6 +272,112 @@ class AwsImportTest {
                         "'KeyId':'k','KeyMaterialId':'%s'",
                         client.decrypt(blob).text("KeyMaterialId"))
                 .ok();
+    }
+
+    @Test
+    void deletesMaterialWithAnExpiryOrLeavesThatInPlace() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "", OAEP);
+        importWith(parameters, VALUE, "'ValidTo':4000000000").ok();
+        fixture.keys().edit(client.stored("k"), List.of(new KeyEdit.DeletionProtection(true)));
+        client.on("k", "DeleteImportedKeyMaterial").fails("KMSInvalidState");
+        client.as("weak", "slot=0 label=k* allow=use,create,destroy")
+                .on("k", "DeleteImportedKeyMaterial")
+                .fails("AccessDenied");
+        assertThat(client.on("k", "DescribeKey").text("ValidTo")).isEqualTo("4000000000");
+        assertThat(client.state("k")).isEqualTo("Enabled");
+
+        fixture.keys()
+                .edit(
+                        client.stored("k"),
+                        List.of(new KeyEdit.DeletionProtection(false), new KeyEdit.SoftDeletionAt(1)));
+        client.on("k", "DeleteImportedKeyMaterial").ok();
+
+        assertThat(fixture.keys().list("").keys()).extracting(Key::name).doesNotContain("k");
+        importValue(parameters, VALUE).ok();
+        client.encrypt("k").ok();
+    }
+
+    @Test
+    void rotatesToNewMaterialOnDemand() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "", OAEP);
+        String first = importValue(parameters, VALUE).text("KeyMaterialId");
+        byte[] blob = client.encrypt("k").bytes("CiphertextBlob");
+        String asNew = "'ImportType':'NEW_KEY_MATERIAL','ValidTo':4000000000";
+        String delete = "'KeyId':'k','KeyMaterialId':'%s'";
+        byte[] value = new byte[32];
+        importWith(parameters, VALUE, asNew).fails("IncorrectKeyMaterial");
+        importWith(parameters, new byte[16], asNew).fails("IncorrectKeyMaterial");
+        client.call(
+                        "DeleteImportedKeyMaterial",
+                        delete,
+                        importWith(parameters, Sha256.newDigest().digest(), asNew)
+                                .text("KeyMaterialId"))
+                .ok();
+
+        String second = importWith(parameters, value, asNew).text("KeyMaterialId");
+        assertThat(importWith(parameters, value, asNew).text("KeyMaterialId")).isEqualTo(second);
+        assertThat(client.encrypt("k").text("KeyMaterialId")).isEqualTo(first);
+        assertThat(client.call("ListKeyRotations", "'KeyId':'k','IncludeKeyMaterial':'ALL_KEY_MATERIAL'")
+                        .all("KeyMaterialState"))
+                .containsExactly("CURRENT", "PENDING_ROTATION");
+        client.as("user", "slot=0 label=k* allow=use")
+                .on("k", "RotateKeyOnDemand")
+                .fails("AccessDenied");
+        client.on("k", "RotateKeyOnDemand").ok();
+
+        assertThat(client.encrypt("k").text("KeyMaterialId")).isEqualTo(second);
+        assertThat(client.on("k", "DescribeKey").text("ValidTo")).isEqualTo("4000000000");
+        assertThat(client.decrypt(blob).bytes("Plaintext")).isEqualTo(DATA);
+        assertThat(client.stored("k").main().attributes().flag(AttributeType.EXTRACTABLE))
+                .isFalse();
+        assertThat(importValue(parameters, VALUE).text("KeyMaterialId")).isEqualTo(first);
+        assertThat(client.on("k", "DescribeKey").text("ValidTo")).isEqualTo("4000000000");
+        importWith(parameters, VALUE, "'ValidTo':4000000000,'KeyMaterialId':'" + second + "'")
+                .fails("IncorrectKeyMaterial");
+        client.call("DeleteImportedKeyMaterial", delete, first).fails("KMSInvalidState", "several values");
+    }
+
+    @Test
+    void completesNoRotationThatWouldTakeTheKeyFromAnApplication() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "", OAEP);
+        importValue(parameters, VALUE).ok();
+        String id = HexFormat.of()
+                .formatHex(client.stored("k").main().bytes(AttributeType.ID).toByteArray());
+        client.as("pinned", "slot=0 id=" + id + " allow=use");
+        importWith(parameters, new byte[32], "'ImportType':'NEW_KEY_MATERIAL','ValidTo':4000000000")
+                .ok();
+
+        client.on("k", "RotateKeyOnDemand").fails("KMSInvalidState", "operator");
+    }
+
+    @Test
+    void importsAnHmacKeyThatIsLongerThanItsHash() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "'KeySpec':'HMAC_384','KeyUsage':'GENERATE_VERIFY_MAC',", OAEP);
+        importValue(parameters, new byte[47]).fails("IncorrectKeyMaterial");
+        importValue(parameters, new byte[65]).fails("KMSInvalidState", "check value");
+        byte[] value = Arrays.copyOf(VALUE, 64);
+        Mac mac = Mac.getInstance("HmacSHA384");
+        mac.init(new SecretKeySpec(value, "HmacSHA384"));
+
+        importValue(parameters, value).ok();
+        importValue(parameters, value).ok();
+        client.on("k", "DeleteImportedKeyMaterial").ok();
+        importValue(parameters, value).ok();
+
+        assertThat(client.on("k", "DescribeKey").text("KeySpec")).isEqualTo("HMAC_384");
+        assertThat(client.call("GenerateMac", "'KeyId':'k','MacAlgorithm':'HMAC_SHA_384','Message':'%s'", DATA)
+                        .bytes("Mac"))
+                .isEqualTo(mac.doFinal(DATA));
+        importWith(parameters, new byte[48], "'ImportType':'NEW_KEY_MATERIAL','ValidTo':4000000000")
+                .fails("UnsupportedOperation");
+    }
+
+    private Reply importWith(Reply parameters, byte[] value, String fields) throws GeneralSecurityException {
+        return client.call(
+                "ImportKeyMaterial",
+                "'KeyId':'k','ImportToken':'%s','EncryptedKeyMaterial':'%s'," + fields,
+                parameters.text("ImportToken"),
+                AwsCryptographyTest.oaep(parameters, value));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.craton.hsm.kms.aws;
 
+import static io.craton.hsm.kms.aws.AwsClient.ARN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,6 +17,7 @@ import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.aws.AwsClient.Reply;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -84,7 +86,7 @@ class AwsPoliciesTest {
 
         allowUnenforced(false);
         put(client, key, DENYING).fails("UnsupportedOperation");
-        List<KeyEdit> edits = List.of(new KeyEdit.SetAwsPolicy(new AwsPolicy("{}", false)));
+        List<KeyEdit> edits = List.of(new KeyEdit.SetAwsPolicy("{}", false));
         assertThatThrownBy(() -> fixture.keys().generate("k", KeySpec.named("ec"), KeyProperties.DEFAULT.with(edits)))
                 .hasMessageContaining("unenforced-aws-policies");
         client.call("UpdateKeyDescription", "'KeyId':'%s','Description':'orders'", key)
@@ -136,11 +138,96 @@ class AwsPoliciesTest {
     }
 
     @Test
-    void listsNoGrants() {
-        assertThat(List.of(
-                        client.call("ListGrants", "'KeyId':'%s','GrantId':'a','Limit':1", client.create()),
-                        client.call("ListRetirableGrants", "'RetiringPrincipal':'a'")))
-                .allSatisfy(it -> assertThat(it.ok().get("Grants")).isEmpty());
+    void storesGrantsOnlyWhileTheTokenIsExemptAndGivesNoAccessByThem() {
+        String key = client.create();
+        AwsClient user = client.as("user", "slot=0 keys=all allow=decrypt");
+        for (String dryRun : List.of("", ",'DryRun':true")) {
+            grant(client, key, dryRun).fails("UnsupportedOperation", "unenforced-aws-policies");
+        }
+        allowUnenforced(true);
+        grant(user, key, "").fails("AccessDenied");
+        grant(user, key, ",'DryRun':true").fails("AccessDenied");
+        grant(client, key, ",'DryRun':true").fails("DryRunOperation");
+        assertThat(grants(key)).isEmpty();
+
+        Reply created = grant(client, key, "");
+        String token = created.text("GrantToken");
+        user.call("Encrypt", "'KeyId':'%s','Plaintext':'AAAA','GrantTokens':['%s']", key, token)
+                .fails("AccessDenied");
+        assertThat(AwsPolicy.of(fixture.keys()
+                                .object(client.stored(key).selected())
+                                .attributes())
+                        .map(AwsPolicy::word))
+                .contains("unenforced");
+
+        allowUnenforced(false);
+        user.call("RetireGrant", "'GrantToken':'%s'", token).fails("AccessDenied");
+        client.call("RetireGrant", "'GrantToken':'%s','DryRun':true", token).fails("DryRunOperation");
+        assertThat(grants(key)).containsExactly(created.text("GrantId"));
+        client.call("RetireGrant", "'GrantToken':'%s'", token).ok();
+        assertThat(grants(key)).isEmpty();
+        client.call("RetireGrant", "'GrantToken':'%s'", token).fails("NotFound");
+        client.call("RetireGrant", "'GrantToken':'a'").fails("InvalidGrantToken");
+    }
+
+    @Test
+    void keepsGrantsAndThePolicyApartAndThroughARotation() {
+        allowUnenforced(true);
+        String key = client.create();
+        String standard = policyOf(key);
+        String fields = ",'Name':'n','Constraints':{'EncryptionContextSubset':{'a':'\\u0000'}}";
+        String named = grant(client, key, fields).text("GrantId");
+        assertThat(grant(client, key, fields).text("GrantId")).isEqualTo(named);
+        String other = grant(client, key, "").text("GrantId");
+        assertThat(policyOf(key)).isEqualTo(standard);
+
+        put(client, key, DENYING).ok();
+        client.on(key, "RotateKeyOnDemand").ok();
+        client.call("RevokeGrant", "'KeyId':'%s','GrantId':'%s'", key, other).ok();
+
+        assertThat(grants(key)).containsExactly(named);
+        assertThat(policyOf(key)).isEqualTo(DENYING);
+        assertThat(client.call("ListGrants", "'KeyId':'%s','GranteePrincipal':'user'", key)
+                        .body())
+                .contains("\"Operations\":[\"Encrypt\"]", "EncryptionContextSubset", ARN + "key/" + key);
+        assertThat(client.call("ListGrants", "'KeyId':'%s','GrantId':'%s'", key, other)
+                        .all("GrantId"))
+                .isEmpty();
+        put(client, key, DENYING + " ".repeat(AwsPolicy.MAX_BYTES - DENYING.length()))
+                .fails("LimitExceeded", "together");
+    }
+
+    @Test
+    void listsTheRetirableGrantsOfAllKeysInPages() {
+        allowUnenforced(true);
+        List<String> expected = new ArrayList<>();
+        for (int count : List.of(3, 0, 1)) {
+            String key = client.create();
+            grant(client, key, ",'RetiringPrincipal':'other'").ok();
+            for (int i = 0; i < count; i++) {
+                expected.add(grant(client, key, ",'RetiringPrincipal':'me'").text("GrantId"));
+            }
+        }
+
+        List<String> listed = new ArrayList<>();
+        for (List<String> next = List.of(""); !next.isEmpty(); ) {
+            String marker = next.getFirst().isEmpty() ? "" : ",'Marker':'" + next.getFirst() + "'";
+            Reply page = client.call("ListRetirableGrants", "'RetiringPrincipal':'me','Limit':2" + marker);
+            assertThat(page.all("GrantId")).hasSizeLessThan(3);
+            listed.addAll(page.all("GrantId"));
+            next = page.all("NextMarker");
+        }
+
+        assertThat(listed).containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    private static Reply grant(AwsClient caller, String key, String fields) {
+        return caller.call(
+                "CreateGrant", "'KeyId':'%s','GranteePrincipal':'user','Operations':['Encrypt']" + fields, key);
+    }
+
+    private List<String> grants(String key) {
+        return client.on(key, "ListGrants").all("GrantId");
     }
 
     private void allowUnenforced(boolean isAllowed) {

@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.KmsRequest;
@@ -20,7 +23,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class AwsRequestsTest {
@@ -93,9 +98,6 @@ class AwsRequestsTest {
         String key = client.create();
         String dataKey = "'KeyId':'" + key + "','KeySpec':'AES_256',";
 
-        for (String operation : List.of("CreateGrant", "RevokeGrant", "RetireGrant")) {
-            client.on(key, operation).fails("UnsupportedOperation", operation, "application grant");
-        }
         client.on(key, "ReplicateKey").fails("UnsupportedOperation", "every region");
         client.call("CreateKey", "'Origin':'AWS_CLOUDHSM'").fails("Validation", "Origin");
         client.call("GenerateDataKey", dataKey + "'GrantTokens':['x']").ok();
@@ -239,6 +241,72 @@ class AwsRequestsTest {
                 .fails("AccessDenied");
         client.on(key, "DisableKey").ok();
         client.call("GenerateDataKey", fields, key).fails("Disabled");
+    }
+
+    @Test
+    void spendsNoLimitedUseOnADryRun() {
+        String key = client.create();
+        Optional<Long> none = Optional.empty();
+        fixture.loggedInOperator()
+                .limits()
+                .apply(
+                        TokenObject.of(client.stored(key).main()),
+                        new LimitChange.SetLimits(LimitedOperation.ENCRYPT, Optional.of(1L), none, none, none));
+        String fields = "'KeyId':'%s','KeySpec':'AES_256','DryRun':true";
+
+        client.call("GenerateDataKey", fields, key).fails("DryRunOperation");
+        client.as("reader", "slot=0 keys=all allow=decrypt")
+                .call("GenerateDataKey", fields, key)
+                .fails("AccessDenied");
+        client.encrypt(key).ok();
+        client.call("GenerateDataKey", fields, key).fails("KMSInvalidState");
+    }
+
+    @Test
+    void checksTheRightToDecryptWithoutACiphertext() {
+        String key = client.create();
+        String dryRun = "'DryRun':true,'DryRunModifiers':['IGNORE_CIPHERTEXT']";
+        String decrypt = dryRun + ",'KeyId':'" + key + "'";
+        String reEncrypt = dryRun + ",'SourceKeyId':'" + key + "','DestinationKeyId':'" + key + "'";
+
+        client.call("Decrypt", decrypt).fails("DryRunOperation");
+        client.call("ReEncrypt", reEncrypt).fails("DryRunOperation");
+        client.call("Decrypt", dryRun).fails("Validation");
+        client.call("Decrypt", decrypt.replace("true", "false")).fails("Validation", "CiphertextBlob");
+        client.as("writer", "slot=0 keys=all allow=encrypt")
+                .call("Decrypt", decrypt)
+                .fails("AccessDenied");
+        client.as("reader", "slot=0 keys=all allow=decrypt")
+                .call("ReEncrypt", reEncrypt)
+                .fails("AccessDenied");
+        client.on(key, "DisableKey").ok();
+        client.call("Decrypt", decrypt).fails("Disabled");
+    }
+
+    @Test
+    void acceptsAPresignedUrlUntilItExpires() {
+        Function<String, String> sent =
+                url -> client.send(KmsFixture.request("GET", url, Map.of("host", "kms"), new byte[0]))
+                        .body();
+
+        assertThat(sent.apply(presigned(10, 60))).contains(":user/owner</Arn>");
+        assertThat(sent.apply(presigned(10, 60).replace("Expires=60", "Expires=61")))
+                .contains("SignatureDoesNotMatch");
+        assertThat(sent.apply(presigned(70, 60))).contains("Signature expired");
+        assertThat(sent.apply(presigned(310, 900))).contains("Signature expired");
+    }
+
+    private String presigned(int ageSeconds, int lifetimeSeconds) {
+        String time = AwsClient.TIME.format(fixture.access().time().instant().minusSeconds(ageSeconds));
+        String scope = time.substring(0, 8) + "/demo/sts/aws4_request";
+        String signing = "X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential="
+                + (KmsFixture.accessKeyId("owner") + "/" + scope).replace("/", "%2F") + "&X-Amz-Date=" + time
+                + "&X-Amz-Expires=" + lifetimeSeconds + "&X-Amz-Security-Token=a%20%2A~&X-Amz-SignedHeaders=host";
+        String action = "Action=GetCallerIdentity&Version=2011-06-15";
+        String canonical = "GET\n/\n" + action + "&" + signing + "\nhost:kms\n\nhost\n" + Sha256.hex(new byte[0]);
+        String signature = KmsFixture.signature(
+                scope, String.join("\n", "AWS4-HMAC-SHA256", time, scope, Sha256.hex(canonical.getBytes(UTF_8))));
+        return "/?" + signing + "&X-Amz-Signature=" + signature + "&" + action;
     }
 
     @Test

@@ -97,7 +97,6 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.Exemption;
@@ -496,7 +495,7 @@ public final class MessageRegistry {
             new Entry(1123, KeyEdit.Description.class),
             new Entry(1124, KeyEdit.ContentType.class),
             new Entry(1130, KeyEdit.SetAwsPolicy.class),
-            new Entry(1131, AwsPolicy.class),
+            new Entry(1131, KeyEdit.SetAwsGrant.class),
             new Entry(1132, KeyEdit.VaultCreation.class));
 
     /** 940 to 949: login secrets. */

@@ -37,7 +37,6 @@ import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.token.RestoreStep;
@@ -175,7 +174,7 @@ class MemoryLimitTest {
                         new HsmRequest.SetAttributes(
                                 session, objects.get(next.getAndIncrement()), Template.of(longLabel))));
         for (KeyEdit edit : List.of(
-                new KeyEdit.SetAwsPolicy(new AwsPolicy("x".repeat(4_000), true)),
+                new KeyEdit.SetAwsPolicy("x".repeat(4_000), true),
                 new KeyEdit.SetTags(Map.of("note", "x".repeat(1_000)), false))) {
             KeyChange longText = new KeyChange.Edit(List.of(edit), false);
             next.set(0);

@@ -74,7 +74,6 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyPolicy;
@@ -239,7 +238,8 @@ class TravellingMessagesTest {
                                 new KeyEdit.SetTags(Map.of("a", "b"), true),
                                 new KeyEdit.RemoveTags(List.of("c")),
                                 new KeyEdit.Description("d"),
-                                new KeyEdit.SetAwsPolicy(new AwsPolicy("{}", true)),
+                                new KeyEdit.SetAwsPolicy("{}", true),
+                                new KeyEdit.SetAwsGrant("a", "{}"),
                                 new KeyEdit.ContentType("e")),
                         true),
                 new KeyChange.SetHold(KeyHold.OPERATOR, true),

@@ -227,6 +227,12 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
         return rotation.rotate(key.selecting(key.current()), overlapOf(key), Staging.REFUSE, edits);
     }
 
+    /** As {@link #rotate}, with the staged version. */
+    public Key rotateToStaged(Key key) {
+        rotation.nextVersion(key.selecting(key.current()), overlapOf(key), Staging.REFUSE);
+        return rotation.complete(key, overlapOf(key), false);
+    }
+
     /**
      * As {@link #rotate}, with a value that the caller gives and closes. Two versions with one public key would share
      * their changes of state, so repeating the import of a key pair adds none.

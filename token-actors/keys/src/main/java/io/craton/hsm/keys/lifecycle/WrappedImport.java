@@ -8,6 +8,7 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
@@ -87,14 +88,20 @@ public record WrappedImport(NamedKeys named, Supplier<ObjectHandle> wrappingKey)
 
     /** Adds the version after the current one, unless that has the same public key. */
     public Key addVersion(Key key, Wrapped wrapped) {
+        return addVersion(key, wrapped, Staging.REFUSE, List.of());
+    }
+
+    /** @param edits of the new version */
+    public Key addVersion(Key key, Wrapped wrapped, Staging staging, List<KeyEdit> edits) {
         Key.Version seen = key.current();
         if (!seen.main().attributes().flag(AttributeType.SENSITIVE)) {
             throw Refusal.conflict("The key is exportable, so a wrapped version of it would be readable. Rotate it.");
         }
         Successor like = named.rotation().successor(seen);
         String kind = KeySpec.describe(seen.main().attributes());
+        VersionOptions allowed = named.rotation().nextVersion(key.selecting(seen), NamedKeys.overlapOf(key), staging);
         VersionOptions next =
-                named.rotation().nextVersion(key.selecting(seen), NamedKeys.overlapOf(key), Staging.REFUSE);
+                new VersionOptions(allowed.ifVersion(), allowed.overlapMillis(), allowed.staging(), edits);
         OperationSpec use = wrapped.use(wrappingKey.get());
         explained(
                 kind,

@@ -14,7 +14,11 @@ import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -33,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +51,7 @@ public record DeferredImport(KeyService keys, String name) {
     public static final int MAX_NAME_BYTES = 200;
 
     private static final String SUFFIX = Placeholder.IMPORT_SUFFIX;
+
     private static final Duration WRAPPING_KEY_LIFETIME = Duration.ofDays(1);
 
     /** The name, type and purposes of a key that waits for its value. */
@@ -93,7 +99,14 @@ public record DeferredImport(KeyService keys, String name) {
     /** Whether this class has imported the key, or is waiting for it. */
     public static boolean manages(Key key) {
         return PendingKey.of(key).isPresent()
-                || (key.versions().getLast().number() == 1 && !key.main().isGenerated() && hasHadValue(key));
+                || (!key.main().isGenerated()
+                        && hasHadValue(key)
+                        && (!isRotated(key)
+                                || !StableIdentity.hasFixedValue(key.main().attributes())));
+    }
+
+    private static boolean isRotated(Key key) {
+        return key.versions().getLast().number() > 1;
     }
 
     /** Whether a value was imported for the key or its placeholder, so that it accepts no other. */
@@ -147,66 +160,156 @@ public record DeferredImport(KeyService keys, String name) {
     }
 
     /**
-     * Stores the value, unless the key already has it.
+     * A wrapped value.
      *
-     * @param present the placeholder, or the key after an earlier import
-     * @param validToMillis from which the key cannot be used until it is imported again, or {@link VersionConstraints#NEVER}
-     * @return false if the value is not of the announced type, or differs from that of an earlier import
+     * @param validToMillis from which it cannot be used until it is imported again, or {@link VersionConstraints#NEVER}
      */
-    public boolean complete(
-            Key present, KeySpec spec, TokenObject wrappingKey, WrappedImport.Wrapped wrapped, long validToMillis) {
-        placeholder()
-                .ifPresent(it -> require(it.main().attributes(), "replace " + Wording.quote(it.name()), Right.DESTROY));
-        KeyEdit end = new KeyEdit.SoftDeletionAt(validToMillis);
-        Attributes facts = WrappedImport.explained(
-                spec.toString(),
-                () -> new SessionKeys(keys).inspect(spec.type(), wrapped.use(wrappingKey.handle()), wrapped.value()));
-        Octets check = StableIdentity.importCheckOf(facts)
-                .orElseThrow(() -> Refusal.conflict("The token has no check value for keys of this type."));
-        if (!KeySpec.describe(facts).equals(spec.toString())
-                || !present.main()
-                        .attributes()
-                        .bytes(AttributeType.VENDOR_IMPORT_CHECK)
-                        .orElse(check)
-                        .equals(check)) {
-            return false;
+    public record Material(TokenObject wrappingKey, WrappedImport.Wrapped wrapped, long validToMillis) {}
+
+    /** What a wrapped value is. */
+    private record Inspected(KeySpec spec, Octets check) {
+        boolean isValueOf(Key.Version version) {
+            return StableIdentity.importCheckOf(version.main().attributes()).equals(Optional.of(check));
         }
-        new ObjectCreator(keys.token()).requireUsable(present.current(), facts);
-        if (present.main().isKey() && present.current().constraints().deletionMillis() != validToMillis) {
-            keys.edit(present, List.of(new KeyEdit.SoftDeletion(false), end));
-        }
-        PendingKey.of(present).ifPresent(announced -> {
-            Attributes own = KeyEdits.describedLike(
-                    whole(present),
-                    Attributes.builder()
-                            .put(AttributeType.VENDOR_IMPORT_CHECK, check)
-                            .build());
-            KeyProperties properties = KeyProperties.DEFAULT
-                    .withPurposes(announced.purposes())
-                    .bound()
-                    .withPart(
-                            spec.type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY,
-                            StableIdentity.inherited(own, present.main().attributes()))
-                    .with(List.of(new KeyEdit.ImportOnly(true), end));
-            new WrappedImport(keys.namedKeys(), wrappingKey::handle)
-                    .importKey(new KeyEstablishment.NewKey(name, spec, properties), Duration.ZERO, wrapped);
-        });
-        placeholder().ifPresent(it -> keys.destroy(it, true));
-        return true;
     }
 
-    /** Destroys a key that this class {@link #manages}, and waits for the same value again. The token refuses this if the key has a restriction that the next import would undo. */
+    /**
+     * Stores the first value, or renews one that the key already has.
+     *
+     * @param present the placeholder, or the key after an earlier import
+     * @param isMeant by their numbers, the versions that the value may belong to
+     * @return the number of its version; empty if the value is not of the announced type, or differs from those of earlier
+     *     imports
+     */
+    public Optional<Integer> complete(Key present, KeySpec spec, Material material, IntPredicate isMeant) {
+        placeholder()
+                .ifPresent(it -> require(it.main().attributes(), "replace " + Wording.quote(it.name()), Right.DESTROY));
+        Optional<Integer> number = inspect(present, spec, material)
+                .flatMap(value -> present.main().isKey()
+                        ? present.versions().stream()
+                                .filter(it -> isMeant.test(it.number()) && value.isValueOf(it))
+                                .findFirst()
+                                .map(it -> renew(present, it, material.validToMillis()))
+                        : fill(present, value, material));
+        number.flatMap(_ -> placeholder()).ifPresent(it -> keys.destroy(it, true));
+        return number;
+    }
+
+    /**
+     * Stores another value as the staged version of a key.
+     *
+     * @return the number of that version; empty if the value is of another type, or is that of another version
+     */
+    public Optional<Integer> stage(Key key, KeySpec spec, Material material) {
+        return inspect(key, spec, material).flatMap(value -> {
+            Optional<Key.Version> known =
+                    key.versions().stream().filter(value::isValueOf).findFirst();
+            if (known.isPresent()) {
+                return known.filter(it -> it.stage() == Key.Stage.STAGED)
+                        .map(it -> renew(key, it, material.validToMillis()));
+            }
+            List<KeyEdit> end = List.of(new KeyEdit.SoftDeletionAt(material.validToMillis()));
+            Key added = new WrappedImport(keys.namedKeys(), material.wrappingKey()::handle)
+                    .addVersion(key, material.wrapped(), Staging.ALWAYS, end);
+            return Optional.of(added.versions().getLast().number());
+        });
+    }
+
+    /** Empty if the value is not of the announced type. */
+    private Optional<Inspected> inspect(Key present, KeySpec spec, Material material) {
+        WrappedImport.Wrapped wrapped = material.wrapped();
+        Attributes facts = WrappedImport.explained(
+                spec.toString(),
+                () -> new SessionKeys(keys)
+                        .inspect(spec.type(), wrapped.use(material.wrappingKey().handle()), wrapped.value()));
+        Octets check = StableIdentity.importCheckOf(facts)
+                .orElseThrow(() -> Refusal.conflict("The token has no check value for keys of this type and length."));
+        Optional<KeySpec> found =
+                KeySpec.describe(facts).equals(spec.toString()) ? Optional.of(spec) : longerHmac(spec, facts);
+        found.ifPresent(_ -> new ObjectCreator(keys.token()).requireUsable(present.current(), facts));
+        return found.map(it -> new Inspected(it, check));
+    }
+
+    /** The length of a generic secret stands for its hash. A longer one gets the key type of that hash instead. */
+    private static Optional<KeySpec> longerHmac(KeySpec announced, Attributes facts) {
+        return facts.number(AttributeType.VALUE_LEN)
+                .filter(_ -> announced.type() == KeyType.GENERIC_SECRET)
+                .map(bytes -> bytes * Byte.SIZE)
+                .filter(bits -> bits > Integer.parseInt(announced.size()))
+                .map(bits -> KeySpec.named("sha" + announced.size() + "-hmac-" + bits));
+    }
+
+    private int renew(Key key, Key.Version version, long validToMillis) {
+        if (version.constraints().deletionMillis() != validToMillis) {
+            keys.edit(
+                    key.selecting(version),
+                    List.of(new KeyEdit.SoftDeletion(false), new KeyEdit.SoftDeletionAt(validToMillis)));
+        }
+        return version.number();
+    }
+
+    private Optional<Integer> fill(Key placeholder, Inspected value, Material material) {
+        Attributes announced = placeholder.main().attributes();
+        if (!announced
+                .bytes(AttributeType.VENDOR_IMPORT_CHECK)
+                .orElse(value.check())
+                .equals(value.check())) {
+            return Optional.empty();
+        }
+        Attributes own = KeyEdits.describedLike(
+                whole(placeholder),
+                Attributes.builder()
+                        .put(AttributeType.VENDOR_IMPORT_CHECK, value.check())
+                        .build());
+        KeyProperties properties = KeyProperties.DEFAULT
+                .withPurposes(PendingKey.of(placeholder).orElseThrow().purposes())
+                .bound()
+                .withPart(
+                        value.spec().type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY,
+                        StableIdentity.inherited(own, announced))
+                .with(List.of(new KeyEdit.ImportOnly(true), new KeyEdit.SoftDeletionAt(material.validToMillis())));
+        new WrappedImport(keys.namedKeys(), material.wrappingKey()::handle)
+                .importKey(
+                        new KeyEstablishment.NewKey(name, value.spec(), properties), Duration.ZERO, material.wrapped());
+        return Optional.of(1);
+    }
+
+    /**
+     * Destroys a key that this class {@link #manages}, and waits for the same value again. The token refuses this if the
+     * key has a restriction that the next import would undo, so an expiry is lifted first. The key is disabled for that,
+     * and stays so if the process dies.
+     */
     public void withdraw(Key key, KeySpec spec, KeyPurpose purpose) {
+        if (isRotated(key)) {
+            throw Refusal.conflict(
+                    "The key has had several values, and could not get their versions back. Disable it, or schedule its deletion.");
+        }
         // The token checks this too, but does not tell the caller why the identity of the key is refused.
         require(key.main().attributes(), "destroy this key", Right.DESTROY);
-        placeholder().ifPresent(it -> keys.destroy(it, true));
-        Key announced = announce(spec, purpose, whole(key));
+        VersionConstraints before = key.current().constraints();
+        boolean isDisabled = key.current().holds().equals(List.of(KeyHold.APPLICATION));
+        boolean expires = before.deletionMillis() != VersionConstraints.NEVER
+                && !before.isDeleted()
+                && (isDisabled || key.current().status().validity().recorded() == KeyState.ACTIVE);
+        if (expires) {
+            keys.setEnabled(key, false);
+            keys.edit(key, List.of(new KeyEdit.SoftDeletion(false)));
+        }
         try {
+            placeholder().ifPresent(it -> keys.destroy(it, true));
+            announce(spec, purpose, whole(key));
             keys.destroy(key, true);
         } catch (Refusal refusal) {
             // After an unknown outcome, the placeholder may be all that is left of the key.
-            if (refusal.kind() == ProblemKind.CONFLICT || refusal.kind() == ProblemKind.NOT_ALLOWED) {
-                keys.destroy(announced, true);
+            if (Set.of(ProblemKind.CONFLICT, ProblemKind.NOT_ALLOWED, ProblemKind.FULL)
+                    .contains(refusal.kind())) {
+                if (expires) {
+                    keys.edit(key, List.of(new KeyEdit.SoftDeletionAt(before.deletionMillis())));
+                    keys.setEnabled(key, !isDisabled);
+                }
+                // A concurrent request may have destroyed the key, which then needs its placeholder.
+                keys.find(key.selected());
+                placeholder().ifPresent(it -> keys.destroy(it, true));
             }
             throw refusal;
         }

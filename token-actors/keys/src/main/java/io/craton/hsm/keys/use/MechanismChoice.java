@@ -15,9 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param isDer whether ECDSA signatures are in DER (RFC 3279, section 2.2.3) instead of {@code r || s}. Other
  *     signatures have only one format.
  * @param macBytes the length of a truncated CMAC; 0 for a whole MAC
+ * @param isPrehashedEddsa whether EdDSA is Ed25519ph or Ed448ph (RFC 8032), which hash the message first
  */
 public record MechanismChoice(
-        @Nullable Algorithm algorithm, @Nullable Hash hash, int saltBytes, boolean isDer, int macBytes) {
+        @Nullable Algorithm algorithm,
+        @Nullable Hash hash,
+        int saltBytes,
+        boolean isDer,
+        int macBytes,
+        boolean isPrehashedEddsa) {
     /** The salt is as long as the hash. */
     public static final int SALT_OF_HASH = -1;
 
@@ -37,19 +43,23 @@ public record MechanismChoice(
     }
 
     public MechanismChoice(@Nullable Algorithm algorithm, @Nullable Hash hash) {
-        this(algorithm, hash, SALT_OF_HASH, false, 0);
+        this(algorithm, hash, SALT_OF_HASH, false, 0, false);
     }
 
     public MechanismChoice withSalt(int bytes) {
-        return new MechanismChoice(algorithm, hash, bytes, isDer, macBytes);
+        return new MechanismChoice(algorithm, hash, bytes, isDer, macBytes, isPrehashedEddsa);
     }
 
     public MechanismChoice withDer(boolean chosen) {
-        return new MechanismChoice(algorithm, hash, saltBytes, chosen, macBytes);
+        return new MechanismChoice(algorithm, hash, saltBytes, chosen, macBytes, isPrehashedEddsa);
     }
 
     public MechanismChoice withMacLength(int bytes) {
-        return new MechanismChoice(algorithm, hash, saltBytes, isDer, bytes);
+        return new MechanismChoice(algorithm, hash, saltBytes, isDer, bytes, isPrehashedEddsa);
+    }
+
+    public MechanismChoice withPrehashedEddsa(boolean chosen) {
+        return new MechanismChoice(algorithm, hash, saltBytes, isDer, macBytes, chosen);
     }
 
     /** Whether the choice leaves the mechanism to the key. */

@@ -21,6 +21,9 @@ record SignatureFormat(Scheme scheme, Attributes key, MechanismChoice choice) {
         if (scheme.purpose() == Scheme.Purpose.TRUNCATED_MAC) {
             return new MechanismParameters.MacLength(choice.macBytes());
         }
+        if (choice.isPrehashedEddsa() && is(Algorithm.EDDSA)) {
+            return new MechanismParameters.Eddsa(true, Octets.EMPTY);
+        }
         if (!is(Algorithm.RSA_PSS)) {
             return MechanismParameters.None.NONE;
         }

@@ -10,7 +10,8 @@ public enum Exemption {
     SHA1_SIGNING("sha1-signing", "signatures with SHA-1"),
     /** Has no effect in approved mode. */
     WEAK_RSA("weak-rsa", "verifying with RSA keys below 2048 bits"),
-    UNENFORCED_AWS_POLICIES("unenforced-aws-policies", "key policies of AWS that are stored and not enforced"),
+    UNENFORCED_AWS_POLICIES(
+            "unenforced-aws-policies", "key policies and grants of AWS that are stored and not enforced"),
     /** Standard mode always does this. */
     PREHASHED_SIGNING("prehashed-signing", "signatures over a supplied hash in approved mode"),
     EXTRACTABLE_SESSION_KEYS("extractable-session-keys", "session keys that are extractable by default");

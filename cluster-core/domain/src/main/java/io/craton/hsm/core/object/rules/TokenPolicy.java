@@ -124,7 +124,7 @@ public record TokenPolicy(KeyPolicy keyPolicy, List<Exemption> exemptions) {
     /** Checks the attributes that an object is given. An AWS policy that is not enforced only seems to protect its key. */
     public Optional<KeyRule> checkStored(Attributes given) {
         return AwsPolicy.of(given)
-                .filter(it -> !it.onlyDelegates() && !allows(Exemption.UNENFORCED_AWS_POLICIES))
+                .filter(it -> it.isUnenforced() && !allows(Exemption.UNENFORCED_AWS_POLICIES))
                 .map(_ -> KeyRule.UNENFORCED_AWS_POLICY);
     }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param objects the main object first, each with all its public attributes
  * @param uniqueId the CKA_UNIQUE_ID of the main object, which is its identifier in KMIP
  * @param awsKeyId the name with which AWS's API created the key, and which it keeps after a rename; otherwise absent
- * @param awsPolicy {@code delegating} for a key policy of AWS that leaves access to the grants, {@code unenforced} for any
+ * @param awsPolicy {@code delegating} for a key policy of AWS that leaves access to the grants, {@code unenforced} with grants of AWS and for any
  *     other; absent if no client has set one
  * @param aliasOf the name of the key that an AWS alias refers to; otherwise absent
  * @param uri the PKCS#11 URI of the main object (RFC 7512)

@@ -30,7 +30,7 @@ class AwsProgramsIT {
     private static final String SETTINGS = ". etc/craton-hsm/aws.env; ";
     private static final String PROVISIONING = "aws-provisioning.md";
 
-    /** Beside the guide's key: statements for roles, a multi-Region key, and imported material that expires. */
+    /** Beside the guide's key: statements for roles, a multi-Region key, imported material that expires, and a grant. */
     private static final String FURTHER_KEYS = """
             data "aws_iam_policy_document" "roles" {
               source_policy_documents = [data.aws_iam_policy_document.orders.json]
@@ -50,6 +50,15 @@ class AwsProgramsIT {
             resource "aws_kms_external_key" "imported" {
               key_material_base64 = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8="
               valid_to            = "2100-01-01T00:00:00Z"
+            }
+            resource "aws_kms_grant" "shop" {
+              name              = "shop"
+              key_id            = aws_kms_key.orders.key_id
+              grantee_principal = data.aws_caller_identity.current.arn
+              operations        = ["Encrypt", "Decrypt"]
+              constraints {
+                encryption_context_equals = { team = "shop" }
+              }
             }
             """;
 
@@ -87,8 +96,15 @@ class AwsProgramsIT {
         // The form for an application with several tokens.
         host.run("echo AWS_ENDPOINT_URL_KMS+=/aws/" + cluster.token() + " >>etc/craton-hsm/aws.env");
 
-        assertThat(guide.follow("With Terraform or OpenTofu", PATIENCE)).contains("4 added", "No changes.");
-        assertThat(host.run(SETTINGS + "tofu destroy -auto-approve", PATIENCE)).contains("4 destroyed");
+        String policy = "token policy --token " + cluster.token();
+        host.operate(policy + " --add-exemption unenforced-aws-policies");
+        try {
+            assertThat(guide.follow("With Terraform or OpenTofu", PATIENCE)).contains("5 added", "No changes.");
+            assertThat(host.run(SETTINGS + "tofu destroy -auto-approve", PATIENCE))
+                    .contains("5 destroyed");
+        } finally {
+            host.operate(policy + " --remove-exemption unenforced-aws-policies");
+        }
     }
 
     @Test
