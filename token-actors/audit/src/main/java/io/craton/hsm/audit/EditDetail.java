@@ -33,7 +33,8 @@ public enum EditDetail {
     DESCRIPTION_CHANGED,
     CONTENT_TYPE_CHANGED,
     AWS_POLICY,
-    AWS_GRANT;
+    AWS_GRANT,
+    AZURE_NOTE_CHANGED;
 
     /** Free text is not recorded, because an application may have put anything into it. */
     static AuditAction.Detail of(KeyEdit edit) {
@@ -62,6 +63,7 @@ public enum EditDetail {
             case KeyEdit.SetAwsPolicy it ->
                 AWS_POLICY.with(it.appliedTo(AwsPolicy.DEFAULT).word());
             case KeyEdit.SetAwsGrant it -> AWS_GRANT.with(it.text().isEmpty() ? "removed" : "unenforced");
+            case KeyEdit.SetAzureNote it -> AZURE_NOTE_CHANGED.with(it.note().name());
         };
     }
 

@@ -97,10 +97,15 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
             int ifVersion,
             long overlapMillis,
             Staging staging,
-            List<KeyEdit> edits)
+            List<KeyEdit> edits,
+            Attributes size)
             implements Changing {
         public Rotate(SessionHandle session, ObjectHandle key, int ifVersion, long overlapMillis, Staging staging) {
-            this(session, key, ifVersion, overlapMillis, staging, List.of());
+            this(session, key, ifVersion, overlapMillis, staging, List.of(), Attributes.NONE);
+        }
+
+        public VersionOptions options() {
+            return new VersionOptions(ifVersion, overlapMillis, staging, edits, size);
         }
 
         @Override

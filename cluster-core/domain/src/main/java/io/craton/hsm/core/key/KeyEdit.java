@@ -5,6 +5,7 @@ import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AwsPolicy;
+import io.craton.hsm.core.object.AzureNote;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectLimits;
 import java.nio.charset.StandardCharsets;
@@ -182,6 +183,14 @@ public sealed interface KeyEdit {
         checkLength(what, text, AwsPolicy.MAX_BYTES);
         if (text.contains(AwsPolicy.SEPARATOR)) {
             throw Refusal.malformed("A " + what + " must not contain the character U+0000.");
+        }
+    }
+
+    /** @param text empty to remove it */
+    record SetAzureNote(AzureNote note, String text) implements OfText {
+        public SetAzureNote {
+            checkLength("policy", text, AzureNote.MAX_BYTES);
+            KeyTags.check(Map.of(note.name(), text));
         }
     }
 

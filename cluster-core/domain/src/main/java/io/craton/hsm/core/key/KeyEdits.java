@@ -27,6 +27,7 @@ public final class KeyEdits {
 
     private static Set<Right> rightsFor(KeyEdit edit) {
         return switch (edit) {
+            case KeyEdit.SetAzureNote _ -> Set.of(Right.LIFECYCLE);
             case KeyEdit.OfText _ -> Set.of(Right.CREATE, Right.DESTROY);
             case KeyEdit.KeptVersions _, KeyEdit.VaultCreation _, KeyEdit.SoftDeletionAt _ ->
                 Set.of(Right.LIFECYCLE, Right.DESTROY);
@@ -111,6 +112,7 @@ public final class KeyEdits {
                 case KeyEdit.ContentType it -> after.putText(AttributeType.VENDOR_CONTENT_TYPE, it.text());
                 case KeyEdit.SetAwsPolicy it -> putAwsPolicy(after, it::appliedTo);
                 case KeyEdit.SetAwsGrant it -> putAwsPolicy(after, policy -> policy.withGrant(it.id(), it.text()));
+                case KeyEdit.SetAzureNote it -> it.note().put(after, it.text());
             }
         }
         return (tags.isEmpty() ? after : after.put(AttributeType.VENDOR_TAGS, KeyTags.encoded(tags))).build();
@@ -121,11 +123,14 @@ public final class KeyEdits {
         object.put(AttributeType.VENDOR_AWS_POLICY, change.apply(before).encoded());
     }
 
-    /** The attributes with the tags, the description and the AWS policy of another object, such as the previous version. */
+    /** The attributes with the tags, the description and the clouds' settings of another object, such as the previous version. */
     public static Attributes describedLike(Attributes other, Attributes object) {
         Attributes.Builder described = object.toBuilder();
-        for (AttributeType type :
-                List.of(AttributeType.VENDOR_TAGS, AttributeType.VENDOR_DESCRIPTION, AttributeType.VENDOR_AWS_POLICY)) {
+        for (AttributeType type : List.of(
+                AttributeType.VENDOR_TAGS,
+                AttributeType.VENDOR_DESCRIPTION,
+                AttributeType.VENDOR_AWS_POLICY,
+                AttributeType.VENDOR_AZURE_NOTES)) {
             described.remove(type);
             other.get(type).ifPresent(value -> described.put(type, value));
         }

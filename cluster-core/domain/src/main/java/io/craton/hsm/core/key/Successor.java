@@ -25,6 +25,7 @@ import io.craton.hsm.core.object.rules.PublicKeyAttributes;
 import io.craton.hsm.core.object.rules.UnsignedIntegers;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,6 +38,14 @@ import java.util.stream.Stream;
  * @param publicKey empty for a secret key
  */
 public record Successor(Mechanism mechanism, Attributes key, Attributes publicKey) {
+
+    /** They select the size of a generated key, and follow from the value of an imported one. */
+    private static final List<AttributeType> SIZE = List.of(
+            AttributeType.VALUE_LEN,
+            AttributeType.MODULUS_BITS,
+            AttributeType.PUBLIC_EXPONENT,
+            AttributeType.EC_PARAMS,
+            AttributeType.PARAMETER_SET);
 
     /** The usages of a private key, and those that they imply for a public key that the token does not have. */
     private static final Map<AttributeType, AttributeType> COUNTERPARTS = Map.of(
@@ -62,6 +71,24 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
                         mechanism,
                         template(key, id),
                         type.isSecret() ? Attributes.NONE : template(publicKey.orElseGet(() -> publicHalf(key)), id)));
+    }
+
+    public static Attributes withoutSize(Attributes template) {
+        Attributes.Builder rest = template.toBuilder();
+        SIZE.forEach(rest::remove);
+        return rest.build();
+    }
+
+    /** @param size empty to keep the size */
+    public Successor resized(Attributes size) {
+        if (size.equals(Attributes.NONE)) {
+            return this;
+        }
+        Attributes.Builder sized =
+                withoutSize(isPair() ? publicKey : key).toBuilder().putAll(size);
+        return isPair()
+                ? new Successor(mechanism, withoutSize(key), sized.build())
+                : new Successor(mechanism, sized.build(), publicKey);
     }
 
     /** False for an imported key of a size that cannot be generated, or not within the deadline of a rotation. */
@@ -154,6 +181,7 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
                         .remove(AttributeType.VENDOR_TAGS)
                         .remove(AttributeType.VENDOR_DESCRIPTION)
                         .remove(AttributeType.VENDOR_AWS_POLICY)
+                        .remove(AttributeType.VENDOR_AZURE_NOTES)
                         .remove(AttributeType.VENDOR_CONTENT_TYPE)
                         .put(AttributeType.ID, id)
                         .build());

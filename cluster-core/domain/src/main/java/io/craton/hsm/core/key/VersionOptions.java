@@ -1,5 +1,6 @@
 package io.craton.hsm.core.key;
 
+import io.craton.hsm.core.object.Attributes;
 import java.util.List;
 
 /**
@@ -8,8 +9,13 @@ import java.util.List;
  * @param ifVersion the number that the current version must have, so that only the first of several requests counts
  * @param overlapMillis how long the previous version stays active
  * @param edits of the texts and the constraints of the new version
+ * @param size of a generated version, for {@link Successor#resized}; choosing one needs the right to create such a key
  */
-public record VersionOptions(int ifVersion, long overlapMillis, Staging staging, List<KeyEdit> edits) {
+public record VersionOptions(int ifVersion, long overlapMillis, Staging staging, List<KeyEdit> edits, Attributes size) {
+    public VersionOptions(int ifVersion, long overlapMillis, Staging staging, List<KeyEdit> edits) {
+        this(ifVersion, overlapMillis, staging, edits, Attributes.NONE);
+    }
+
     public VersionOptions(int ifVersion, long overlapMillis, Staging staging) {
         this(ifVersion, overlapMillis, staging, List.of());
     }

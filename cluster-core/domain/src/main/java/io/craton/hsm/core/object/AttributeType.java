@@ -154,6 +154,8 @@ public enum AttributeType {
     VENDOR_IMPORT_CHECK(157, Kind.BYTES),
     /** Vendor-defined: the key's {@link AwsPolicy}. */
     VENDOR_AWS_POLICY(170, Kind.BYTES),
+    /** Vendor-defined: the key's {@link AzureNote}s. */
+    VENDOR_AZURE_NOTES(171, Kind.BYTES),
 
     /** Vendor-defined: the number of the key's {@link KeyDerivation}, if it has one. */
     VENDOR_DERIVATION(180, Kind.NUMBER),
@@ -241,6 +243,7 @@ public enum AttributeType {
                 || this == VENDOR_METADATA
                 || this == VENDOR_DESCRIPTION
                 || this == VENDOR_AWS_POLICY
+                || this == VENDOR_AZURE_NOTES
                 || this == VENDOR_CONTENT_TYPE;
     }
 }

@@ -31,7 +31,7 @@ public final class KeyTags {
         return decoded(object.bytes(AttributeType.VENDOR_TAGS).orElse(Octets.EMPTY));
     }
 
-    private static SortedMap<String, String> decoded(Octets value) {
+    static SortedMap<String, String> decoded(Octets value) {
         String[] fields = new String(value.toByteArray(), StandardCharsets.UTF_8).split(END, -1);
         SortedMap<String, String> tags = new TreeMap<>();
         for (int name = 0; name + 2 < fields.length; name += 2) {

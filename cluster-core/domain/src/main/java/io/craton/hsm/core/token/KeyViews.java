@@ -523,7 +523,8 @@ public final class KeyViews {
         RotationDecisions rotation = new RotationDecisions(access, clock);
         return switch (rotation.refusal(it.key(), it.options(), true).orElse(null)) {
             case null ->
-                new KeyQuestion.Planned(rotation.successor(it.key(), it.id()).orElseThrow());
+                new KeyQuestion.Planned(
+                        rotation.successor(it.key(), it.id(), it.options()).orElseThrow());
             case Decision.Refused<TokenEvent> refused -> new KeyQuestion.Refused(refused.fault(), refused.reason());
             case Decision<TokenEvent> other -> throw new IllegalStateException("not a refusal: " + other);
         };

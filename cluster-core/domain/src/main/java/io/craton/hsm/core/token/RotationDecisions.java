@@ -68,7 +68,7 @@ final class RotationDecisions {
     }
 
     /** How to generate the successor of the current version. Empty if that is unreadable or cannot be generated. */
-    Optional<Successor> successor(ObjectHandle key, Octets id) {
+    Optional<Successor> successor(ObjectHandle key, Octets id, Optional<VersionOptions> options) {
         return keys.inStage(key, Key.Stage.CURRENT).flatMap(keys::member).flatMap(current -> {
             Optional<LocalDate> created =
                     state.usage().of(current.version().key()).totals().created().map(it -> date(it.atMillis()));
@@ -76,6 +76,7 @@ final class RotationDecisions {
                             keys.effective(current.parts().getFirst()),
                             current.first(ObjectClass.PUBLIC_KEY).map(keys::effective),
                             id)
+                    .map(it -> it.resized(options.map(VersionOptions::size).orElse(Attributes.NONE)))
                     .map(it -> it.validFrom(date(clock.millis()), created));
         });
     }
@@ -129,7 +130,7 @@ final class RotationDecisions {
         }
         Part main = member.parts().getFirst();
         boolean hasSuccessors = isGenerated
-                ? successor(version.key(), Octets.EMPTY)
+                ? successor(version.key(), Octets.EMPTY, Optional.empty())
                         .filter(Successor::isValid)
                         .isPresent()
                 : main.is(ObjectClass.PRIVATE_KEY) || main.is(ObjectClass.SECRET_KEY) || main.is(ObjectClass.DATA);
@@ -216,14 +217,14 @@ final class RotationDecisions {
             if (parts.size() < created.size()) {
                 return Decision.refused(KeyRefusal.NO_LOGIN);
             }
-            return (it.plan().isPresent() ? outdated(it.key(), it.plan().get()) : unfit(current, parts))
+            return (it.plan().isPresent() ? outdated(it.key(), it.plan().get(), it.options()) : unfit(current, parts))
                     .map(Decision::<TokenEvent>refused)
                     .orElseGet(() -> constrained(current, named(current, parts).identifiedAs(current), created, it));
         });
     }
 
-    private Optional<KeyRefusal> outdated(ObjectHandle key, Successor plan) {
-        return successor(key, plan.key().bytes(AttributeType.ID).orElse(Octets.EMPTY))
+    private Optional<KeyRefusal> outdated(ObjectHandle key, Successor plan, Optional<VersionOptions> options) {
+        return successor(key, plan.key().bytes(AttributeType.ID).orElse(Octets.EMPTY), options)
                         .equals(Optional.of(plan))
                 ? Optional.empty()
                 : Optional.of(KeyRefusal.CHANGED);

@@ -8,16 +8,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes the subject alternative names of a certificate: DNS names, IP addresses, email addresses and URIs. */
 public final class AlternativeNames {
     // The tags of a GeneralName (RFC 5280, section 4.2.1.6).
+    private static final int OTHER = 0xa0;
     private static final int EMAIL = 0x81;
     private static final int DNS = 0x82;
     private static final int URI_NAME = 0x86;
     private static final int ADDRESS = 0x87;
 
+    private static final String PRINCIPAL_NAME = "1.3.6.1.4.1.311.20.2.3";
     private static final String LABEL = "[A-Za-z0-9_-]{1,63}";
     private static final String HOST = "(" + LABEL + "\\.){0,32}" + LABEL;
     private static final String URI_START = "(?:[a-z][a-z0-9+.-]{0,63}://|urn:)";
@@ -35,8 +38,14 @@ public final class AlternativeNames {
 
     /** The extension with these names; none if there are no names. */
     public static List<Octets> extensions(List<String> names) throws InvalidNameException {
-        if (names.size() > InvalidNameException.MAX_NAMES
-                || names.stream().anyMatch(name -> name.length() > InvalidNameException.MAX_NAME_CHARS)) {
+        return extensions(names, List.of());
+    }
+
+    /** @param principals user principal names of Windows */
+    public static List<Octets> extensions(List<String> names, List<String> principals) throws InvalidNameException {
+        if (names.size() + principals.size() > InvalidNameException.MAX_NAMES
+                || Stream.concat(names.stream(), principals.stream())
+                        .anyMatch(name -> name.length() > InvalidNameException.MAX_NAME_CHARS)) {
             throw InvalidNameException.tooLarge();
         }
         List<Octets> encoded = new ArrayList<>();
@@ -45,7 +54,12 @@ public final class AlternativeNames {
                     .orElseThrow(() -> new InvalidNameException(
                             "\"" + name + "\" is not a DNS name, IP address, email address or URI in ASCII."))));
         }
-        return names.isEmpty()
+        for (String name : principals) {
+            byte[] text = Der.element(Der.UTF8_STRING, name.getBytes(StandardCharsets.UTF_8));
+            encoded.add(
+                    Octets.wrap(Der.element(OTHER, Der.identifier(PRINCIPAL_NAME), Der.element(Der.CONTEXT_0, text))));
+        }
+        return encoded.isEmpty()
                 ? List.of()
                 : List.of(Extensions.of(Extensions.SUBJECT_ALT_NAME, false, Der.sequence(encoded)));
     }

@@ -3,6 +3,8 @@ package io.craton.hsm.core.x509;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.stream.Stream;
 
 /** Encodes extensions of certificates (RFC 5280, section 4.2). */
@@ -60,6 +62,15 @@ public final class Extensions {
     private static Octets keyUsage(String bits) {
         return of(
                 KEY_USAGE, true, Der.element(Der.BIT_STRING, Octets.ofHex(bits).toByteArray()));
+    }
+
+    /** @param bits the numbers of the usages (RFC 5280, section 4.2.1.3); at least one */
+    public static Octets keyUsage(Collection<Integer> bits) {
+        int last = Collections.max(bits);
+        byte[] value = new byte[2 + last / Byte.SIZE];
+        value[0] = (byte) (Byte.SIZE - 1 - last % Byte.SIZE);
+        bits.forEach(bit -> value[1 + bit / Byte.SIZE] |= (byte) (0x80 >> (bit % Byte.SIZE)));
+        return of(KEY_USAGE, true, Der.element(Der.BIT_STRING, value));
     }
 
     /** The basic constraints of a CA that may have this many levels of CAs below it, at most 127. */

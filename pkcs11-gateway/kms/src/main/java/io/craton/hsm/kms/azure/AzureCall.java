@@ -4,15 +4,19 @@ import io.craton.hsm.core.PercentEncoding;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.object.AzureNote;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
+import io.craton.hsm.keys.exchange.PendingCertificate;
 import io.craton.hsm.keys.secret.SecretVersion;
 import io.craton.hsm.keys.use.VersionDetails;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsRequest;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -99,19 +103,35 @@ record AzureCall(
                 .filter(it -> idOf(it).equals(versionId));
     }
 
-    /** False for a version without a certificate, or of a secret that KV has deleted or that has only settings. */
+    /** False for a version that neither has nor awaits a certificate, or of a secret that is deleted or has only settings. */
     boolean hasValue(VersionDetails details) {
         return switch (kind) {
             case KEY -> true;
             case SECRET ->
                 SecretVersion.of(details.version()).existsAt(keys.time().instant());
-            case CERTIFICATE, CERTIFICATE_FILE ->
-                new KeyCertificates(keys).newest(details.version()).isPresent();
+            case CERTIFICATE ->
+                PendingCertificate.isRequested(details.attributes())
+                        || certificate(details.version()).isPresent();
+            case CERTIFICATE_FILE -> certificate(details.version()).isPresent();
         };
     }
 
-    ParsedCertificate certificate(VersionDetails details) {
-        return new KeyCertificates(keys).newest(details.version()).orElseThrow(kind::notFound);
+    Optional<ParsedCertificate> certificate(Key.Version version) {
+        return new KeyCertificates(keys).newest(version);
+    }
+
+    /** Empty also if the note is malformed, because PKCS#11 can create a key with any. */
+    static <R> Optional<R> note(AzureNote note, VersionDetails details, Class<R> type) {
+        byte[] json = note.of(details.attributes()).getBytes(StandardCharsets.UTF_8);
+        try {
+            return json.length == 0 ? Optional.empty() : Optional.of(Json.readKnown(json, type));
+        } catch (Refusal _) {
+            return Optional.empty();
+        }
+    }
+
+    static KeyEdit noting(AzureNote note, Record value) {
+        return new KeyEdit.SetAzureNote(note, new String(Json.write(value), StandardCharsets.UTF_8));
     }
 
     private static String idOf(VersionDetails details) {
@@ -125,6 +145,12 @@ record AzureCall(
 
     String url(Key key, VersionDetails version) {
         return url(key) + "/" + idOf(version);
+    }
+
+    /** The URL with the API version of the request. */
+    String link(String url) {
+        return url + "?" + KeyVaultAdapter.API_VERSION + "="
+                + request.parameters().get(KeyVaultAdapter.API_VERSION);
     }
 
     String recoveryUrl(Key key) {

@@ -1,33 +1,36 @@
 package io.craton.hsm.kms.azure;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyProperties.Exposure;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.object.AzureNote;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.keys.exchange.CertifiedKey;
 import io.craton.hsm.keys.use.VersionDetails;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Imports, reads and updates certificates. A certificate is a key that has one, with the same name and versions. */
 final class CertificateRoutes {
-    private static final String PEM = "application/x-pem-file";
-    private static final String PKCS12 = "application/x-pkcs12";
+    static final String PEM = "application/x-pem-file";
+    static final String PKCS12 = "application/x-pkcs12";
 
     record Import(
             @Nullable String value,
             @Nullable String pwd,
-            @Nullable Policy policy,
+            @Nullable CertificatePolicy policy,
             @Nullable Enabled attributes,
             @Nullable Map<String, String> tags) {
         @Override
@@ -35,11 +38,6 @@ final class CertificateRoutes {
             return "a certificate with its key";
         }
     }
-
-    /** The rest of a policy says how Azure would issue the next certificate. */
-    record Policy(@JsonProperty("key_props") @Nullable KeyPolicy key) {}
-
-    record KeyPolicy(@Nullable Boolean exportable) {}
 
     /** The dates of a certificate cannot be chosen. */
     record Enabled(@Nullable Boolean enabled) {}
@@ -50,42 +48,39 @@ final class CertificateRoutes {
 
     static Item importCertificate(AzureCall call) {
         Import request = call.body(Import.class);
-        Optional<Boolean> exportable =
-                Optional.ofNullable(request.policy()).map(Policy::key).map(KeyPolicy::exportable);
+        CertificatePolicy policy = Objects.requireNonNullElse(request.policy(), CertificatePolicy.NONE);
         byte[] file = decoded(AzureCall.require("value", request.value()));
         char[] password = Objects.requireNonNullElse(request.pwd(), "").toCharArray();
         try (CertifiedKey given = CertifiedKey.read(call.keys(), file, password)) {
             KeySpec spec =
                     KeySpec.named(WebKey.requireKnownType(given.attributes()).toLowerCase(Locale.ROOT));
-            ItemChange change = change(request.attributes(), request.tags(), file[0] == Der.SEQUENCE ? PKCS12 : PEM);
-            Key present = call.as(ItemKind.KEY).lookUp().orElse(null);
-            if (present == null) {
-                Exposure exposure = exportable.orElse(false) ? Exposure.READABLE : Exposure.NONE;
-                return KeyRoutes.first(call, spec, change, it -> given.create(call.name(), it.withExposure(exposure)));
-            }
-            if (exportable.filter(it -> it != present.main().isReadable()).isPresent()) {
-                throw Refusal.conflict("The first version of a key decides whether all versions are exportable."
-                        + " Leave out key_props.exportable, or choose another name.");
-            }
-            return KeyRoutes.next(call, present, spec.type(), change, edits -> given.addTo(present, edits));
+            KeyEdit derivesPolicy = new KeyEdit.SetAzureNote(AzureNote.CERTIFICATE_POLICY, "");
+            ItemChange change = change(request.attributes(), request.tags(), file[0] == Der.SEQUENCE ? PKCS12 : PEM)
+                    .with(derivesPolicy, WebKey.suffixOf(policy.key().kty()));
+            Function<KeyProperties, Key> creation = it -> given.create(call.name(), policy.exposing(it));
+            Key key = KeyRoutes.store(call, spec, change, creation, (old, edits) -> {
+                policy.requireSameExposure(old);
+                return given.addTo(old, edits);
+            });
+            return change.enabledAsChosen(call, key);
         } finally {
             Arrays.fill(file, (byte) 0);
             Arrays.fill(password, '\0');
         }
     }
 
-    /** Some clients send PEM as it is, and others encode it like PKCS#12. */
-    private static byte[] decoded(String value) {
+    /** Some clients send PEM as it is, and others encode it like DER. */
+    static byte[] decoded(String value) {
         try {
             return value.contains("-----BEGIN ")
                     ? value.getBytes(StandardCharsets.UTF_8)
                     : Base64Url.parse(value.replaceAll("\\s", "")).bytes();
         } catch (IllegalArgumentException _) {
-            throw Refusal.malformed("The field value must be PEM, or PKCS#12 in Base64.");
+            throw Refusal.malformed("A file or certificate must be PEM, or be encoded in Base64.");
         }
     }
 
-    private static ItemChange change(
+    static ItemChange change(
             @Nullable Enabled attributes, @Nullable Map<String, String> tags, @Nullable String contentType) {
         Boolean enabled = attributes == null ? null : attributes.enabled();
         return new ItemChange(new ItemChange.Chosen(enabled, null, null, false), tags, Set.of(), contentType);
@@ -96,10 +91,16 @@ final class CertificateRoutes {
         return Item.of(call, key, call.version(key));
     }
 
-    static CertificateFields.Policy policy(AzureCall call) {
+    static CertificatePolicy policy(AzureCall call) {
         Key key = call.live();
-        VersionDetails details = call.version(key);
-        return CertificateFields.policy(call, key, details, call.certificate(details));
+        return CertificatePolicy.of(call, key, call.version(key));
+    }
+
+    static CertificatePolicy setPolicy(AzureCall call) {
+        Key key = call.live();
+        CertificatePolicy policy = call.body(CertificatePolicy.class).completed(call, Optional.of(key));
+        call.keys().edit(key, List.of(policy.stored()));
+        return policy(call);
     }
 
     static Item update(AzureCall call) {

@@ -100,18 +100,15 @@ record Item(
     private static Item of(AzureCall call, Key key, VersionDetails details, String url, boolean isWhole) {
         ItemKind kind = call.kind();
         boolean isKey = kind == ItemKind.KEY;
-        ParsedCertificate certificate = isKey || kind == ItemKind.SECRET ? null : call.certificate(details);
-        CertificateFields fields = certificate == null || kind != ItemKind.CERTIFICATE
-                ? null
-                : isWhole
-                        ? CertificateFields.of(call, key, details, certificate)
-                        : CertificateFields.listed(certificate);
-        String keyUrl = certificate != null && isWhole ? call.as(ItemKind.KEY).url(key, details) : null;
+        Optional<ParsedCertificate> certificate =
+                kind.isOfCertificate() ? call.certificate(details.version()) : Optional.empty();
+        CertificateFields fields =
+                kind == ItemKind.CERTIFICATE ? CertificateFields.of(call, key, details, certificate, isWhole) : null;
         Availability now = call.keys().availability(details.version());
         Optional<ScheduledDeletion> deletion = key.deletion().filter(_ -> key.isSoftDeleted());
         return new Item(
                 isKey && isWhole ? WebKey.of(call, key, details) : null,
-                isKey && !isWhole ? url : keyUrl,
+                keyUrl(call, key, details, url, isWhole),
                 isKey ? null : url,
                 null,
                 switch (kind) {
@@ -121,7 +118,7 @@ record Item(
                 },
                 fields == null && !details.version().certificates().isEmpty() ? true : null,
                 fields,
-                certificate == null ? Shown.of(details, now) : Shown.of(details, now, certificate.x509()),
+                certificate.map(it -> Shown.of(details, now, it.x509())).orElseGet(() -> Shown.of(details, now)),
                 KeyTags.of(details.attributes()),
                 deletion.map(_ -> call.recoveryUrl(key)).orElse(null),
                 deletion.map(it -> seconds(it.by().atMillis())).orElse(null),
@@ -129,17 +126,32 @@ record Item(
                 now.obstacles().isEmpty() ? null : now.inWords());
     }
 
+    /** A whole key has its identifier in its JSON Web Key. */
+    private static @Nullable String keyUrl(
+            AzureCall call, Key key, VersionDetails details, String url, boolean isWhole) {
+        return switch (call.kind()) {
+            case KEY -> isWhole ? null : url;
+            case SECRET -> null;
+            case CERTIFICATE, CERTIFICATE_FILE ->
+                isWhole ? call.as(ItemKind.KEY).url(key, details) : null;
+        };
+    }
+
     private static @Nullable Long seconds(long millis) {
         return millis == Long.MIN_VALUE || millis == Long.MAX_VALUE ? null : TimeUnit.MILLISECONDS.toSeconds(millis);
     }
 
     Item withValue(String secret) {
+        return withValue(secret, contentType);
+    }
+
+    Item withValue(String secret, @Nullable String type) {
         return new Item(
                 key,
                 kid,
                 id,
                 secret,
-                contentType,
+                type,
                 managed,
                 certificate,
                 attributes,

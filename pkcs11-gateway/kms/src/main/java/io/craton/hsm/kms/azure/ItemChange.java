@@ -28,7 +28,16 @@ record ItemChange(
         @Nullable Chosen attributes,
         @Nullable Map<String, String> tags,
         Set<Operation> operations,
-        @Nullable String contentType) {
+        @Nullable String contentType,
+        List<KeyEdit> notes) {
+    ItemChange(
+            @Nullable Chosen attributes,
+            @Nullable Map<String, String> tags,
+            Set<Operation> operations,
+            @Nullable String contentType) {
+        this(attributes, tags, operations, contentType, List.of());
+    }
+
     record Chosen(
             @Nullable Boolean enabled,
             @Nullable Long nbf,
@@ -40,6 +49,11 @@ record ItemChange(
                         + " An operator can generate a key that can be exported.");
             }
         }
+    }
+
+    ItemChange with(KeyEdit... more) {
+        List<KeyEdit> all = Stream.concat(notes.stream(), Stream.of(more)).toList();
+        return new ItemChange(attributes, tags, operations, contentType, all);
     }
 
     boolean disables() {
@@ -56,7 +70,7 @@ record ItemChange(
             throw Refusal.malformed("The field key_ops of this key can have only "
                     + usages.stream().sorted().map(WebKey::word).toList() + ".");
         }
-        return Stream.<Optional<KeyEdit>>of(
+        Stream<KeyEdit> edits = Stream.<Optional<KeyEdit>>of(
                         Optional.ofNullable(attributes).map(Chosen::nbf).map(it -> new KeyEdit.NotBefore(millis(it))),
                         Optional.ofNullable(attributes).map(Chosen::exp).map(it -> new KeyEdit.Expires(millis(it))),
                         Optional.of(operations)
@@ -64,8 +78,8 @@ record ItemChange(
                                 .map(it -> new KeyEdit.PermittedOperations(List.copyOf(it))),
                         Optional.ofNullable(tags).map(it -> new KeyEdit.SetTags(it, true)),
                         Optional.ofNullable(contentType).map(KeyEdit.ContentType::new))
-                .flatMap(Optional::stream)
-                .toList();
+                .flatMap(Optional::stream);
+        return Stream.concat(edits, notes.stream()).toList();
     }
 
     /** The edits of a further version, which in Azure inherits neither tags nor operations. */

@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.keys.exchange.PendingCertificate;
 import io.craton.hsm.keys.secret.VersionedSecrets;
 
 /** The collections of a vault. A key with a certificate appears in all three. */
@@ -24,9 +25,11 @@ enum ItemKind {
 
     /** @param segment the first of a path, in lower case */
     static ItemKind of(String segment) {
-        return segment.endsWith(SECRET.collection)
-                ? SECRET
-                : segment.endsWith(CERTIFICATE.collection) ? CERTIFICATE : KEY;
+        return switch (segment) {
+            case "secrets", "deletedsecrets" -> SECRET;
+            case "certificates", "deletedcertificates" -> CERTIFICATE;
+            default -> KEY;
+        };
     }
 
     /** As in error codes. */
@@ -39,13 +42,18 @@ enum ItemKind {
         return collection;
     }
 
+    boolean isOfCertificate() {
+        return this == CERTIFICATE || this == CERTIFICATE_FILE;
+    }
+
     boolean includes(Key key) {
         return switch (this) {
             case KEY -> key.main().isKey();
             case SECRET -> VersionedSecrets.isSecret(key) && !NameRules.isSetting(key.name());
             case CERTIFICATE, CERTIFICATE_FILE ->
                 key.main().isKey()
-                        && !key.current().certificates().isEmpty()
+                        && (!key.current().certificates().isEmpty()
+                                || PendingCertificate.isRequested(key.main().attributes()))
                         && WebKey.knownType(key.main().attributes()).isPresent();
         };
     }

@@ -95,9 +95,8 @@ final class ItemRoutes {
     }
 
     private static String link(AzureCall call, long cursor) {
-        String version = call.request().parameters().get(KeyVaultAdapter.API_VERSION);
-        return call.address().url() + call.request().path() + "?" + KeyVaultAdapter.API_VERSION + "=" + version + "&"
-                + CURSOR + "=" + cursor + "&" + PAGE_SIZE + "=" + size(call);
+        return call.link(call.address().url() + call.request().path()) + "&" + CURSOR + "=" + cursor + "&" + PAGE_SIZE
+                + "=" + size(call);
     }
 
     static Item delete(AzureCall call) {

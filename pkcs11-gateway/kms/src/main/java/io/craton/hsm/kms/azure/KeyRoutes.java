@@ -1,7 +1,9 @@
 package io.craton.hsm.kms.azure;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Availability;
@@ -14,14 +16,18 @@ import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.transfer.TransportKeys;
 import io.craton.hsm.keys.use.VersionDetails;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +45,7 @@ final class KeyRoutes {
             @Nullable Map<String, String> tags) {}
 
     record Import(
+            @JsonAlias("Hsm") boolean hsm,
             @Nullable SuppliedWebKey key,
             ItemChange.@Nullable Chosen attributes,
             @Nullable Map<String, String> tags) {}
@@ -53,21 +60,24 @@ final class KeyRoutes {
 
     static Item create(AzureCall call) {
         Create request = call.body(Create.class);
-        ItemChange change =
-                new ItemChange(request.attributes(), request.tags(), WebKey.operations(request.keyOps()), null);
-        KeySpec spec = WebKey.spec(request.kty(), request.keySize(), request.crv(), change.operations());
-        return call.lookUp()
-                .map(key -> next(
-                        call,
-                        key,
-                        spec.type(),
-                        change,
-                        edits -> call.keys().namedKeys().rotate(requireSize(key, spec), edits)))
-                .orElseGet(() -> first(
-                        call,
-                        spec,
-                        change,
-                        it -> call.keys().generate(call.name(), spec, withExponent(it, spec, request))));
+        boolean onlyImports = List.of(WebKey.IMPORT).equals(request.keyOps());
+        Set<Operation> operations = onlyImports ? Set.of() : WebKey.operations(request.keyOps());
+        ItemChange change = new ItemChange(request.attributes(), request.tags(), operations, null)
+                .with(WebKey.suffixOf(request.kty()));
+        KeySpec spec = WebKey.spec(request.kty(), request.keySize(), request.crv(), operations);
+        if (onlyImports && (spec.type() != KeyType.RSA || call.lookUp().isPresent())) {
+            throw Refusal.malformed("A key for the operation import must have the type RSA, and a new name.");
+        }
+        KeyService keys = call.keys();
+        Attributes exponent = withExponent(KeyProperties.DEFAULT, spec, request).ofPart(ObjectClass.PUBLIC_KEY);
+        Attributes size = spec.parameters().toBuilder().putAll(exponent).build();
+        Function<KeyProperties, Key> creation = usual -> {
+            KeyProperties chosen = onlyImports ? TransportKeys.PROPERTIES.with(change.edits(operations)) : usual;
+            return keys.generate(call.name(), spec, withExponent(chosen, spec, request));
+        };
+        Key key = store(
+                call, spec, change, creation, (old, edits) -> keys.namedKeys().rotate(old, edits, size));
+        return change.enabledAsChosen(call, key);
     }
 
     private static KeyProperties withExponent(KeyProperties properties, KeySpec spec, Create request) {
@@ -75,37 +85,44 @@ final class KeyRoutes {
         return spec.type() == KeyType.RSA && exponent > 0 ? properties.withPublicExponent(exponent) : properties;
     }
 
-    /** The token generates each version like the one before. */
-    private static Key requireSize(Key key, KeySpec spec) {
-        String present = KeySpec.describe(key.main().attributes());
-        if (!present.equals(spec.toString())) {
-            throw Refusal.conflict("A key of the type " + present
-                    + " has this name. A generated version must have the same size or curve, so choose another name.");
-        }
-        return key;
-    }
-
     static Item importKey(AzureCall call) {
         Import request = call.body(Import.class);
         KeyService keys = call.keys();
-        try (SuppliedWebKey given = AzureCall.require("key", request.key());
-                SuppliedKey material = given.material(keys.secretMemory())) {
-            ItemChange change =
-                    new ItemChange(request.attributes(), request.tags(), WebKey.operations(given.keyOps()), null);
-            return call.lookUp()
-                    .map(key -> next(
-                            call,
-                            key,
-                            material.type(),
-                            change,
-                            edits -> keys.namedKeys().addVersion(key, material, edits)))
-                    .orElseGet(
-                            () -> first(call, given.spec(), change, it -> keys.importKey(call.name(), material, it)));
+        try (SuppliedWebKey given = AzureCall.require("key", request.key())) {
+            ItemChange change = new ItemChange(
+                            request.attributes(), request.tags(), WebKey.operations(given.keyOps()), null)
+                    .with(WebKey.suffixOf(request.hsm() ? WebKey.HSM : given.kty()));
+            Base64Url blob = given.keyHsm();
+            if (blob != null) {
+                return change.enabledAsChosen(call, TransferBlob.read(blob).store(call, given.spec(), change));
+            }
+            try (SuppliedKey material = given.material(keys.secretMemory())) {
+                Key key = store(
+                        call,
+                        given.spec(),
+                        change,
+                        it -> keys.importKey(call.name(), material, it),
+                        (old, edits) -> keys.namedKeys().addVersion(old, material, edits));
+                return change.enabledAsChosen(call, key);
+            }
         }
     }
 
+    /** Creates the key that the path names, or adds a version to it. The result has that version selected. */
+    static Key store(
+            AzureCall call,
+            KeySpec spec,
+            ItemChange change,
+            Function<KeyProperties, Key> creation,
+            BiFunction<Key, List<KeyEdit>, Key> addition) {
+        return call.as(ItemKind.KEY)
+                .lookUp()
+                .map(key -> next(call, key, spec.type(), change, edits -> addition.apply(key, edits)))
+                .orElseGet(() -> first(call, spec, change, creation));
+    }
+
     /** No key gets CKA_WRAP: wrapkey takes the caller's bytes, which is an encryption to the token. */
-    static Item first(AzureCall call, KeySpec spec, ItemChange change, Function<KeyProperties, Key> creation) {
+    private static Key first(AzureCall call, KeySpec spec, ItemChange change, Function<KeyProperties, Key> creation) {
         Set<Operation> possible = WebKey.operationsOf(spec);
         Set<KeyPurpose> purposes = possible.stream()
                 .filter(it ->
@@ -117,9 +134,9 @@ final class KeyRoutes {
                 .collect(Collectors.toSet());
         List<KeyEdit> edits = change.edits(usages);
         if (change.disables()) {
-            call.keys().namedKeys().requireLifecycle(call.keys().spelling(call.name()), spec, "disable a key");
+            call.keys().namedKeys().require(Right.LIFECYCLE, call.keys().spelling(call.name()), spec, "disable a key");
         }
-        Key key = creation.apply(KeyProperties.DEFAULT
+        return creation.apply(KeyProperties.DEFAULT
                 .withPurposes(purposes)
                 .bound(
                         Algorithm.AES_KW,
@@ -128,14 +145,14 @@ final class KeyRoutes {
                         Algorithm.AES_CBC_PAD,
                         Algorithm.RSA_PKCS1)
                 .with(edits));
-        return change.enabledAsChosen(call, key);
     }
 
     private static KeyPurpose purposeOf(Operation operation) {
         return WebKey.SIGNING.contains(operation) ? KeyPurpose.SIGN : KeyPurpose.ENCRYPT;
     }
 
-    static Item next(AzureCall call, Key key, KeyType type, ItemChange change, Function<List<KeyEdit>, Key> addition) {
+    private static Key next(
+            AzureCall call, Key key, KeyType type, ItemChange change, Function<List<KeyEdit>, Key> addition) {
         if (key.isSoftDeleted()) {
             throw new Refusal(ProblemKind.KEY_DELETED, "A deleted key has this name. Recover or purge it first.");
         }
@@ -146,7 +163,7 @@ final class KeyRoutes {
         }
         Key after = addition.apply(
                 change.editsOfNextVersion(call.details(key.current()).usages()));
-        return change.enabledAsChosen(call, after.selecting(after.versions().getLast()));
+        return after.selecting(after.versions().getLast());
     }
 
     /** The SDKs would encrypt and verify with the public key of a disabled version by themselves. */
@@ -164,9 +181,11 @@ final class KeyRoutes {
 
     static Item update(AzureCall call) {
         Update request = call.body(Update.class);
-        ItemChange change =
-                new ItemChange(request.attributes(), request.tags(), WebKey.operations(request.keyOps()), null);
         Key key = ItemRoutes.known(call, call.live());
+        boolean repeatsImport = List.of(WebKey.IMPORT).equals(request.keyOps())
+                && TransportKeys.isOwn(key.main().attributes());
+        Set<Operation> operations = repeatsImport ? Set.of() : WebKey.operations(request.keyOps());
+        ItemChange change = new ItemChange(request.attributes(), request.tags(), operations, null);
         return change.apply(call, key, call.version(key));
     }
 

@@ -48,6 +48,7 @@ public final class KeyVaultAdapter implements KmsAdapter {
             "securitydomain");
 
     private static final String VERSION = "/{version}";
+    private static final String PENDING = "/pending";
     private static final Pattern SLASH = Pattern.compile("/");
 
     /** By method and pattern. A handler returns a whole response, or the record of its body. */
@@ -81,7 +82,12 @@ public final class KeyVaultAdapter implements KmsAdapter {
         add("GET /certificates/{name}/{version}", CertificateRoutes::get);
         add("GET /certificates/{name}/policy", CertificateRoutes::policy);
         add("PATCH /certificates/{name}/{version}", CertificateRoutes::update);
-        add("PATCH /certificates/{name}/policy", KeyVaultAdapter::refuse);
+        add("PATCH /certificates/{name}/policy", CertificateRoutes::setPolicy);
+        add("POST /certificates/{name}/create", CertificateIssuance::create);
+        add("GET /certificates/{name}/pending", CertificateIssuance::get);
+        add("DELETE /certificates/{name}/pending", CertificateIssuance::delete);
+        add("PATCH /certificates/{name}/pending", KeyVaultAdapter::refuse);
+        add("POST /certificates/{name}/pending/merge", CertificateIssuance::merge);
         for (ItemKind kind : List.of(ItemKind.KEY, ItemKind.SECRET, ItemKind.CERTIFICATE)) {
             String items = kind.collection();
             add("GET /" + items, call -> ItemRoutes.list(call, false));
@@ -165,7 +171,7 @@ public final class KeyVaultAdapter implements KmsAdapter {
             case 1 -> collection;
             case 2 -> item;
             case 3 -> routes.containsKey(item + action) ? item + action : item + VERSION;
-            case 4 -> item + VERSION + action;
+            case 4 -> item + (PENDING.equalsIgnoreCase("/" + path.get(2)) ? PENDING : VERSION) + action;
             default -> "";
         };
     }

@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.object.AzureNote;
 import io.craton.hsm.keys.lifecycle.NamedKeys;
 import java.time.Duration;
 import java.time.Period;
@@ -41,8 +42,16 @@ record RotationPolicy(
         Key key = call.live();
         Duration every = NamedKeys.periodOf(key);
         Duration lifetime = Duration.ofMillis(key.constraints().versionLifetimeMillis());
+        String id = call.url(key) + "/rotationpolicy";
+        RotationPolicy given = AzureCall.note(
+                        AzureNote.ROTATION_POLICY, call.details(key.current()), RotationPolicy.class)
+                .orElse(null);
+        if (given != null && given.amountsTo(every, lifetime)) {
+            return new RotationPolicy(
+                    id, given.actions(), Objects.requireNonNullElse(given.attributes, new Lifetime(null)));
+        }
         return new RotationPolicy(
-                call.url(key) + "/rotationpolicy",
+                id,
                 every.isZero()
                         ? List.of()
                         : List.of(new LifetimeAction(new Trigger(text(every), null), new Action(ROTATE))),
@@ -52,23 +61,37 @@ record RotationPolicy(
     /** Makes up to two changes, and is safe to repeat. */
     static RotationPolicy set(AzureCall call) {
         RotationPolicy policy = call.body(RotationPolicy.class);
-        int lifetime = policy.attributes == null ? 0 : days("expiryTime", policy.attributes.expiryTime());
+        int lifetime = policy.lifetimeDays();
         Duration every = Duration.ofDays(policy.intervalDays(lifetime));
-        call.keys()
-                .namedKeys()
-                .change(
-                        call.live(),
-                        List.of(new KeyEdit.VersionLifetime(
-                                Duration.ofDays(lifetime).toMillis())),
-                        every);
+        KeyEdit expiry = new KeyEdit.VersionLifetime(Duration.ofDays(lifetime).toMillis());
+        RotationPolicy given = new RotationPolicy(null, policy.actions(), policy.attributes);
+        List<KeyEdit> edits = List.of(expiry, AzureCall.noting(AzureNote.ROTATION_POLICY, given));
+        call.keys().namedKeys().change(call.live(), edits, every);
         return get(call);
+    }
+
+    /** False after another interface has changed the schedule or the lifetime. */
+    private boolean amountsTo(Duration every, Duration lifetime) {
+        try {
+            return Duration.ofDays(lifetimeDays()).equals(lifetime)
+                    && Duration.ofDays(intervalDays(lifetimeDays())).equals(every);
+        } catch (Refusal _) {
+            return false;
+        }
+    }
+
+    private int lifetimeDays() {
+        return attributes == null ? 0 : days("expiryTime", attributes.expiryTime());
+    }
+
+    private List<LifetimeAction> actions() {
+        return Objects.requireNonNullElse(lifetimeActions, List.of());
     }
 
     /** Zero for no rotation. Notify has no effect, as in a vault whose events nobody has subscribed to. */
     private int intervalDays(int lifetime) {
-        List<LifetimeAction> rotations = Objects.requireNonNullElse(lifetimeActions, List.<LifetimeAction>of()).stream()
-                .filter(it -> !it.is(NOTIFY))
-                .toList();
+        List<LifetimeAction> rotations =
+                actions().stream().filter(it -> !it.is(NOTIFY)).toList();
         if (rotations.isEmpty()) {
             return 0;
         }

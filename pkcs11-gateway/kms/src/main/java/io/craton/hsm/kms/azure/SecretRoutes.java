@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes, reads and updates secrets. A value is stored as its bytes in UTF-8. */
 final class SecretRoutes {
+    /** The content type of a value that another interface has stored, and that is not text. */
+    private static final String BINARY = "application/octet-stream;base64";
+
     record Write(
             @Nullable String value,
             @Nullable String contentType,
@@ -78,7 +82,7 @@ final class SecretRoutes {
                             .decode(ByteBuffer.wrap(value))
                             .toString());
         } catch (CharacterCodingException _) {
-            throw Refusal.conflict("The secret is not text in UTF-8. Read it through the native API.");
+            return Item.of(call, secret, details).withValue(Base64.getEncoder().encodeToString(value), BINARY);
         } finally {
             Arrays.fill(value, (byte) 0);
         }

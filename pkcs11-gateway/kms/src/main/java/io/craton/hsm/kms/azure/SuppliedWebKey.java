@@ -31,9 +31,6 @@ record SuppliedWebKey(
     private static final int MAX_NUMBER_BYTES = 1_025;
 
     KeySpec spec() {
-        if (keyHsm != null) {
-            throw Refusal.malformed("The field key.key_hsm is not supported. Import a wrapped key through Transit.");
-        }
         int bits = n == null
                 ? Base64Url.orEmpty(k).length * Byte.SIZE
                 : number("key.n", n).bitLength();

@@ -5,12 +5,15 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.AzureNote;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.keys.transfer.TransportKeys;
 import io.craton.hsm.keys.use.VersionDetails;
 import java.util.List;
 import java.util.Locale;
@@ -46,10 +49,16 @@ record WebKey(
             "P-256K",
             NamedCurve.SECP256K1);
 
+    /** It has no effect: the token decides where its keys are. */
+    static final String HSM = "-HSM";
+
+    /** The only operation of a key for which others are wrapped. */
+    static final String IMPORT = "import";
+
     static final Set<Operation> SIGNING = Set.of(Operation.SIGN, Operation.VERIFY);
 
     static WebKey of(AzureCall call, Key key, VersionDetails details) {
-        String type = requireKnownType(details.attributes());
+        String type = shownType(details);
         Map<String, String> members = details.version().main().is(ObjectClass.SECRET_KEY)
                 ? Map.of()
                 : call.keys().publicKey(key, details.version().number()).jwk().orElse(Map.of());
@@ -57,12 +66,24 @@ record WebKey(
         return new WebKey(
                 call.url(key, details),
                 type,
-                operationsOf(details).stream().map(WebKey::word).toList(),
+                TransportKeys.isOwn(details.attributes())
+                        ? List.of(IMPORT)
+                        : operationsOf(details).stream().map(WebKey::word).toList(),
                 members.get("n"),
                 members.get("e"),
                 curveOf(details.attributes()).orElse(null),
                 members.get("x"),
                 members.get("y"));
+    }
+
+    static String shownType(VersionDetails details) {
+        return requireKnownType(details.attributes())
+                + (HSM.equals(AzureNote.KEY_TYPE_SUFFIX.of(details.attributes())) ? HSM : "");
+    }
+
+    /** The edit after which a type is shown as it was given. */
+    static KeyEdit suffixOf(@Nullable String kty) {
+        return new KeyEdit.SetAzureNote(AzureNote.KEY_TYPE_SUFFIX, kty != null && kty.endsWith(HSM) ? HSM : "");
     }
 
     /** Empty for the keys that Key Vault does not know. */

@@ -238,6 +238,18 @@ class AzureCertificatesTest {
     }
 
     @Test
+    void refusesAChainWhoseIssuersItCannotStore() throws Exception {
+        AzureClient owner = client;
+        client = client.as("web", "slot=0 label=www allow=use,create");
+        www("www", "").isError(403, "issuers");
+        assertThat(fixture.keys().list("").keys()).isEmpty();
+        send("www", text("ca-www.key", "ca-www.pem"), "").id();
+
+        client = owner;
+        www("www", "").isError(403, "a key of its own");
+    }
+
+    @Test
     void boundsAFileAndStoresNothingOfABadOne() throws Exception {
         String file = text("ca-www.key", "ca-www.pem");
         String costly = pkcs12(" -iter " + (CertifiedKey.MAX_ITERATIONS + 1) + " -keypbe NONE -certpbe NONE");

@@ -25,7 +25,7 @@ public record AzureClient(KmsFixture fixture, String credential, String host) {
 
         /** The request must have succeeded. */
         public JsonNode at(String pointer) {
-            assertThat(response.status()).as("%s", json()).isIn(200, 204);
+            assertThat(response.status()).as("%s", json()).isIn(200, 201, 202, 204);
             return json().at(pointer);
         }
 

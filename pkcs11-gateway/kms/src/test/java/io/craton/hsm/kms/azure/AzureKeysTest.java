@@ -4,18 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.keys.lifecycle.NamedKeys;
+import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.azure.AzureClient.Reply;
+import java.io.ByteArrayOutputStream;
+import java.math.BigInteger;
+import java.security.KeyFactory;
+import java.security.KeyPairGenerator;
+import java.security.PublicKey;
+import java.security.spec.RSAPublicKeySpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javax.crypto.Cipher;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,7 +61,6 @@ class AzureKeysTest {
         String note = "a, b ".repeat(30);
         String first = client.create("a", EC + ",'tags':{'cost centre':'" + note + "'}");
         String second = client.create("a", EC + ",'tags':{'b':'2'}");
-        client.send("POST /keys/a/create", "{'kty':'EC','crv':'P-384'}").isError(409, "same size or curve");
         client.send("POST /keys/a/create", "{'kty':'oct'}").isError(409, "same type");
 
         assertThat(first).matches("/keys/a/[0-9a-f]{32}");
@@ -73,6 +82,116 @@ class AzureKeysTest {
 
         assertThat(client.send("GET " + second).at("/tags")).isEmpty();
         sign(second).id();
+    }
+
+    @Test
+    void showsTheTypeOfEachVersionAsItWasGiven() {
+        String first = client.create("a", "'kty':'EC-HSM'");
+        String rotated = client.send("POST /keys/a/rotate").id();
+        String third = client.create("a", EC);
+        String imported = client.send("PUT /keys/b", "{'Hsm':true,'key':{'kty':'EC','crv':'P-256','d':'AQID'}}")
+                .id();
+
+        assertThat(List.of(first, rotated, third, imported))
+                .map(it -> client.send("GET " + it).text("/key/kty"))
+                .containsExactly("EC-HSM", "EC-HSM", "EC", "EC-HSM");
+    }
+
+    @Test
+    void generatesAVersionOfAnotherSize() {
+        String first = client.create("a", EC);
+        client.use(client.create("a", EC + ",'crv':'P-384'"), "sign", "ES384", new byte[48])
+                .id();
+        sign(first).id();
+        assertThat(client.send("POST /keys/a/rotate").text("/key/crv")).isEqualTo("P-384");
+
+        client.create("b", "'kty':'oct','key_size':128");
+        client.use(client.create("b", "'kty':'oct'"), "wrapkey", "A256KW", DIGEST)
+                .id();
+
+        client.create("c", "'kty':'RSA'");
+        assertThat(client.send("GET " + client.create("c", "'kty':'RSA','public_exponent':65539"))
+                        .bytes("/key/e"))
+                .containsExactly(1, 0, 3);
+    }
+
+    @Test
+    void generatesNoVersionOfASizeThatANewKeyCouldNotHave() {
+        client.create("a", "'kty':'oct'");
+        client.create("b", "'kty':'RSA'");
+        client.send("POST /keys/a/create", "{'kty':'oct','key_size':64}").isError(400, "BadParameter");
+        for (String size : List.of("'key_size':512", "'key_size':8192", "'public_exponent':3")) {
+            client.send("POST /keys/b/create", "{'kty':'RSA',%s}", size).isError(400, "BadParameter");
+        }
+        client.as("rotator", "slot=0 keys=all allow=use,lifecycle")
+                .send("POST /keys/a/create", "{'kty':'oct','key_size':128}")
+                .isError(403, "create");
+        assertThat(fixture.keys().list("").keys()).flatMap(Key::versions).hasSize(2);
+
+        AzureClient approved = AzureClient.of(new KmsFixture(InMemoryNode.inApprovedMode()));
+        approved.create("a", EC);
+        approved.send("POST /keys/a/create", "{'kty':'EC','crv':'P-256K'}").isError(400, "BadParameter");
+        approved.create("b", "'kty':'RSA'");
+        approved.send("POST /keys/b/create", "{'kty':'RSA','key_size':1024}").isError(400, "BadParameter");
+    }
+
+    @Test
+    void importsKeysThatAreWrappedForAKeyThatOnlyImports() throws Exception {
+        String kek = client.create("kek", "'kty':'RSA-HSM','key_ops':['import'],'tags':{'a':'1'}");
+        assertThat(client.send("GET " + kek).at("/key/key_ops")).hasToString("[\"import\"]");
+        assertThat(client.use(kek, "decrypt", "RSA-OAEP", new byte[256])
+                        .response()
+                        .status())
+                .isIn(400, 403);
+        client.send("PATCH " + kek, "{'key_ops':['import'],'tags':{'a':'1'}}").id();
+        assertThat(client.send("PATCH " + kek, "{'tags':{}}").response().status())
+                .isBetween(400, 409);
+        byte[] value = new byte[16];
+        String put = "{'key':{'kty':'%s','crv':'P-256','key_hsm':'%s'},'tags':{'b':'%d'}}";
+
+        for (int version = 1; version <= 2; version++) {
+            Reply imported = client.send("PUT /keys/aes", put, "oct-HSM", blob(kek, value), version);
+            assertThat(imported.text("/tags/b")).isEqualTo("" + version);
+            assertThat(client.use(imported.id(), "wrapkey", "A128KW", DIGEST).bytes("/value"))
+                    .isEqualTo(encrypted("AES/KW/NoPadding", new SecretKeySpec(value, "AES"), DIGEST));
+        }
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        byte[] pair = generator.generateKeyPair().getPrivate().getEncoded();
+        sign(client.send("PUT /keys/ec", put, "EC-HSM", blob(kek, pair), 1).id())
+                .id();
+
+        client.send("PUT /keys/x", put, "RSA-HSM", blob(kek, pair), 1).isError(400, "damaged");
+        client.send("PUT /keys/x", put, "oct", blob(client.create("plain", "'kty':'RSA'"), value), 1)
+                .isError(400, "only import");
+        client.create("generated", "'kty':'oct'");
+        client.send("PUT /keys/generated", put, "oct", blob(kek, value), 1).isError(409, "takes no imported versions");
+        client.as("shop", "slot=0 label=x allow=use,create")
+                .send("PUT /keys/x", put, "oct", blob(kek, value), 1)
+                .isError(404, "NotFound");
+    }
+
+    private byte[] blob(String kek, byte[] value) throws Exception {
+        Reply shown = client.send("GET " + kek);
+        PublicKey rsa = KeyFactory.getInstance("RSA")
+                .generatePublic(new RSAPublicKeySpec(
+                        new BigInteger(1, shown.bytes("/key/n")), new BigInteger(1, shown.bytes("/key/e"))));
+        ByteArrayOutputStream wrapped = new ByteArrayOutputStream();
+        wrapped.write(encrypted("RSA/ECB/OAEPWithSHA-1AndMGF1Padding", rsa, DIGEST));
+        wrapped.write(encrypted("AES/KWP/NoPadding", new SecretKeySpec(DIGEST, "AES"), value));
+        return Json.write(Map.of(
+                "schema_version",
+                "1.0.0",
+                "header",
+                Map.of("kid", shown.text("/key/kid"), "alg", "dir", "enc", "CKM_RSA_AES_KEY_WRAP"),
+                "ciphertext",
+                new Base64Url(wrapped.toByteArray())));
+    }
+
+    private static byte[] encrypted(String algorithm, java.security.Key key, byte[] value) throws Exception {
+        Cipher cipher = Cipher.getInstance(algorithm);
+        cipher.init(Cipher.ENCRYPT_MODE, key);
+        return cipher.doFinal(value);
     }
 
     @Test
@@ -179,17 +298,23 @@ class AzureKeysTest {
         String policy =
                 "{'lifetimeActions':[{'trigger':{'timeBeforeExpiry':'%s'},'action':{'type':'%s'}}],'attributes':{'expiryTime':'P3M'}}";
         String put = "PUT /keys/a/rotationpolicy";
-        assertThat(client.send(put, policy, "P30D", "Notify").at("/lifetimeActions"))
-                .isEmpty();
+        assertThat(client.send(put, policy, "P30D", "Notify").text("/lifetimeActions/0/action/type"))
+                .isEqualTo("Notify");
+        assertThat(stored("a").schedule()).isEmpty();
         client.send(put, policy, "P30D", "Renew").isError(400, "Rotate");
         client.send(put, policy, "P90D", "Rotate").isError(400, "shorter");
         client.send(put, policy, "PT1S", "Rotate").isError(400, "timeBeforeExpiry");
 
-        assertThat(client.send(put, policy, "P30D", "rotate").text("/lifetimeActions/0/trigger/timeAfterCreate"))
-                .isEqualTo("P60D");
+        assertThat(client.send(put, policy, "P30D", "rotate").text("/lifetimeActions/0/trigger/timeBeforeExpiry"))
+                .isEqualTo("P30D");
         assertThat(NamedKeys.periodOf(stored("a"))).hasDays(60);
         assertThat(client.send("GET /keys/a").text("/attributes/exp")).isEmpty();
         fixture.keys().namedKeys().rotate(stored("a"));
+        assertThat(client.send("GET /keys/a/rotationpolicy").text("/attributes/expiryTime"))
+                .isEqualTo("P3M");
+        fixture.keys().namedKeys().change(stored("a"), List.of(), Duration.ofDays(7));
+        assertThat(client.send("GET /keys/a/rotationpolicy").text("/lifetimeActions/0/trigger/timeAfterCreate"))
+                .isEqualTo("P7D");
         assertThat(client.send(put, "{}").at("/lifetimeActions")).isEmpty();
 
         JsonNode second = client.send("GET /keys/a").at("/attributes");
@@ -216,6 +341,8 @@ class AzureKeysTest {
         assertThat(fixture.keys().list("").keys()).flatMap(Key::versions).hasSize(1);
         sign("/keys/a").id();
         rotator.create("a", EC + ",'tags':{'a':'1'}");
+        rotator.send("PUT /keys/a/rotationpolicy", "{'attributes':{'expiryTime':'P1Y'}}")
+                .id();
     }
 
     @Test
@@ -241,8 +368,8 @@ class AzureKeysTest {
                 "POST /keys/a/1/release",
                 "POST /keys/a/backup",
                 "POST /secrets/restore",
-                "POST /certificates/a/create",
-                "PATCH /certificates/a/policy",
+                "PUT /certificates/contacts",
+                "PUT /certificates/issuers/a",
                 "GET /keys/a/attestation")) {
             client.send(line).isError(400, line + " is not supported");
         }
@@ -261,7 +388,6 @@ class AzureKeysTest {
                         "expire")
                 .forEach((member, name) -> client.send("POST /keys/a/create", "{" + EC + "," + member + "}")
                         .isError(400, name));
-        client.send("PUT /keys/a", "{'key':{'kty':'RSA','key_hsm':'AA'}}").isError(400, "key_hsm");
         client.send("GET /keys?api-version=1").isError(400, "api-version");
         client.send("GET /keys?api-version=7.6&maxresults=26").isError(400, "maxresults");
         client.send("POST /keys/a/create", "{'kty':'RSA','public_exponent':3}").isError(400, "invalid");

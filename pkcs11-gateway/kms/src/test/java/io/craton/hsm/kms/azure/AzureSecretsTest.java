@@ -112,6 +112,14 @@ class AzureSecretsTest {
     }
 
     @Test
+    void showsABinarySecretInBase64() {
+        fixture.keys().secrets().create("binary", Octets.ofHex("ff"));
+
+        assertThat(client.send("GET /secrets/binary").text("/value")).isEqualTo("/w==");
+        assertThat(client.send("GET /secrets/binary").text("/contentType")).endsWith(";base64");
+    }
+
+    @Test
     void refusesWhatItCannotStoreOrShow() {
         IntFunction<String> tags = count -> IntStream.range(0, count)
                 .mapToObj(it -> "'t" + it + "':''")
@@ -124,8 +132,6 @@ class AzureSecretsTest {
                 .isError(400, "bytes");
         client.send("PUT /secrets/a", "{'value':'\\ud800'}").isError(400, "Unicode");
 
-        fixture.keys().secrets().create("binary", Octets.ofHex("ff"));
-        client.send("GET /secrets/binary").isError(409, "UTF-8");
         vault.post("secret/config", "{'cas_required':true}").isEmpty();
         client.send("PUT /secrets/a", "{'value':'x'}").isError(400, "current version");
         client.send("DELETE /secrets/" + NameRules.SECRET_DEFAULTS).isError(404, "SecretNotFound");

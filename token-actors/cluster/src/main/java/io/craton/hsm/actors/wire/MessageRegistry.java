@@ -97,6 +97,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.AzureNote;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.Exemption;
@@ -496,7 +497,9 @@ public final class MessageRegistry {
             new Entry(1124, KeyEdit.ContentType.class),
             new Entry(1130, KeyEdit.SetAwsPolicy.class),
             new Entry(1131, KeyEdit.SetAwsGrant.class),
-            new Entry(1132, KeyEdit.VaultCreation.class));
+            new Entry(1132, KeyEdit.VaultCreation.class),
+            new Entry(1133, KeyEdit.SetAzureNote.class),
+            new Entry(1134, AzureNote.class));
 
     /** 940 to 949: login secrets. */
     private static final List<Entry> LOGIN_SECRETS = List.of(

@@ -74,6 +74,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.AzureNote;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyPolicy;
@@ -240,6 +241,7 @@ class TravellingMessagesTest {
                                 new KeyEdit.Description("d"),
                                 new KeyEdit.SetAwsPolicy("{}", true),
                                 new KeyEdit.SetAwsGrant("a", "{}"),
+                                new KeyEdit.SetAzureNote(AzureNote.ROTATION_POLICY, "{}"),
                                 new KeyEdit.ContentType("e")),
                         true),
                 new KeyChange.SetHold(KeyHold.OPERATOR, true),

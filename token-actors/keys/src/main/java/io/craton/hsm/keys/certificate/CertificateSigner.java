@@ -65,6 +65,10 @@ public final class CertificateSigner {
         this(keys, key, "certificate request", () -> CertificateText.requested(template));
     }
 
+    public CertificateSigner(KeyService keys, Key key, CertificateProfile profile) {
+        this(keys, key, "certificate", profile::requested);
+    }
+
     private CertificateSigner(KeyService keys, Key key, String what, Supplier<CertificateText.Requested> requested) {
         this.keys = keys;
         this.version = key.selectedVersion();
@@ -92,9 +96,14 @@ public final class CertificateSigner {
 
     /** A request in PEM (RFC 2986). */
     public String request() {
+        return PemText.of("CERTIFICATE REQUEST", encodedRequest());
+    }
+
+    /** The same in DER. */
+    public byte[] encodedRequest() {
         byte[] toBeSigned =
                 CertificateWriter.request(requested.subject(), key.publicKey().toByteArray(), requested.extensions());
-        return PemText.of("CERTIFICATE REQUEST", sign(toBeSigned));
+        return sign(toBeSigned);
     }
 
     /**

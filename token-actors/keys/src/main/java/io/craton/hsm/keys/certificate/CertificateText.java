@@ -10,6 +10,7 @@ import io.craton.hsm.core.x509.CertificateWriter;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.core.x509.InvalidNameException;
 import io.craton.hsm.core.x509.SubjectName;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +68,14 @@ public final class CertificateText {
                 .toList();
     }
 
+    /** One certificate in DER, or several in PEM. */
+    public static List<ParsedCertificate> chain(byte[] file) {
+        return file.length > 0 && file[0] == Der.SEQUENCE
+                ? List.of(ParsedCertificate.parse(Octets.wrap(file))
+                        .orElseThrow(() -> Refusal.malformed("A certificate of the chain is malformed.")))
+                : chain(new String(file, StandardCharsets.UTF_8));
+    }
+
     private static String bounded(String pem) {
         if (pem.length() > MAX_PEM_CHARS) {
             throw new Refusal(
@@ -86,8 +95,13 @@ public final class CertificateText {
 
     /** The extension with these DNS names, IP addresses, email addresses and URIs; none if there are no names. */
     static List<Octets> alternatives(List<String> names) {
+        return alternatives(names, List.of());
+    }
+
+    /** @param principals user principal names of Windows */
+    static List<Octets> alternatives(List<String> names, List<String> principals) {
         try {
-            return AlternativeNames.extensions(names);
+            return AlternativeNames.extensions(names, principals);
         } catch (InvalidNameException e) {
             throw refusal(e);
         }

@@ -2,6 +2,7 @@ package io.craton.hsm.keys.certificate;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -84,38 +85,47 @@ public record KeyCertificates(KeyService keys) {
         }
     }
 
+    /**
+     * For protocols that have no warnings: refuses a chain whose issuers would not all be stored.
+     *
+     * @param key empty if the caller is about to create the key
+     * @param addsVersion whether the caller is about to create the version that gets the chain
+     */
+    public void requireIssuers(Optional<Key> key, boolean addsVersion, List<ParsedCertificate> chain) {
+        List<Optional<KeyUser>> owners =
+                new ArrayList<>(key.map(KeyCertificates::owners).orElse(List.of()));
+        if (addsVersion) {
+            owners.add(Optional.of(keys.token().user()));
+        }
+        if (lacking(owners, chain).anyMatch(it -> permitted(owners, it).isEmpty())) {
+            throw new Refusal(
+                    ProblemKind.NOT_ALLOWED,
+                    "The application cannot store the issuers of this certificate. That needs a key of its own, and the"
+                            + " right create on a prefix such as shop-*. Otherwise, leave the issuers out, or have an"
+                            + " operator add them first with \"craton-admin key import\".");
+        }
+    }
+
     private List<Template> missingIssuers(Key key, List<ParsedCertificate> chain) {
-        boolean isOwner = owners(key).contains(Optional.of(keys.token().user()));
-        return chain.stream()
-                .skip(1)
-                .filter(issuer -> isOwner
-                        && named(key, issuer, AttributeType.SUBJECT)
-                                .noneMatch(it -> it.encoded().equals(issuer.encoded())))
-                .flatMap(issuer -> permitted(issuer).stream())
+        return lacking(owners(key), chain)
+                .flatMap(issuer -> permitted(owners(key), issuer).stream())
                 .toList();
     }
 
+    private Stream<ParsedCertificate> lacking(List<Optional<KeyUser>> owners, List<ParsedCertificate> chain) {
+        return chain.stream()
+                .skip(1)
+                .filter(issuer -> named(owners, issuer, AttributeType.SUBJECT)
+                        .noneMatch(it -> it.encoded().equals(issuer.encoded())));
+    }
+
     /** It has a label only if the grant needs one. Other applications see that, so it does not contain the key's name. */
-    private Optional<Template> permitted(ParsedCertificate issuer) {
+    private Optional<Template> permitted(List<Optional<KeyUser>> owners, ParsedCertificate issuer) {
         return Stream.of("", keys.namedKeys().randomName())
+                .filter(_ -> owners.contains(Optional.of(keys.token().user())))
                 .map(label -> issuer.template(label, Octets.EMPTY))
                 .filter(it -> keys.token().permits(Right.CREATE, it.attributes()))
                 .findFirst();
-    }
-
-    /** The first certificate of a bundle and as many of its issuers as a chain can have, in whatever order they follow. */
-    public static List<ParsedCertificate> chainIn(List<ParsedCertificate> bundle) {
-        List<ParsedCertificate> chain = new ArrayList<>();
-        Optional<ParsedCertificate> next = bundle.stream().findFirst();
-        while (next.isPresent() && chain.size() < MAX_CHAIN) {
-            chain.add(next.get());
-            next = bundle.stream()
-                    .filter(it ->
-                            chain.stream().noneMatch(taken -> taken.publicKey().equals(it.publicKey())))
-                    .filter(chain.getLast()::isIssuedBy)
-                    .findFirst();
-        }
-        return chain;
     }
 
     private List<ObjectHandle> replace(Key.Version version, List<Template> templates) {
@@ -160,11 +170,16 @@ public record KeyCertificates(KeyService keys) {
      * an operator or the creator of the key has stored.
      */
     public List<ParsedCertificate> chain(Key key, ParsedCertificate first) {
-        return chain(first, it -> named(key, it, AttributeType.ISSUER));
+        return chain(first, it -> named(owners(key), it, AttributeType.ISSUER));
+    }
+
+    /** A certificate, followed by those of its issuers that a bundle has in any order. */
+    public static List<ParsedCertificate> chain(ParsedCertificate first, List<ParsedCertificate> bundle) {
+        return chain(first, _ -> bundle.stream());
     }
 
     /** @param candidates the possible issuers of a certificate */
-    public static List<ParsedCertificate> chain(
+    private static List<ParsedCertificate> chain(
             ParsedCertificate first, Function<ParsedCertificate, Stream<ParsedCertificate>> candidates) {
         List<ParsedCertificate> chain = new ArrayList<>(List.of(first));
         while (chain.size() < MAX_CHAIN && !chain.getLast().isIssuedBy(chain.getLast())) {
@@ -183,8 +198,9 @@ public record KeyCertificates(KeyService keys) {
         return chain;
     }
 
-    /** The certificates that count for the key, and whose subject is this name of a certificate. */
-    private Stream<ParsedCertificate> named(Key key, ParsedCertificate certificate, AttributeType name) {
+    /** The certificates that count for a key with these creators, and whose subject is this name of a certificate. */
+    private Stream<ParsedCertificate> named(
+            List<Optional<KeyUser>> owners, ParsedCertificate certificate, AttributeType name) {
         Attributes wanted = Attributes.builder()
                 .put(ObjectClass.CERTIFICATE)
                 .put(AttributeType.SUBJECT, certificate.attributes().bytes(name).orElseThrow())
@@ -193,7 +209,7 @@ public record KeyCertificates(KeyService keys) {
         return keys.token().find(wanted).stream()
                 .filter(handle -> {
                     Key.Version stored = keys.find(handle).selectedVersion();
-                    return stored.isOfOperator() || owners(key).contains(stored.creator());
+                    return stored.isOfOperator() || owners.contains(stored.creator());
                 })
                 .flatMap(handle -> ParsedCertificate.of(keys.object(handle)).stream());
     }

@@ -63,7 +63,11 @@ public final class CertifiedKey implements AutoCloseable {
         }
         this.key = found.getFirst().template();
         this.attributes = KeyFileReading.checked(keys, found.getFirst(), key);
-        this.chain = chainOf(attributes.bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow());
+        this.chain = chainOf(
+                attributes.bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow(),
+                all(ObjectClass.CERTIFICATE).stream()
+                        .map(KeyFileReading::certificate)
+                        .toList());
     }
 
     /** Parses a file, but only for a caller that may create keys. The caller wipes the content and the password. */
@@ -93,15 +97,24 @@ public final class CertifiedKey implements AutoCloseable {
     }
 
     /** Files have their certificates in any order. Those that do not belong to the chain are left out. */
-    private List<ParsedCertificate> chainOf(Octets publicKey) {
-        List<ParsedCertificate> given = all(ObjectClass.CERTIFICATE).stream()
-                .map(KeyFileReading::certificate)
-                .toList();
+    private static List<ParsedCertificate> chainOf(Octets publicKey, List<ParsedCertificate> given) {
         ParsedCertificate own = given.stream()
                 .filter(it -> it.publicKey().equals(publicKey))
                 .max(KeyCertificates.BY_EXPIRY)
-                .orElseThrow(() -> Refusal.malformed("No certificate in the file belongs to the key."));
-        return KeyCertificates.chain(own, _ -> given.stream());
+                .orElseThrow(() -> Refusal.malformed("None of the certificates belongs to the key."));
+        return KeyCertificates.chain(own, given);
+    }
+
+    /** Gives the selected version the certificate that is for it, and stores the issuers that are among the others. */
+    static void certify(KeyService keys, Key key, List<ParsedCertificate> given) {
+        if (given.size() > MAX_CERTIFICATES) {
+            throw Refusal.malformed("A chain can be given in at most " + MAX_CERTIFICATES + " certificates.");
+        }
+        List<ParsedCertificate> chain =
+                chainOf(keys.object(key.selectedVersion().handle()).publicKey(), given);
+        KeyCertificates certificates = new KeyCertificates(keys);
+        certificates.requireIssuers(Optional.of(key), false, chain);
+        certificates.replaceChain(key, chain);
     }
 
     /** Those that the private key will have, as far as they follow from its value. */
@@ -111,6 +124,7 @@ public final class CertifiedKey implements AutoCloseable {
 
     /** Creates the key with its certificate in one change, and then the issuers. */
     public Key create(String name, KeyProperties properties) {
+        new KeyCertificates(keys).requireIssuers(Optional.empty(), true, chain);
         Octets id = ObjectCreator.randomId();
         Key created = keys.importKey(name, material(keys.spelling(name), id), properties.withId(id));
         new KeyCertificates(keys).addIssuers(created, chain);
@@ -122,9 +136,12 @@ public final class CertifiedKey implements AutoCloseable {
      * private key, it gets the certificate instead, so the call can be repeated.
      */
     public Key addTo(Key present, List<KeyEdit> edits) {
+        KeyCertificates certificates = new KeyCertificates(keys);
+        Octets publicKey = keys.object(present.versions().getLast().handle()).publicKey();
+        certificates.requireIssuers(
+                Optional.of(present), !publicKey.equals(chain.getFirst().publicKey()), chain);
         Key after = keys.namedKeys().addVersion(present, material("", Octets.EMPTY), edits);
         Key latest = after.selecting(after.versions().getLast());
-        KeyCertificates certificates = new KeyCertificates(keys);
         if (certificates
                 .newest(latest.selectedVersion())
                 .filter(it -> it.encoded().equals(chain.getFirst().encoded()))

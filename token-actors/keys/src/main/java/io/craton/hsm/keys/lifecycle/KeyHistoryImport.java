@@ -1,6 +1,7 @@
 package io.craton.hsm.keys.lifecycle;
 
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
@@ -54,7 +55,7 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
         TokenKeyAccess keys = named.keys();
         check(first, versions.size());
         if (versions.size() > 1 || !period.isZero()) {
-            named.requireLifecycle(name, spec, "add versions or a schedule to a key");
+            named.require(Right.LIFECYCLE, name, spec, "add versions or a schedule to a key");
         }
 
         List<Attributes> facts = versions.stream().map(it -> checked(keys, it)).toList();

@@ -10,6 +10,7 @@ import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionOptions;
+import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.token.ObjectCreator;
@@ -49,14 +50,14 @@ public final class KeyRotation {
 
     /** Generates the version after the selected one, which must be current. */
     public Key rotate(Key key, Duration overlap, Staging staging) {
-        return rotate(key, overlap, staging, List.of());
+        return rotate(key, overlap, staging, List.of(), Attributes.NONE);
     }
 
-    /** @param edits of the new version */
-    Key rotate(Key key, Duration overlap, Staging staging, List<KeyEdit> edits) {
+    /** See {@link VersionOptions}. */
+    Key rotate(Key key, Duration overlap, Staging staging, List<KeyEdit> edits, Attributes size) {
         VersionOptions next = nextVersion(key, overlap, staging);
         return TokenKeyAccess.keyOf(token.inSession(session -> new KeyRequest.Rotate(
-                session, key.selected(), next.ifVersion(), next.overlapMillis(), next.staging(), edits)));
+                session, key.selected(), next.ifVersion(), next.overlapMillis(), next.staging(), edits, size)));
     }
 
     /**

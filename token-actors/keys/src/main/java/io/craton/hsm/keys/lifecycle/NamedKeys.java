@@ -17,6 +17,7 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -128,7 +129,7 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
         NameRules.check(name);
         checkPeriod(period, KeyEdits.applied(properties.edits(), KeyConstraints.NONE));
         if (!period.isZero()) {
-            requireLifecycle(name, spec, "rotate a key on a schedule");
+            require(Right.LIFECYCLE, name, spec, "rotate a key on a schedule");
         }
         return schedule(creation.get(), period);
     }
@@ -157,14 +158,14 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
     }
 
     /** The token checks the right again. This check only keeps a key from being created in part. */
-    public void requireLifecycle(String name, KeySpec spec, String purpose) {
+    public void require(Right right, String name, KeySpec spec, String purpose) {
         ObjectClass main = spec.type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY;
         Attributes key = spec.template(name, KeyProperties.DEFAULT, main).toBuilder()
                 .put(main)
                 .put(spec.type())
                 .build();
-        if (!keys.token().permits(Right.LIFECYCLE, key)) {
-            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, purpose, Right.LIFECYCLE.text());
+        if (!keys.token().permits(right, key)) {
+            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, purpose, right.text());
         }
     }
 
@@ -219,12 +220,29 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
 
     /** Generates the next version, and makes it current. */
     public Key rotate(Key key) {
-        return rotate(key, List.of());
+        return rotate(key, List.of(), Attributes.NONE);
     }
 
-    /** @param edits of the new version */
-    public Key rotate(Key key, List<KeyEdit> edits) {
-        return rotation.rotate(key.selecting(key.current()), overlapOf(key), Staging.REFUSE, edits);
+    /** See {@link VersionOptions} for the edits and the size. */
+    public Key rotate(Key key, List<KeyEdit> edits, Attributes size) {
+        return rotation.rotate(key.selecting(key.current()), overlapOf(key), Staging.REFUSE, edits, size);
+    }
+
+    /** As {@link #rotate}, but the new version waits for {@link #complete}, so that it can get its certificate first. */
+    public Key stage(Key key, List<KeyEdit> edits, Attributes size) {
+        return rotation.rotate(keepingItsUsers(key), overlapOf(key), Staging.ALWAYS, edits, size);
+    }
+
+    /** Makes the staged version current, unless {@link #rotate} would refuse that version. */
+    public Key complete(Key key) {
+        return rotation.complete(keepingItsUsers(key), overlapOf(key), false);
+    }
+
+    /** Selects the current version, and refuses if an application would lose the key with the next one. */
+    private Key keepingItsUsers(Key key) {
+        Key current = key.selecting(key.current());
+        rotation.nextVersion(current, overlapOf(key), Staging.REFUSE);
+        return current;
     }
 
     /** As {@link #rotate}, with the staged version. */

@@ -3,6 +3,7 @@ package io.craton.hsm.keys.lifecycle;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -25,14 +26,6 @@ import java.util.stream.Stream;
 
 /** The value of a private or secret key that a caller imports. Closing it wipes the value. Not thread-safe. */
 public final class SuppliedKey implements AutoCloseable {
-    /** They select the size of a generated key, and follow from the value of an imported one. */
-    private static final List<AttributeType> OF_GENERATION = List.of(
-            AttributeType.VALUE_LEN,
-            AttributeType.MODULUS_BITS,
-            AttributeType.PUBLIC_EXPONENT,
-            AttributeType.EC_PARAMS,
-            AttributeType.PARAMETER_SET);
-
     private final Template key;
 
     private final List<Template> certificates;
@@ -132,15 +125,9 @@ public final class SuppliedKey implements AutoCloseable {
     }
 
     private static Attributes with(Attributes value, Function<ObjectClass, Attributes> chosen) {
-        return withoutSize(chosen.apply(value.objectClass().orElseThrow())).toBuilder()
+        return Successor.withoutSize(chosen.apply(value.objectClass().orElseThrow())).toBuilder()
                 .putAll(value)
                 .build();
-    }
-
-    static Attributes withoutSize(Attributes template) {
-        Attributes.Builder rest = template.toBuilder();
-        OF_GENERATION.forEach(rest::remove);
-        return rest.build();
     }
 
     @Override

@@ -72,6 +72,11 @@ public record WrappedImport(NamedKeys named, Supplier<ObjectHandle> wrappingKey)
         // An HMAC key may have any length.
         String kind =
                 key.spec().type() == KeyType.GENERIC_SECRET ? "" : key.spec().toString();
+        return importKey(key, kind, period, wrapped);
+    }
+
+    /** @param kind the type and size that the key must have, as {@link KeySpec#describe} has them; empty for any size */
+    public Key importKey(KeyEstablishment.NewKey key, String kind, Duration period, Wrapped wrapped) {
         return named.create(key.name(), key.spec(), key.properties(), period, () -> {
             OperationSpec use = wrapped.use(wrappingKey.get());
             List<ObjectHandle> created = explained(
@@ -93,12 +98,21 @@ public record WrappedImport(NamedKeys named, Supplier<ObjectHandle> wrappingKey)
 
     /** @param edits of the new version */
     public Key addVersion(Key key, Wrapped wrapped, Staging staging, List<KeyEdit> edits) {
+        return added(key, KeySpec.describe(key.main().attributes()), wrapped, staging, edits);
+    }
+
+    /** With a chosen size, and only for a key whose current version was imported. */
+    public Key addVersion(Key key, String kind, Wrapped wrapped, List<KeyEdit> edits) {
+        NamedKeys.requireImported(key);
+        return added(key, kind, wrapped, Staging.REFUSE, edits);
+    }
+
+    private Key added(Key key, String kind, Wrapped wrapped, Staging staging, List<KeyEdit> edits) {
         Key.Version seen = key.current();
         if (!seen.main().attributes().flag(AttributeType.SENSITIVE)) {
             throw Refusal.conflict("The key is exportable, so a wrapped version of it would be readable. Rotate it.");
         }
         Successor like = named.rotation().successor(seen);
-        String kind = KeySpec.describe(seen.main().attributes());
         VersionOptions allowed = named.rotation().nextVersion(key.selecting(seen), NamedKeys.overlapOf(key), staging);
         VersionOptions next =
                 new VersionOptions(allowed.ifVersion(), allowed.overlapMillis(), allowed.staging(), edits);
@@ -111,8 +125,8 @@ public record WrappedImport(NamedKeys named, Supplier<ObjectHandle> wrappingKey)
                                 session,
                                 use,
                                 wrapped.value(),
-                                SuppliedKey.withoutSize(like.key()),
-                                SuppliedKey.withoutSize(like.publicKey()),
+                                Successor.withoutSize(like.key()),
+                                Successor.withoutSize(like.publicKey()),
                                 kind,
                                 Optional.of(new KeyRequest.Predecessor(seen.handle(), next)))));
         return named.keys().find(seen.handle());

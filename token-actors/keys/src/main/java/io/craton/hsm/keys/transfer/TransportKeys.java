@@ -6,7 +6,9 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyCreation;
+import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -20,6 +22,7 @@ import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.lifecycle.WrappedImport;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenObject;
@@ -88,9 +91,22 @@ public record TransportKeys(KeyService keys) {
             .put(AttributeType.TRUSTED, true)
             .build();
 
+    /** For an RSA key that an application generates as its own transport key. */
+    public static final KeyProperties PROPERTIES = KeyProperties.DEFAULT
+            .withPart(ObjectClass.PRIVATE_KEY, PRIVATE_KEY)
+            .withPart(ObjectClass.PUBLIC_KEY, PUBLIC_KEY);
+
     /** Whether a key was generated with all restrictions of a transport key. */
     public static boolean isOwn(Attributes key) {
         return key.matches(OWN);
+    }
+
+    /** Imports what is wrapped for this version. Any other kind of key could decrypt that, or have a known value. */
+    public WrappedImport imports(Key.Version version) {
+        if (!isOwn(keys.object(version.handle()).attributes())) {
+            throw Refusal.malformed("The wrapping key must have been generated to only import keys.");
+        }
+        return new WrappedImport(keys.namedKeys(), version::handle);
     }
 
     /** The SHA-256 of a SubjectPublicKeyInfo. */

@@ -372,6 +372,7 @@ public final class ObjectSchema {
     /** What private and secret keys share: sections 4.10 and 4.11. */
     private ObjectSchema keyMaterial() {
         return key().with(AttributeType.SENSITIVE, optional(TO_TRUE, YES))
+                .with(AttributeType.VENDOR_AZURE_NOTES, optional(NEVER))
                 .with(AttributeType.EXTRACTABLE, optional(TO_FALSE, NO))
                 .with(AttributeType.WRAP_WITH_TRUSTED, optional(TO_TRUE, NO))
                 .with(optional(NEVER), AttributeType.UNWRAP_TEMPLATE, AttributeType.DERIVE_TEMPLATE)

@@ -165,7 +165,7 @@ final class ValueRules {
         if (type == AttributeType.VENDOR_AWS_POLICY) {
             return AwsPolicy.isValid(value);
         }
-        if (type == AttributeType.VENDOR_TAGS) {
+        if (type == AttributeType.VENDOR_TAGS || type == AttributeType.VENDOR_AZURE_NOTES) {
             return KeyTags.isValid(value);
         }
         return value.length() <= ObjectLimits.MAX_VALUE_BYTES;

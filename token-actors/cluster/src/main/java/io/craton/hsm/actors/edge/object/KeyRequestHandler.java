@@ -137,11 +137,7 @@ public final class KeyRequestHandler {
             case KeyRequest.StatefulSigning it -> statefulSigning(call, it);
             case KeyRequest.Change it when it.change() instanceof KeyChange.SetSchedule -> schedule(call, it);
             case KeyRequest.Change it -> apply(call, it);
-            case KeyRequest.Rotate it ->
-                rotate(
-                        call,
-                        it,
-                        Optional.of(new VersionOptions(it.ifVersion(), it.overlapMillis(), it.staging(), it.edits())));
+            case KeyRequest.Rotate it -> rotate(call, it, Optional.of(it.options()));
             case KeyRequest.RotateIfDue it -> rotate(call, it, Optional.empty());
             case KeyRequest.AddVersion it -> addVersion(call, it);
             case KeyRequest.Unwrap it ->
@@ -292,8 +288,9 @@ public final class KeyRequestHandler {
             return rotatedBefore(call, request, answer);
         }
         boolean isStaged = request instanceof KeyRequest.RotateIfDue due && due.isStaged();
+        Attributes size = options.map(VersionOptions::size).orElse(Attributes.NONE);
         return successors
-                .generate(call, scope, plan)
+                .generate(call, scope, plan, size)
                 .map(objects -> new KeyCommand.AddVersion(
                         requester(call, scope), request.key(), options, Optional.of(plan), objects, isStaged))
                 .flatMap(command -> change(call, request, command, Denial.LIFECYCLE_NOT_GRANTED));

@@ -3,6 +3,8 @@ package io.craton.hsm.actors.edge.object;
 import io.craton.hsm.actors.edge.object.ObjectPlacement.Draft;
 import io.craton.hsm.actors.edge.session.Custodians;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -45,8 +47,16 @@ public final class SuccessorFactory {
         this.transit = transit;
     }
 
-    /** The private or secret key comes first. */
-    Outcome<List<NewObject>> generate(Call call, KeyScope scope, Successor plan) {
+    /**
+     * The private or secret key comes first.
+     *
+     * @param size which the caller has chosen, and the plan already has; otherwise empty
+     */
+    Outcome<List<NewObject>> generate(Call call, KeyScope scope, Successor plan, Attributes size) {
+        Outcome<?> allowed = size.equals(Attributes.NONE) ? Outcome.OK : checkResized(call, scope.slot(), plan, size);
+        if (!allowed.isDone()) {
+            return allowed.asRefusal();
+        }
         return plan.isPair() ? pair(call, scope, plan) : secret(call, scope, plan);
     }
 
@@ -59,6 +69,22 @@ public final class SuccessorFactory {
             // The leader refuses, and knows the reason.
             return Outcome.OK;
         }
+        return check(slot, plan);
+    }
+
+    /** Refuses a chosen size that the caller could not give a new key. */
+    private Outcome<?> checkResized(Call call, SlotId slot, Successor plan, Attributes size) {
+        if (!Successor.withoutSize(size).equals(Attributes.NONE)) {
+            return Outcome.refused(Fault.ARGUMENTS_BAD);
+        }
+        if (!call.policy()
+                .permits(Right.CREATE, slot, plan.key().toBuilder().putAll(size).build())) {
+            return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.CREATE_NOT_GRANTED);
+        }
+        return plan.isValid() ? check(slot, plan) : Outcome.refused(Fault.KEY_SIZE_RANGE);
+    }
+
+    private Outcome<?> check(SlotId slot, Successor plan) {
         return custodians
                 .of(slot)
                 .flatMap(custodian -> custodian.serves(plan.mechanism(), plan.operation())

@@ -4,6 +4,7 @@ import datetime
 import hashlib
 import os
 import pathlib
+import subprocess
 
 from azure.core.exceptions import ResourceNotFoundError
 from azure.identity import DefaultAzureCredential
@@ -47,9 +48,21 @@ try:
 except ResourceNotFoundError:
     pass
 
+created = certificates.begin_create_certificate("reports-self", CertificatePolicy.get_default()).result()
+assert x509.load_der_x509_certificate(bytes(created.cer)).subject.rfc4514_string() == "CN=DefaultPolicy"
+assert certificates.update_certificate_policy("reports-self", CertificatePolicy(issuer_name="Unknown")).key_size == 2048
+certificates.begin_create_certificate("reports-self", CertificatePolicy("Unknown", subject="CN=next")).wait()
+pending = certificates.get_certificate_operation("reports-self")
+issued = subprocess.check_output(
+    "openssl x509 -req -inform DER -outform DER -CA issuer.pem -CAkey issuer.key".split(), input=pending.csr
+)
+assert certificates.merge_certificate("reports-self", [issued]).cer == issued
+assert certificates.get_certificate_operation("reports-self").status == "completed"
+
 secrets.set_secret("reports-old", "1", expires_on=datetime.datetime(2001, 1, 1))
 assert secrets.get_secret("reports-old").value == "1"
 actions = [KeyRotationLifetimeAction(it, time_before_expiry="P30D") for it in ("Notify", "Rotate")]
-keys.create_ec_key("reports-ec")
+assert keys.create_ec_key("reports-ec", hardware_protected=True).key_type == "EC-HSM"
 keys.update_key_rotation_policy("reports-ec", KeyRotationPolicy(expires_in="P90D", lifetime_actions=actions))
+assert len(keys.get_key_rotation_policy("reports-ec").lifetime_actions) == 2
 print("all checks passed")
