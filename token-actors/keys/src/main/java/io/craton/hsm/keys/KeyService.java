@@ -117,7 +117,7 @@ public final class KeyService {
 
     /** The label that a new key or secret with this name gets. */
     public String spelling(String name) {
-        return token.ignoresCase() ? grants.spelling(slot(), token.policy(), name) : name;
+        return token.ignoresCase() ? token.policy().spelling(slot(), name) : name;
     }
 
     /** Only for the packages of this module, which {@code ArchitectureTest} checks. */

@@ -1,11 +1,14 @@
 package io.craton.hsm.core.access;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -126,6 +129,24 @@ public final class AccessPolicy {
             }
         }
         return false;
+    }
+
+    /**
+     * A new name with the capitals of a grant to create it, unless one has its spelling already. The grants of others do
+     * not count, because a name would otherwise move into their reach.
+     */
+    public String spelling(SlotId slot, String name) {
+        Octets given = Octets.wrap(name.getBytes(StandardCharsets.UTF_8));
+        return grants.stream()
+                .filter(grant -> grant.rights().contains(Right.CREATE) && grant.covers(slot))
+                .flatMap(grant -> grant.keys().stream())
+                .filter(it -> it.spelling(given).isPresent())
+                .max(Comparator.comparing(
+                                (KeyCondition it) -> it.spelling(given).equals(Optional.of(given)))
+                        .thenComparingInt(it -> it.text().length()))
+                .flatMap(it -> it.spelling(given))
+                .map(it -> new String(it.toByteArray(), StandardCharsets.UTF_8))
+                .orElse(name);
     }
 
     /** The owner that the first grant to create objects names, if one does. */

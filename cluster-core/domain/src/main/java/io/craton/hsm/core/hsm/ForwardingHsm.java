@@ -12,6 +12,7 @@ import io.craton.hsm.core.secret.SecretStore;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Base class for wrappers of an {@link HsmService}. Subclasses implement {@link #ask}; all other calls are forwarded. */
 public abstract class ForwardingHsm implements HsmService {
@@ -39,6 +40,11 @@ public abstract class ForwardingHsm implements HsmService {
     @Override
     public SecretStore secrets() {
         return next.secrets();
+    }
+
+    @Override
+    public <R> Outcome<R> computeSlowly(Call call, Supplier<R> computation) {
+        return next.computeSlowly(call, computation);
     }
 
     @Override

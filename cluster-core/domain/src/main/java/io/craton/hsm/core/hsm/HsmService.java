@@ -12,6 +12,7 @@ import io.craton.hsm.core.secret.SecretStore;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * One node's entry point to the tokens of the cluster. {@link #ask} executes requests; the other methods describe the
@@ -44,6 +45,12 @@ public interface HsmService {
 
     /** The store for the secrets of requests. */
     SecretStore secrets();
+
+    /**
+     * Runs a computation that an application can make long, such as deriving a key from a password, as one of its slow
+     * operations. Waits for its turn at most until the call's deadline, and is refused if too many others wait.
+     */
+    <R> Outcome<R> computeSlowly(Call call, Supplier<R> computation);
 
     /** The budget for the requests and replies that callers hold in memory. */
     MemoryBudget requestMemory();

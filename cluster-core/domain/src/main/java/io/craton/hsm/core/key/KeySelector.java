@@ -13,7 +13,7 @@ public sealed interface KeySelector {
     /**
      * The name of a key or secret selects its current version, and a label such as {@code web.v1} selects that version.
      *
-     * @param ignoresCase whether the label may have other capital letters, if the caller sees nothing with these
+     * @param ignoresCase whether the label may have other capital letters
      */
     record Named(String name, NameKind kind, boolean ignoresCase) implements KeySelector {
         public Octets label() {

@@ -158,13 +158,13 @@ public final class KeyViews {
         return Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The exact spelling comes first, so that each of two keys whose names differ only in case can be selected. */
+    /** The exact spelling is not preferred, because another application could then put an item in front of the meant one. */
     private Stream<ObjectHandle> labelled(KeySelector.Named name) {
-        List<ObjectHandle> exact = ofKind(name.kind(), keys.having(AttributeType.LABEL, name.label()))
-                .toList();
-        return name.ignoresCase() && exact.stream().noneMatch(access::sees)
-                ? ofKind(name.kind(), keys.labelledInAnyCase(name.label()))
-                : exact.stream();
+        return ofKind(
+                name.kind(),
+                name.ignoresCase()
+                        ? keys.labelledInAnyCase(name.label())
+                        : keys.having(AttributeType.LABEL, name.label()));
     }
 
     private static Stream<ObjectHandle> ofKind(NameKind kind, Stream<Part> labelled) {

@@ -212,29 +212,36 @@ class NameContractTest {
     }
 
     @Test
-    void reachesEachSpellingThatAnotherProtocolHasStoredAndGuessesNone() {
-        vault.putSecret(capitals, "upper", 0).value();
-        assertThat(azure.getSecret(name).status()).isEqualTo(Status.DONE);
-        vault.putSecret(name, "lower", 0).value();
+    void choosesNoneOfTheSpellingsThatAnotherProtocolHasStored() {
+        vault.putSecret(name, "meant", 0).value();
+        assertThat(azure.getSecret(capitals).value()).contains("meant");
 
-        assertThat(azure.getSecret(capitals).value()).contains("upper");
-        assertThat(azure.getSecret(name).value()).contains("lower");
-        assertThat(azure.putSecret("Db" + name.substring(2), "which?", 0).wire())
-                .startsWith("409")
-                .contains("exact spelling");
+        granted(Protocol.VAULT, "writer", "label=DB-*" + RIGHTS)
+                .putSecret(capitals, "planted", 0)
+                .value();
+
+        assertThat(List.of(azure.getSecret(capitals), azure.getSecret(name), azure.putSecret(capitals, "next", 0)))
+                .allSatisfy(it -> assertThat(it.wire()).startsWith("409").contains("if case is ignored"));
     }
 
     @Test
-    void spellsANewNameOfAzureAsTheGrantsDo() {
+    void spellsANewNameOfAzureAsTheOwnGrantDoes() {
         ProtocolClient writer = granted(Protocol.AZURE, "writer", "label=db-*" + RIGHTS);
-        ProtocolClient reader = granted(Protocol.AZURE, "reader", "label=" + name + " allow=use,export");
 
-        writer.putSecret(capitals, "value", 0).value();
+        assertThat(writer.putSecret(capitals, "value", 0).value()).contains("/secrets/db-" + tests + "-X/");
         writer.create(capitals, KeyKind.AES).value();
 
-        assertThat(reader.getSecret(capitals).value()).isEqualTo("value");
-        assertThat(reader.describe(capitals).value()).isEqualTo("1");
-        assertThat(writer.putSecret(capitals + "Y", "value", 0).value()).contains("/secrets/db-" + tests + "-XY/");
+        assertThat(writer.getSecret(name).value()).isEqualTo("value");
+        assertThat(writer.describe(name).value()).isEqualTo("1");
+    }
+
+    @Test
+    void movesNoNewNameUnderTheGrantOfAnotherApplication() {
+        ProtocolClient reader = granted(Protocol.AZURE, "reader", "label=DB-*" + RIGHTS);
+
+        azure.putSecret(name, "value", 0).value();
+
+        assertThat(reader.getSecret(name).status()).isEqualTo(Status.REFUSED);
     }
 
     @Test

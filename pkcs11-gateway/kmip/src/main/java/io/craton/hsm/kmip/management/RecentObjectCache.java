@@ -39,7 +39,10 @@ public final class RecentObjectCache {
     Optional<Ttlv> digest(KmipCall call, KmipObject object) {
         if (!object.stored().isExtractable()
                 || object.stored().isSensitive()
-                || object.stored().isArchived()) {
+                || !object.stored()
+                        .status()
+                        .validity()
+                        .revealsValueAt(call.keys().time().millis())) {
             return Optional.empty();
         }
         Subject subject = new Subject(call, object.stored().uniqueId(), Tag.DIGEST);

@@ -200,6 +200,7 @@ public final class Edge implements AutoCloseable {
         KeyTransport transport = new KeyTransport(access, data, factory, custodians);
         HsmService service = new EdgeService(
                 crypto,
+                dispatcher,
                 custodians,
                 replica,
                 maker,

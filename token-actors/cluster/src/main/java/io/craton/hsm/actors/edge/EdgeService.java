@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.edge;
 
+import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.edge.object.KeyEncapsulation;
 import io.craton.hsm.actors.edge.object.KeyMaterialFactory;
 import io.craton.hsm.actors.edge.object.KeyPairFactory;
@@ -38,6 +39,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.mechanism.Pace;
 import io.craton.hsm.core.mechanism.ServedMechanism;
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.object.Template;
@@ -52,10 +54,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** This node's {@link HsmService}. Delegates each request to the part that handles it. */
 final class EdgeService implements HsmService {
     private final CryptoModule crypto;
+    private final CryptoDispatcher dispatcher;
     private final Custodians custodians;
     private final ReplicaObjects replica;
     private final KeyMaterialFactory maker;
@@ -80,6 +84,7 @@ final class EdgeService implements HsmService {
 
     EdgeService(
             CryptoModule crypto,
+            CryptoDispatcher dispatcher,
             Custodians custodians,
             ReplicaObjects replica,
             KeyMaterialFactory maker,
@@ -102,6 +107,7 @@ final class EdgeService implements HsmService {
             int slots,
             BooleanSupplier isOperational) {
         this.crypto = crypto;
+        this.dispatcher = dispatcher;
         this.custodians = custodians;
         this.replica = replica;
         this.maker = maker;
@@ -143,6 +149,11 @@ final class EdgeService implements HsmService {
     @Override
     public SecretStore secrets() {
         return crypto.secrets();
+    }
+
+    @Override
+    public <R> Outcome<R> computeSlowly(Call call, Supplier<R> computation) {
+        return dispatcher.onCallerThread(call, Pace.SLOW, () -> Outcome.done(computation.get()));
     }
 
     @Override

@@ -28,12 +28,16 @@ public final class KeyFileReading {
     private KeyFileReading() {}
 
     /**
-     * Parses a file, which can take seconds. The caller wipes the content and the passwords, and closes the result.
+     * Parses a file, which can take seconds and is therefore a slow operation. The caller wipes the content and the passwords, and closes the result.
      *
      * @param hasPassword false if the caller gave none, and an empty one is tried
      * @throws Refusal PASSWORD_NEEDED, or MALFORMED_REQUEST with the reason
      */
     public static KeyFile read(KeyService keys, byte[] content, KeyFile.Access access, boolean hasPassword) {
+        return keys.token().computeSlowly(() -> parse(keys, content, access, hasPassword));
+    }
+
+    private static KeyFile parse(KeyService keys, byte[] content, KeyFile.Access access, boolean hasPassword) {
         try {
             return KeyFile.read(content, access, keys.secretMemory());
         } catch (KeyFileException e) {

@@ -96,6 +96,11 @@ public final class TokenAccess {
         return hsm.secrets();
     }
 
+    /** See {@link HsmService#computeSlowly}. */
+    public <R> R computeSlowly(Supplier<R> computation) {
+        return caller.call(call -> valueOf(hsm.computeSlowly(call, computation), call, this::explained));
+    }
+
     public boolean isInApprovedMode() {
         return hsm.isInApprovedMode();
     }

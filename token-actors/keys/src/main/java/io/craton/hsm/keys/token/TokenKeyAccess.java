@@ -84,6 +84,13 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
 
     /** The refusal of a name or ID that several keys have, with the first of them. */
     private Refusal ambiguous(KeySelector selector) {
+        String several = "Token " + token.name() + " has several " + KeyWording.noun(selector) + "s "
+                + KeyWording.selection(selector);
+        if (token.ignoresCase()) {
+            return new Refusal(
+                    ProblemKind.AMBIGUOUS_NAME,
+                    several + " if case is ignored. An operator can rename or destroy one.");
+        }
         Attributes.Builder wanted = switch (selector) {
             case KeySelector.Named it -> Attributes.builder().put(AttributeType.LABEL, it.label());
             case KeySelector.WithId(Octets id) -> Attributes.builder().put(AttributeType.ID, id);
@@ -105,9 +112,7 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
                         .toList();
         return new Refusal(
                 ProblemKind.AMBIGUOUS_NAME,
-                "Token " + token.name() + " has several " + KeyWording.noun(selector) + "s "
-                        + KeyWording.selection(selector)
-                        + ". Select one by its " + (token.ignoresCase() ? "exact spelling or its " : "") + "handle"
+                several + ". Select one by its handle"
                         + (matches.isEmpty() ? "" : ": " + String.join(", ", matches))
                         + ".");
     }
