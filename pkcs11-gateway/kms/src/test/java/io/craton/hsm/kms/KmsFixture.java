@@ -155,6 +155,14 @@ public class KmsFixture {
                 }
                 return next.ask(call, request);
             }
+
+            @Override
+            public <R> Outcome<R> computeSlowly(Call call, Supplier<R> computation) {
+                if (REQUESTS.isBound()) {
+                    REQUESTS.get().add("computeSlowly");
+                }
+                return next.computeSlowly(call, computation);
+            }
         };
         this.access = new KmsAccess(new Credentials(), hsm, time, new KeyGrants(this::policies), recorder);
         this.adapters =

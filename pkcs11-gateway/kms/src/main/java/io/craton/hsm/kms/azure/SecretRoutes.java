@@ -44,6 +44,9 @@ final class SecretRoutes {
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(value)) {
             throw Refusal.malformed("The field value must be valid Unicode.");
         }
+        if (isCertificate(call)) {
+            throw Refusal.conflict("The secret with this name belongs to a certificate. Choose another name.");
+        }
         ItemChange change = new ItemChange(
                 request.attributes(),
                 Objects.requireNonNullElse(request.tags(), Map.of()),
@@ -59,8 +62,15 @@ final class SecretRoutes {
         return Item.of(call, secret, call.details(secret.selectedVersion())).withValue(value);
     }
 
-    /** If there is no such secret or version, a certificate can have the name. */
+    /**
+     * If there is no such secret or version, a certificate can have the name. Neither hides the other, because creating one
+     * would then replace the value of the other for its readers.
+     */
     static Item get(AzureCall call) {
+        if (call.versionId().isEmpty() && isCertificate(call) && isLive(call)) {
+            throw Refusal.conflict(
+                    "A secret and a certificate have this name. Add the version that you mean, or delete one.");
+        }
         try {
             return stored(call);
         } catch (Refusal refusal) {
@@ -69,6 +79,14 @@ final class SecretRoutes {
             }
             return CertificateRoutes.file(call.as(ItemKind.CERTIFICATE_FILE));
         }
+    }
+
+    private static boolean isCertificate(AzureCall call) {
+        return isLive(call.as(ItemKind.CERTIFICATE_FILE));
+    }
+
+    private static boolean isLive(AzureCall call) {
+        return call.lookUp().filter(it -> !it.isSoftDeleted()).isPresent();
     }
 
     private static Item stored(AzureCall call) {

@@ -193,6 +193,25 @@ class AzureCertificatesTest {
     }
 
     @Test
+    void letsNoSecretHideTheFileOfACertificate() throws Exception {
+        Reply imported = www("www", "");
+
+        client.send("PUT /secrets/WWW", "{'value':'planted'}").isError(409, "belongs to a certificate");
+        fixture.keys().secrets().create("WWW", Octets.ofHex("01"));
+
+        client.send("GET /secrets/www").isError(409, "A secret and a certificate");
+        assertThat(client.send("GET " + path(imported, "/sid")).text("/value")).contains("BEGIN CERTIFICATE");
+    }
+
+    @Test
+    void parsesAFileAsASlowOperation() throws Exception {
+        String file = pkcs12("");
+
+        assertThat(fixture.requestsOf(() -> send("a", file, ",'pwd':'wrong'").isError(400, "password")))
+                .contains("computeSlowly");
+    }
+
+    @Test
     void deletesTheKeyWithItsCertificateButNotThroughTheSecret() throws Exception {
         Reply imported = www("www", "");
         client.send("PATCH " + path(imported, "/id"), "{'attributes':{'nbf':1,'exp':2}}")

@@ -63,11 +63,12 @@ public final class CertifiedKey implements AutoCloseable {
         }
         this.key = found.getFirst().template();
         this.attributes = KeyFileReading.checked(keys, found.getFirst(), key);
-        this.chain = chainOf(
-                attributes.bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow(),
-                all(ObjectClass.CERTIFICATE).stream()
-                        .map(KeyFileReading::certificate)
-                        .toList());
+        this.chain = keys.token()
+                .computeSlowly(() -> chainOf(
+                        attributes.bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow(),
+                        all(ObjectClass.CERTIFICATE).stream()
+                                .map(KeyFileReading::certificate)
+                                .toList()));
     }
 
     /** Parses a file, but only for a caller that may create keys. The caller wipes the content and the password. */
