@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /**
  * Reads and writes attributes in KMIP 1.x and 2.x. The internal model is that of 2.x: a list of items under their own
@@ -73,13 +74,20 @@ public final class KmipAttributes {
 
     /** One Attributes in 2.x. In 1.x one Attribute for each, with the instances of a name numbered in their order. */
     public static List<Ttlv> write(ProtocolVersion version, List<Ttlv> attributes) {
+        return write(version, attributes, (_, position) -> position);
+    }
+
+    /** @param index of the instance at a position */
+    public static List<Ttlv> write(
+            ProtocolVersion version, List<Ttlv> attributes, BiFunction<AttributeName, Integer, Integer> index) {
         if (version.is2()) {
             return List.of(Tag.ATTRIBUTES.of(attributes));
         }
         Map<AttributeName, Integer> counts = new HashMap<>();
         List<Ttlv> items = new ArrayList<>();
         for (Ttlv attribute : attributes) {
-            items.add(named(attribute, counts.merge(AttributeName.of(attribute), 1, Integer::sum) - 1));
+            AttributeName name = AttributeName.of(attribute);
+            items.add(named(attribute, index.apply(name, counts.merge(name, 1, Integer::sum) - 1)));
         }
         return items;
     }

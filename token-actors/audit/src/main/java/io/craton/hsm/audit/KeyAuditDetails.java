@@ -12,6 +12,8 @@ import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +26,8 @@ final class KeyAuditDetails {
             case KeyRequest.Change it -> of(it.change());
             case KeyRequest.Rotate it ->
                 AuditAction.of(action, detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
-                        .with(details(it.edits()));
+                        .with(details(it.edits()))
+                        .with(given(it));
             case KeyRequest.AddVersion it ->
                 AuditAction.of(action, detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
                         .with(details(it.edits()));
@@ -80,6 +83,13 @@ final class KeyAuditDetails {
             case KeyChange.DestroyIfDue _, KeyChange.Purge _ ->
                 AuditAction.of("DestroyKey", detail("all_versions", true));
         };
+    }
+
+    /** The attributes that a new version gets besides the inherited ones. */
+    private static List<Detail> given(KeyRequest.Rotate request) {
+        Attributes all =
+                request.ofPublicKey().toBuilder().putAll(request.ofKey()).build();
+        return all.size() == 0 ? List.of() : List.of(RequestAuditDetails.set(Template.of(all)));
     }
 
     private static List<Detail> details(List<KeyEdit> edits) {

@@ -174,7 +174,7 @@ final class RequestAuditDetails {
     }
 
     /** Lists the attributes that a template sets. Only flags, which say what a key may do, include their value. */
-    private static Detail set(Template template) {
+    static Detail set(Template template) {
         StringBuilder all = new StringBuilder(128);
         template.attributes().forEach((type, value) -> {
             all.append(' ').append(type);

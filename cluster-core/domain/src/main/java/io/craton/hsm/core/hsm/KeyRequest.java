@@ -90,7 +90,7 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      */
     record Change(KeyScope scope, ObjectHandle key, KeyChange change) implements Changing {}
 
-    /** Generates the next version. See {@link VersionOptions}. */
+    /** Generates the next version. See {@link VersionOptions}, and {@link io.craton.hsm.core.key.Successor#with} for the attributes. */
     record Rotate(
             SessionHandle session,
             ObjectHandle key,
@@ -98,10 +98,21 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
             long overlapMillis,
             Staging staging,
             List<KeyEdit> edits,
-            Attributes size)
+            Attributes size,
+            Attributes ofKey,
+            Attributes ofPublicKey)
             implements Changing {
         public Rotate(SessionHandle session, ObjectHandle key, int ifVersion, long overlapMillis, Staging staging) {
-            this(session, key, ifVersion, overlapMillis, staging, List.of(), Attributes.NONE);
+            this(
+                    session,
+                    key,
+                    ifVersion,
+                    overlapMillis,
+                    staging,
+                    List.of(),
+                    Attributes.NONE,
+                    Attributes.NONE,
+                    Attributes.NONE);
         }
 
         public VersionOptions options() {

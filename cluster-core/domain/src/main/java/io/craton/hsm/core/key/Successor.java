@@ -125,6 +125,35 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
         return mechanism.does(Operation.GENERATE_KEY_PAIR);
     }
 
+    /**
+     * With other dates or metadata, or with further restrictions. Empty if an attribute is none of these, or if the key cannot be modified.
+     */
+    public Optional<Successor> with(Attributes ofKey, Attributes ofPublicKey) {
+        return mayGet(key, ofKey) && mayGet(publicKey, ofPublicKey)
+                ? Optional.of(new Successor(
+                        mechanism,
+                        key.toBuilder().putAll(ofKey).build(),
+                        publicKey.toBuilder().putAll(ofPublicKey).build()))
+                : Optional.empty();
+    }
+
+    private static boolean mayGet(Attributes part, Attributes changes) {
+        boolean isFixed = part.has(AttributeType.MODIFIABLE) && !part.flag(AttributeType.MODIFIABLE);
+        return changes.asMap().keySet().stream()
+                .allMatch(type -> !isFixed
+                        && switch (type) {
+                            case VENDOR_START_TIME, VENDOR_END_TIME, VENDOR_METADATA -> true;
+                            case SENSITIVE -> changes.flag(type) || !part.flag(type);
+                            case EXTRACTABLE -> !changes.flag(type) || part.flag(type);
+                            case VENDOR_USAGE_LIMITS ->
+                                changes.bytes(type)
+                                        .flatMap(KeyLimits::parse)
+                                        .filter(it -> it.tighten(KeyLimits.of(part)))
+                                        .isPresent();
+                            default -> false;
+                        });
+    }
+
     /** The mechanism that generates keys of a type without parameters. */
     public static Optional<Mechanism> generatorOf(KeyType type) {
         return Stream.of(Mechanism.values())

@@ -14,8 +14,8 @@ import java.util.OptionalInt;
 public final class PssSalt {
     private PssSalt() {}
 
-    /** Empty if the signature cannot be one of this key and hash. */
-    public static OptionalInt bytesOf(byte[] signature, BigInteger modulus, BigInteger exponent, Hash hash) {
+    /** Empty if the signature cannot be one of this key and these hashes. */
+    public static OptionalInt bytesOf(byte[] signature, BigInteger modulus, BigInteger exponent, Hash hash, Hash mask) {
         int bits = modulus.bitLength() - 1;
         int hashAt = (bits + 7) / 8 - 1 - hash.bytes();
         if (signature.length != (bits + 8) / 8 || hashAt < 1) {
@@ -29,7 +29,7 @@ public final class PssSalt {
         byte[] encoded = Arrays.copyOfRange(padded, padded.length - (bits + 7) / 8, padded.length);
         byte[] seed = Arrays.copyOfRange(encoded, hashAt, encoded.length - 1);
         try {
-            Mgf1.mask(MessageDigest.getInstance(hash.standardName()), seed, encoded, 0, hashAt);
+            Mgf1.mask(MessageDigest.getInstance(mask.standardName()), seed, encoded, 0, hashAt);
         } catch (GeneralSecurityException e) {
             return OptionalInt.empty();
         }

@@ -39,6 +39,7 @@ import io.craton.hsm.kmip.ttlv.value.DerivationMethod;
 import io.craton.hsm.kmip.ttlv.value.HashingAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kmip.ttlv.value.Operation;
+import io.craton.hsm.kmip.ttlv.value.State;
 import io.craton.hsm.kmip.ttlv.value.UsageLimitsUnit;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.contract.ProtocolClient.Protocol;
@@ -236,7 +237,28 @@ class KmipRestrictionsTest {
         encrypt(Protocol.VAULT, 16);
         exportAndImport(id);
 
-        assertThat(left(id)).isEqualTo(4);
+        assertThat(owner.attributesOf(id).get(Tag.USAGE_LIMITS).items())
+                .contains(Tag.USAGE_LIMITS_TOTAL.longInteger(5), count(4));
+        owner.call(Operation.SET_ATTRIBUTE, id, Tag.NEW_ATTRIBUTE.of(limit(3, UsageLimitsUnit.OBJECT)));
+        assertThat(left(id)).isEqualTo(2);
+    }
+
+    @Test
+    void importsTheExpiryAndTheDeletionProtectionOfASecret() {
+        Ttlv id = create(ObjectType.SECRET_DATA);
+        long expiry = inDays(-1).toEpochMilli();
+        keys.edit(key(), List.of(new KeyEdit.Expires(expiry), new KeyEdit.DeletionProtection(true)));
+        Ttlv[] exported = owner.call(Operation.EXPORT, id).items().toArray(Ttlv[]::new);
+        keys.edit(key(), List.of(new KeyEdit.DeletionProtection(false)));
+        keys.destroyObjects(List.of(object()));
+
+        owner.call(Operation.IMPORT, exported);
+
+        assertThat(key().current().status().validity().constraints().expiresMillis())
+                .isEqualTo(expiry);
+        assertThat(key().constraints().isDeletionProtected()).isTrue();
+        assertThat(owner.attributesOf(id).items()).contains(State.ACTIVE.item());
+        owner.call(Operation.GET, id);
     }
 
     private Key key() {

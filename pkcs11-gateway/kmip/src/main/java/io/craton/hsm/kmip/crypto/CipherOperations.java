@@ -8,9 +8,9 @@ import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.explicit.CipherChoice;
-import io.craton.hsm.keys.explicit.CipherStreams;
-import io.craton.hsm.keys.explicit.CipherStreams.Step;
 import io.craton.hsm.keys.explicit.ExplicitOperations;
+import io.craton.hsm.keys.explicit.OperationStreams;
+import io.craton.hsm.keys.explicit.OperationStreams.Step;
 import io.craton.hsm.keys.explicit.Padding;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.object.KmipObject;
@@ -21,9 +21,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Encrypt and Decrypt, in one part or in several. A node has one instance. Thread-safe. */
-public final class CipherOperations {
-    private final CipherStreams streams = new CipherStreams(System::nanoTime);
+/** Encrypt and Decrypt, in one part or in several. Thread-safe. */
+public record CipherOperations(OperationStreams streams) {
 
     public List<Ttlv> encrypt(KmipCall call, Ttlv payload) {
         if (payload.has(Tag.AUTHENTICATED_ENCRYPTION_TAG)) {
@@ -37,33 +36,29 @@ public final class CipherOperations {
     }
 
     private List<Ttlv> run(KmipCall call, Ttlv payload, Operation operation) {
-        payload.allowOnly(
+        DataPart part = DataPart.of(
+                payload,
                 Tag.UNIQUE_IDENTIFIER,
-                Tag.CRYPTOGRAPHIC_PARAMETERS,
-                Tag.DATA,
                 Tag.IV_COUNTER_NONCE,
-                Tag.CORRELATION_VALUE,
-                Tag.INIT_INDICATOR,
-                Tag.FINAL_INDICATOR,
                 Tag.AUTHENTICATED_ENCRYPTION_ADDITIONAL_DATA,
                 Tag.AUTHENTICATED_ENCRYPTION_TAG);
         KmipObject object = KmipObject.online(call, payload);
         ExplicitOperations key =
                 new ExplicitOperations(call.keys(), object.stored().key());
-        Request request = new Request(call, payload, object, operation);
-        if (payload.has(Tag.CORRELATION_VALUE)) {
-            if (payload.flag(Tag.INIT_INDICATOR) || payload.has(Tag.AUTHENTICATED_ENCRYPTION_ADDITIONAL_DATA)) {
-                throw CryptoParameters.bad("Only the first part has the Init Indicator and additional data.");
+        Request request = new Request(call, part, object, operation);
+        if (!part.isFirst()) {
+            if (payload.has(Tag.AUTHENTICATED_ENCRYPTION_ADDITIONAL_DATA)) {
+                throw CryptoParameters.bad("Only the first part has additional data.");
             }
-            return next(request, key, CryptoParameters.octets(payload, Tag.CORRELATION_VALUE), Octets.EMPTY);
+            return next(request, key, part.stream(), Octets.EMPTY);
         }
         CryptoParameters parameters = CryptoParameters.of(payload, object);
         CipherChoice cipher = parameters.cipher(
                 payload, operation == Operation.ENCRYPT && parameters.fields().flag(Tag.RANDOM_IV));
-        if (!request.isLast()) {
+        if (!part.isLast()) {
             return next(request, key, streams.begin(key, operation, cipher), cipher.randomIv());
         }
-        byte[] data = payload.get(Tag.DATA).bytes();
+        byte[] data = part.data();
         Optional<CipherChoice> generating = cipher.withModuleIv();
         if (generating.isPresent()) {
             byte[] sealed = key.encrypt(generating.get(), data);
@@ -78,7 +73,14 @@ public final class CipherOperations {
     }
 
     private List<Ttlv> next(Request request, ExplicitOperations key, Octets stream, Octets iv) {
-        Step step = streams.next(key, request.operation, stream, request.data(), request.tag(), request.isLast());
+        Step step = streams.next(
+                key.keys(),
+                key.key().selected(),
+                request.operation,
+                stream,
+                request.part.data(),
+                request.tag(),
+                request.part.isLast());
         return request.response(step, iv, stream);
     }
 
@@ -100,24 +102,15 @@ public final class CipherOperations {
         }
     }
 
-    private record Request(KmipCall call, Ttlv payload, KmipObject object, Operation operation) {
-        byte[] data() {
-            return payload.find(Tag.DATA).map(Ttlv::bytes).orElseGet(() -> new byte[0]);
-        }
-
+    private record Request(KmipCall call, DataPart part, KmipObject object, Operation operation) {
         Octets tag() {
-            return CryptoParameters.octets(payload, Tag.AUTHENTICATED_ENCRYPTION_TAG);
-        }
-
-        boolean isLast() {
-            return payload.flag(Tag.FINAL_INDICATOR)
-                    || !(payload.flag(Tag.INIT_INDICATOR) || payload.has(Tag.CORRELATION_VALUE));
+            return CryptoParameters.octets(part.payload(), Tag.AUTHENTICATED_ENCRYPTION_TAG);
         }
 
         /** Before KMIP 1.4, the tag stays at the end of the data. */
         List<Ttlv> response(Step step, Octets iv, Octets stream) {
             boolean hasTag = operation == Operation.ENCRYPT
-                    && isLast()
+                    && part.isLast()
                     && step.tagBytes() > 0
                     && call.version().knows(Tag.AUTHENTICATED_ENCRYPTION_TAG);
             byte[] output = step.output();
@@ -127,8 +120,8 @@ public final class CipherOperations {
             if (!iv.isEmpty()) {
                 items.add(Tag.IV_COUNTER_NONCE.of(iv.toByteArray()));
             }
-            if (!isLast()) {
-                items.add(Tag.CORRELATION_VALUE.of(stream.toByteArray()));
+            if (!part.isLast()) {
+                items.add(DataPart.correlation(stream));
             }
             if (hasTag) {
                 items.add(Tag.AUTHENTICATED_ENCRYPTION_TAG.of(Arrays.copyOfRange(output, end, output.length)));

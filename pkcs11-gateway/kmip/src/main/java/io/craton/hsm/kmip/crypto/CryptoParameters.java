@@ -207,11 +207,11 @@ record CryptoParameters(Ttlv fields, KmipObject object) {
         if (algorithm != Algorithm.RSA_PSS) {
             return choice;
         }
-        if (maskHash().filter(it -> it != choice.hash()).isPresent()
-                || !PSS_TRAILERS.contains(number(Tag.TRAILER_FIELD, 1))) {
-            throw bad("PSS needs the same hash for the message and the mask, and the standard Trailer Field.");
+        if (!PSS_TRAILERS.contains(number(Tag.TRAILER_FIELD, 1))) {
+            throw bad("PSS needs the standard Trailer Field.");
         }
-        return choice.withSalt(number(Tag.SALT_LENGTH, usualSalt));
+        return choice.withSalt(number(Tag.SALT_LENGTH, usualSalt))
+                .withPssMask(maskHash().orElse(null));
     }
 
     /** HMAC if the fields or the key name one or a hash, and otherwise CMAC. */
@@ -221,15 +221,19 @@ record CryptoParameters(Ttlv fields, KmipObject object) {
                 .map(CryptoParameters::hashIn));
         boolean isAes = keyType() == KeyType.AES;
         Optional<Ttlv> mode = fields.find(Tag.BLOCK_CIPHER_MODE);
+        // With these modes, the Tag Length is meant for encrypting.
+        boolean isOfCipher = mode.filter(it -> it.is(BlockCipherMode.GCM) || it.is(BlockCipherMode.CCM))
+                .isPresent();
+        int bytes = isOfCipher ? 0 : number(Tag.TAG_LENGTH, 0);
         if (!isAes
                 || (hash.isPresent()
                         && mode.filter(it -> it.is(BlockCipherMode.CMAC)).isEmpty())) {
-            return new MechanismChoice(Algorithm.HMAC, hash.orElse(null));
+            return new MechanismChoice(Algorithm.HMAC, hash.orElse(null)).withMacLength(isAes ? 0 : bytes);
         }
         if (mode.isPresent() && !mode.get().is(BlockCipherMode.CMAC)) {
             throw unsupported(mode.get());
         }
-        return new MechanismChoice(Algorithm.AES_CMAC, null);
+        return new MechanismChoice(Algorithm.AES_CMAC, null).withMacLength(bytes);
     }
 
     /** The Hashing Algorithm, or else that of an HMAC algorithm. */

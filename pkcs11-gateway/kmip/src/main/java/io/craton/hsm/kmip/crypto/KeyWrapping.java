@@ -17,6 +17,7 @@ import io.craton.hsm.kmip.material.VerbatimObject;
 import io.craton.hsm.kmip.object.AttributeTable;
 import io.craton.hsm.kmip.object.KmipObject;
 import io.craton.hsm.kmip.object.ObjectCreation;
+import io.craton.hsm.kmip.object.RecordedAttributes;
 import io.craton.hsm.kmip.ttlv.ItemType;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.ResultReason;
@@ -94,20 +95,11 @@ public final class KeyWrapping {
                 Tag.KEY_WRAP_TYPE,
                 Tag.KEY_COMPRESSION_TYPE,
                 Tag.KEY_WRAPPING_SPECIFICATION);
-        if (!payload.all(Tag.KEY_COMPRESSION_TYPE).stream()
-                .allMatch(it -> it.is(KeyCompressionType.EC_PUBLIC_KEY_TYPE_UNCOMPRESSED))) {
-            throw ResultReason.KEY_COMPRESSION_TYPE_NOT_SUPPORTED.because("Public keys are returned uncompressed.");
-        }
-        if (isAsRegistered(payload)
-                && object.form().filter(it -> it.is(VerbatimObject.FORM)).isEmpty()
-                && object.attributes(Tag.LINK).stream()
-                        .anyMatch(it -> it.get(Tag.LINK_TYPE).is(LinkType.WRAPPING_KEY_LINK))) {
-            throw ResultReason.KEY_WRAP_TYPE_NOT_SUPPORTED.because(
-                    "The object was unwrapped when it arrived. To keep one wrapped, import it As Registered.");
-        }
         Optional<Ttlv> format = payload.find(Tag.KEY_FORMAT_TYPE);
-        if (!payload.has(Tag.KEY_WRAPPING_SPECIFICATION)) {
-            Ttlv structure = plain(object, format);
+        Optional<KeyCompressionType> compression = payload.find(KeyCompressionType.class);
+        Optional<Ttlv> registered = object.registeredWrapping().filter(_ -> isAsRegistered(payload));
+        if (!payload.has(Tag.KEY_WRAPPING_SPECIFICATION) && registered.isEmpty()) {
+            Ttlv structure = plain(object, format, compression);
             if (payload.items().contains(KeyWrapType.NOT_WRAPPED.item())
                     && wrappingData(structure).isPresent()) {
                 structure.wipe();
@@ -116,23 +108,29 @@ public final class KeyWrapping {
             }
             return structure;
         }
-        Ttlv specification = payload.get(Tag.KEY_WRAPPING_SPECIFICATION);
+        Ttlv specification = payload.find(Tag.KEY_WRAPPING_SPECIFICATION)
+                .or(() -> registered)
+                .orElseThrow();
         specification.allowOnly(
                 Tag.WRAPPING_METHOD,
                 Tag.ENCRYPTION_KEY_INFORMATION,
                 Tag.ENCODING_OPTION,
                 Tag.ATTRIBUTE_NAME,
                 Tag.ATTRIBUTE_REFERENCE);
-        return new KeyWrapping(call, specification, object.type() == ObjectType.SYMMETRIC_KEY).wrap(object, format);
+        return new KeyWrapping(call, specification, object.type() == ObjectType.SYMMETRIC_KEY)
+                .wrap(
+                        object,
+                        format.or(() -> registered.flatMap(_ -> object.attribute(Tag.KEY_FORMAT_TYPE))),
+                        compression);
     }
 
-    private static Ttlv plain(KmipObject object, Optional<Ttlv> format) {
+    private static Ttlv plain(KmipObject object, Optional<Ttlv> format, Optional<KeyCompressionType> compression) {
         try (ObjectValue material = object.material()) {
-            return material.write(format);
+            return compression.map(it -> material.write(format, it)).orElseGet(() -> material.write(format));
         }
     }
 
-    private Ttlv wrap(KmipObject object, Optional<Ttlv> chosen) {
+    private Ttlv wrap(KmipObject object, Optional<Ttlv> chosen, Optional<KeyCompressionType> compression) {
         object.requireOnline();
         List<AttributeName> names = AttributeName.readAll(description);
         if (!names.isEmpty() && !isEncoded) {
@@ -142,7 +140,9 @@ public final class KeyWrapping {
         Optional<Ttlv> format = chosen.or(() -> formatOfToken(kind));
         boolean fitsToken = format.isPresent() && format.equals(formatOfToken(kind));
         // The token wraps keys in fewer states than those in which a client may read them.
-        if (fitsToken && object.stored().isExtractable() && (object.stored().isSensitive() || isUnrestricted(object))) {
+        if (fitsToken
+                && object.stored().isExtractable()
+                && (object.stored().isSensitive() || (isUnrestricted(object) && !object.lacksParity()))) {
             ObjectValue outline = ObjectValue.of(kind, object.spec().orElse(null), new byte[0], object.form());
             return wrapped(
                     outline.withKeyValue(format.orElseThrow(), Tag.KEY_VALUE.of()),
@@ -152,7 +152,7 @@ public final class KeyWrapping {
             throw ResultReason.ENCODING_OPTION_ERROR.because(
                     "Of sensitive objects, only keys are wrapped, with No Encoding and as Raw or PKCS#8.");
         }
-        Ttlv plain = plain(object, format);
+        Ttlv plain = plain(object, format, compression);
         byte[] bytes = {};
         try {
             Ttlv value = plain.get(Tag.KEY_BLOCK).get(Tag.KEY_VALUE);
@@ -177,9 +177,10 @@ public final class KeyWrapping {
         List<Ttlv> attributes = object.attributes().stream()
                 .filter(it -> wanted.contains(AttributeName.of(it)))
                 .toList();
-        return value.withItems(
-                Stream.concat(value.items().stream(), KmipAttributes.write(call.version(), attributes).stream())
-                        .toList());
+        return value.withItems(Stream.concat(
+                        value.items().stream(),
+                        KmipAttributes.write(call.version(), attributes, object::index).stream())
+                .toList());
     }
 
     private static boolean isUnrestricted(KmipObject object) {
@@ -251,6 +252,9 @@ public final class KeyWrapping {
         byte[] wrapped = (value.type() == ItemType.STRUCTURE ? value.get(Tag.KEY_MATERIAL) : value).bytes();
         List<Ttlv> attributes = new ArrayList<>(given);
         attributes.add(KmipObject.linkTo(LinkType.WRAPPING_KEY_LINK, key.id()));
+        attributes.add(RecordedAttributes.WRAPPING.of(description.items().stream()
+                .filter(it -> !it.is(Tag.IV_COUNTER_NONCE))
+                .toList()));
         if (establishment.isReadable()) {
             Ttlv plain = replaced(structure, keyValue(establishment.unwrapValue(cipher, wrapped)), List.of());
             try {

@@ -14,7 +14,9 @@ import io.craton.hsm.kmip.ttlv.value.AdjustmentType;
 import io.craton.hsm.kmip.ttlv.value.State;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads and changes attributes. An instance is named by its index in 1.x, and by its value in 2.x. */
@@ -36,7 +38,8 @@ public final class AttributeOperations {
                 .filter(it -> !it.is(Tag.DIGEST) || it.has(Tag.DIGEST_VALUE) || call.version() != ProtocolVersion.V1_0)
                 .filter(it -> !names.isEmpty() || PyKmipQuirks.isReadable(call, it))
                 .toList();
-        return answer(id, KmipAttributes.write(call.version(), shown).stream());
+        BiFunction<AttributeName, Integer, Integer> index = object.isPresent() ? object.get()::index : (_, at) -> at;
+        return answer(id, KmipAttributes.write(call.version(), shown, index).stream());
     }
 
     public static List<Ttlv> list(KmipCall call, Ttlv payload, RecentObjectCache recent) {
@@ -92,20 +95,21 @@ public final class AttributeOperations {
                 object,
                 added,
                 AttributeTable.is(added.tag(), AttributeTable.Trait.MULTIPLE)
-                        ? instances(object, name).size()
+                        ? object.index(name, instances(object, name).size())
                         : 0);
     }
 
     public static List<Ttlv> modify(KmipCall call, Ttlv payload) {
         KmipObject object = KmipObject.of(call, payload);
         Ttlv after = given(payload);
-        int index = payload.find(Tag.ATTRIBUTE).map(KmipAttributes::index).orElse(0);
+        AttributeName name = AttributeName.of(after);
         object.update((present, next) -> {
             Ttlv checked = checked(call, present, after, present.id());
-            List<Ttlv> instances = instances(present, AttributeName.of(after));
-            next.replace(only(selected(call, payload, instances, index)).orElseThrow(), checked);
+            int at = only(selected(call, payload, present, name)).orElseThrow();
+            next.replace(instances(present, name).get(at), at, checked);
         });
-        return answer(call, object, after, index);
+        int position = selected(call, payload, object, name).getFirst();
+        return answer(call, object, after, object.index(name, position));
     }
 
     public static List<Ttlv> set(KmipCall call, Ttlv payload) {
@@ -155,7 +159,7 @@ public final class AttributeOperations {
         object.update((present, next) -> {
             Optional<Ttlv> before = only(instances(present, name));
             Ttlv after = checked(call, present, value.apply(before), present.id());
-            before.ifPresentOrElse(it -> next.replace(it, after), () -> next.put(after));
+            before.ifPresentOrElse(it -> next.replace(it, 0, after), () -> next.put(after));
         });
         return List.of(object.identifier());
     }
@@ -165,14 +169,14 @@ public final class AttributeOperations {
         AttributeName name = AttributeName.readAll(payload).stream()
                 .findFirst()
                 .orElseGet(() -> AttributeName.of(KmipAttributes.readOne(payload.get(Tag.CURRENT_ATTRIBUTE))));
-        int index = KmipAttributes.index(payload);
-        List<Ttlv> deleted = selected(call, payload, instances(object, name), index);
+        int first = selected(call, payload, object, name).getFirst();
         require(name, AttributeTable.Trait.DELETABLE);
         object.update((present, next) -> {
             checkState(call, present, name.tag());
-            deleted.stream().filter(present.attributes()::contains).forEach(next::remove);
+            List<Ttlv> instances = instances(present, name);
+            selected(call, payload, present, name).reversed().forEach(at -> next.remove(instances.get(at), at));
         });
-        return answer(call, object, deleted.getFirst(), index);
+        return answer(call, object, instances(object, name).get(first), object.index(name, first));
     }
 
     private static Ttlv given(Ttlv payload) {
@@ -193,23 +197,28 @@ public final class AttributeOperations {
         return object.attributes(name.tag()).stream().filter(name::names).toList();
     }
 
-    /** Never empty. */
-    private static List<Ttlv> selected(KmipCall call, Ttlv payload, List<Ttlv> instances, int index) {
+    /** The positions of the instances that the request means; never none. Without an index, 1.x means the first. */
+    private static List<Integer> selected(KmipCall call, Ttlv payload, KmipObject object, AttributeName name) {
+        List<Ttlv> instances = instances(object, name);
         if (instances.isEmpty()) {
             throw ResultReason.ATTRIBUTE_NOT_FOUND.because("The object does not have this attribute.");
         }
         Optional<Ttlv> current = payload.find(Tag.CURRENT_ATTRIBUTE).map(KmipAttributes::readOne);
+        List<Integer> all = IntStream.range(0, instances.size()).boxed().toList();
         if (current.isEmpty() && call.version().is2()) {
-            return instances;
+            return all;
         }
-        int at = current.map(instances::indexOf).orElse(index);
-        if (at < 0 || at >= instances.size()) {
+        List<Integer> indexes = all.stream().map(it -> object.index(name, it)).toList();
+        Optional<Ttlv> index = payload.find(Tag.ATTRIBUTE).orElse(payload).find(Tag.ATTRIBUTE_INDEX);
+        int at = current.map(instances::indexOf)
+                .orElseGet(() -> index.map(it -> indexes.indexOf(it.integer())).orElse(0));
+        if (at < 0) {
             throw ResultReason.ATTRIBUTE_INSTANCE_NOT_FOUND.because("The attribute has no such instance.");
         }
-        return List.of(instances.get(at));
+        return List.of(at);
     }
 
-    private static Optional<Ttlv> only(List<Ttlv> instances) {
+    private static <T> Optional<T> only(List<T> instances) {
         if (instances.size() > 1) {
             throw ResultReason.MULTI_VALUED_ATTRIBUTE.because(
                     "The attribute has several instances. Use ModifyAttribute with a Current Attribute.");

@@ -2,11 +2,11 @@ package io.craton.hsm.kmip.management;
 
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
-import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
+import io.craton.hsm.keys.managed.ObjectSettings;
 import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipAttributes;
 import io.craton.hsm.kmip.KmipCall;
@@ -31,9 +31,6 @@ import java.util.stream.Stream;
 
 /** Create, CreateKeyPair, ReKey and ReKeyKeyPair. */
 public final class CreateOperations {
-    /** ReKey does not end the use of the old key. The client revokes that when it has replaced it. */
-    private static final Duration OVERLAP = RotationSchedule.LONGEST_OVERLAP;
-
     private static final List<Tag> DATES =
             List.of(Tag.ACTIVATION_DATE, Tag.PROCESS_START_DATE, Tag.PROTECT_STOP_DATE, Tag.DEACTIVATION_DATE);
     private static final int QUANTUM_SAFE_BITS = 256;
@@ -130,38 +127,38 @@ public final class CreateOperations {
     public static List<Ttlv> rekey(KmipCall call, Ttlv payload) {
         KmipObject old = KmipObject.of(call, payload);
         List<Ttlv> changes = changes(call, old, payload, KmipAttributes.read(payload));
-        String id = ManagedObject.uniqueId(rotate(call, old, ObjectType.SYMMETRIC_KEY), ObjectClass.SECRET_KEY)
+        List<ObjectSettings> parts = changes.isEmpty() ? List.of() : List.of(old.successor(changes));
+        String id = ManagedObject.uniqueId(rotate(call, old, ObjectType.SYMMETRIC_KEY, parts), ObjectClass.SECRET_KEY)
                 .orElseThrow();
-        apply(call, id, changes);
         return List.of(Tag.UNIQUE_IDENTIFIER.of(id));
     }
 
     public static List<Ttlv> rekeyPair(KmipCall call, Ttlv payload) {
         KmipObject old = KmipObject.withId(call, call.identifier(payload, Tag.PRIVATE_KEY_UNIQUE_IDENTIFIER));
-        KmipObject oldPublic = ManagedObject.uniqueId(old.stored().version(), ObjectClass.PUBLIC_KEY)
-                .map(it -> KmipObject.withId(call, it))
-                .orElse(old);
+        Optional<KmipObject> oldPublic = ManagedObject.uniqueId(old.stored().version(), ObjectClass.PUBLIC_KEY)
+                .map(it -> KmipObject.withId(call, it));
         List<Ttlv> ofPrivate = changes(call, old, payload, ofHalf(payload, Tag.PRIVATE_KEY_ATTRIBUTES));
-        List<Ttlv> ofPublic = changes(call, oldPublic, payload, ofHalf(payload, Tag.PUBLIC_KEY_ATTRIBUTES));
-        List<Ttlv> identifiers = identifiers(rotate(call, old, ObjectType.PRIVATE_KEY));
-        // Where the halves share a date, that of the private key stands.
-        apply(call, identifiers.getLast().text(), ofPublic);
-        apply(call, identifiers.getFirst().text(), ofPrivate);
-        return identifiers;
+        List<Ttlv> ofPublic = changes(call, oldPublic.orElse(old), payload, ofHalf(payload, Tag.PUBLIC_KEY_ATTRIBUTES));
+        ObjectSettings half =
+                oldPublic.map(it -> it.successor(ofPublic)).orElseGet(() -> KmipObject.firstPublicKey(ofPublic));
+        List<ObjectSettings> parts =
+                ofPrivate.isEmpty() && ofPublic.isEmpty() ? List.of() : List.of(old.successor(ofPrivate), half);
+        return identifiers(rotate(call, old, ObjectType.PRIVATE_KEY, parts));
     }
 
-    private static Key.Version rotate(KmipCall call, KmipObject old, ObjectType expected) {
+    private static Key.Version rotate(KmipCall call, KmipObject old, ObjectType expected, List<ObjectSettings> parts) {
         old.requireOnline();
         if (old.type() != expected || !old.stored().object().isKey()) {
             throw ResultReason.ILLEGAL_OBJECT_TYPE.because(
                     "ReKey needs a symmetric key, and ReKeyKeyPair a private key.");
         }
         int number = old.stored().version().number();
-        return call.keys().rotation().rotate(old.stored().key(), OVERLAP).versions().stream()
-                .filter(it -> it.number() > number
-                        && old.stored().key().version(it.number()).isEmpty())
-                .findFirst()
-                .orElseThrow();
+        return new ManagedObjects(call.keys())
+                .rotate(old.stored(), parts).versions().stream()
+                        .filter(it -> it.number() > number
+                                && old.stored().key().version(it.number()).isEmpty())
+                        .findFirst()
+                        .orElseThrow();
     }
 
     /** What the new key gets besides the attributes that it inherits. It is checked before the key is made. */
@@ -178,7 +175,6 @@ public final class CreateOperations {
         }
         if (!changes.isEmpty()) {
             new ManagedObjects(call.keys()).requireChangeable(old.stored());
-            old.checkAddition(changes);
         }
         return changes;
     }
@@ -199,11 +195,5 @@ public final class CreateOperations {
                                 .map(it -> it.tag().of(it.time().plus(shift))),
                         Stream.of(Tag.ACTIVATION_DATE.of(start)))
                 .toList();
-    }
-
-    private static void apply(KmipCall call, String id, List<Ttlv> changes) {
-        if (!changes.isEmpty()) {
-            KmipObject.withId(call, id).update((_, next) -> changes.forEach(next::put));
-        }
     }
 }

@@ -4,6 +4,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
+import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipAttributes;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.crypto.KeyWrapping;
@@ -90,10 +91,14 @@ public final class ImportExportOperations {
         return ResultReason.OBJECT_ALREADY_EXISTS.because("An object already has this identifier.");
     }
 
-    /** Of the attributes that the other server has set, only the state and the count are kept. */
+    /** Of the attributes that the other server has set, only the state, the count and the deletion protection are kept. */
     private static List<Ttlv> imported(Ttlv id, Ttlv given, Instant now) {
         List<Ttlv> attributes = new ArrayList<>(given.items());
-        attributes.removeIf(it -> !AttributeTable.isOfClients(it.tag()));
+        attributes.removeIf(it -> !AttributeTable.isOfClients(it.tag())
+                || AttributeName.of(it).vendor().equals("y"));
+        if (given.items().contains(RecordedAttributes.DELETION_PROTECTED)) {
+            attributes.add(RecordedAttributes.PROTECTION);
+        }
         attributes.add(id.under(RecordedAttributes.IMPORTED_ID));
         List<Tag> passed = switch (given.find(State.class).orElse(State.PRE_ACTIVE)) {
             case PRE_ACTIVE -> List.of();
@@ -103,7 +108,8 @@ public final class ImportExportOperations {
         attributes.removeIf(it -> passed.contains(it.tag()));
         passed.forEach(date -> attributes.add(
                 given.find(date).filter(it -> it.time().isBefore(now)).orElseGet(() -> date.of(now))));
-        attributes.replaceAll(it -> it.is(Tag.USAGE_LIMITS) ? UsageLimit.remainderOf(it) : it);
+        // The note must be there when the limit is worked out.
+        given.find(Tag.USAGE_LIMITS).map(UsageLimit::usedOf).ifPresent(attributes::addFirst);
         return attributes;
     }
 
@@ -115,7 +121,7 @@ public final class ImportExportOperations {
     public static List<Ttlv> export(KmipCall call, Ttlv payload) {
         KmipObject object = KmipObject.of(call, payload);
         List<Ttlv> items = new ArrayList<>(List.of(object.type().item(), object.identifier()));
-        items.addAll(KmipAttributes.write(call.version(), object.exported()));
+        items.addAll(KmipAttributes.write(call.version(), object.exported(), object::index));
         items.add(served(call, object, payload));
         return items;
     }

@@ -16,12 +16,14 @@ import io.craton.hsm.kmip.ttlv.value.StorageStatusMask;
 import io.craton.hsm.kms.KmsRequest;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,13 +75,14 @@ public final class Locate {
         Map<Tag, List<Ttlv>> byTag = new HashMap<>(criteria.stream().collect(Collectors.groupingBy(Ttlv::tag)));
         // They come last, because each digest is a read of an object.
         List<Ttlv> digests = Objects.requireNonNullElse(byTag.remove(Tag.DIGEST), List.of());
-        List<Ttlv> found = new ArrayList<>();
+        boolean wantsDestroyed = StorageStatusMask.DESTROYED_STORAGE.isIn(storage) && !onlyFresh;
+        List<Ttlv> found = new ArrayList<>(wantsDestroyed ? destroyed(call, criteria, recent) : List.of());
         long[] bytes = {0};
         Predicate<KmipObject> isWanted =
                 it -> (it.stored().isArchived() ? StorageStatusMask.ARCHIVAL_STORAGE : StorageStatusMask.ONLINE_STORAGE)
                                 .isIn(storage)
                         && (!onlyFresh || it.isFresh())
-                        && byTag.values().stream().allMatch(wanted -> meets(it, wanted))
+                        && byTag.values().stream().allMatch(wanted -> meets(it::attributes, wanted))
                         && digests.stream()
                                 .allMatch(wanted -> recent.digest(call, it)
                                         .filter(own -> matches(own, wanted))
@@ -94,6 +97,15 @@ public final class Locate {
         return found;
     }
 
+    private static List<Ttlv> destroyed(KmipCall call, List<Ttlv> criteria, RecentObjectCache recent) {
+        Collection<List<Ttlv>> byTag =
+                criteria.stream().collect(Collectors.groupingBy(Ttlv::tag)).values();
+        return recent.destroyed(call)
+                .filter(it -> byTag.stream().allMatch(wanted -> meets(it::all, wanted)))
+                .map(it -> it.get(Tag.UNIQUE_IDENTIFIER))
+                .toList();
+    }
+
     /** Of several objects with a name, the one that has it as its label had it first. A secret hides no key. */
     static Stream<KmipObject> named(KmipCall call, String name, Predicate<KmipObject> isWanted) {
         List<KmipObject> namesakes = KmipObject.lookUp(call, name, isWanted).toList();
@@ -105,8 +117,8 @@ public final class Locate {
     }
 
     /** @param wanted with the same tag; two dates are a range */
-    private static boolean meets(KmipObject object, List<Ttlv> wanted) {
-        List<Ttlv> present = object.attributes(wanted.getFirst().tag());
+    private static boolean meets(Function<Tag, List<Ttlv>> attributes, List<Ttlv> wanted) {
+        List<Ttlv> present = attributes.apply(wanted.getFirst().tag());
         if (wanted.size() == 2 && wanted.getFirst().type() == ItemType.DATE_TIME) {
             List<Instant> ends = wanted.stream().map(Ttlv::time).sorted().toList();
             return present.stream()

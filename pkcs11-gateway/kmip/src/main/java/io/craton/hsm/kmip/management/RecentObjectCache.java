@@ -82,6 +82,17 @@ public final class RecentObjectCache {
         return get(new Subject(call, id, Tag.ATTRIBUTES)).map(Ttlv::items);
     }
 
+    /** The attributes of the application's destroyed objects, oldest first. */
+    Stream<Ttlv> destroyed(KmipCall call) {
+        return subjects().stream()
+                .filter(it -> it.equals(new Subject(call, it.id, Tag.ATTRIBUTES)))
+                .flatMap(it -> get(it).stream());
+    }
+
+    private synchronized List<Subject> subjects() {
+        return List.copyOf(entries.keySet());
+    }
+
     /** The error of an operation, with a more exact reason if its object is known to be destroyed. */
     public KmipError explained(KmipCall call, Ttlv payload, KmipError error) {
         return error.reason() == ResultReason.OBJECT_NOT_FOUND

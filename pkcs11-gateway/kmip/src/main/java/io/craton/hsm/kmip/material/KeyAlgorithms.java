@@ -97,12 +97,15 @@ public final class KeyAlgorithms {
             return spec(algorithm, length, Optional.empty());
         }
         int bits = attributes.get(Tag.CRYPTOGRAPHIC_LENGTH).integer();
-        boolean lacksParity = (algorithm.is(CryptographicAlgorithm.DES) || algorithm.is(CryptographicAlgorithm.DES3))
-                && bits % DES_BITS == 0;
+        boolean lacksParity = isDes(algorithm) && bits % DES_BITS == 0;
         if (bits % Byte.SIZE != 0) {
             throw ResultReason.INVALID_FIELD.because("The length of a symmetric key must be a multiple of 8 bits.");
         }
         return secret(algorithm, lacksParity ? bits / (Byte.SIZE - 1) : bits / Byte.SIZE);
+    }
+
+    public static boolean isDes(Ttlv algorithm) {
+        return algorithm.is(CryptographicAlgorithm.DES) || algorithm.is(CryptographicAlgorithm.DES3);
     }
 
     /** For a new key. HMAC keys have types of their own, so KMIP makes no other generic secrets. */

@@ -3,6 +3,7 @@ package io.craton.hsm.kmip.material;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Hash;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.keys.file.KeyEncodings;
@@ -15,6 +16,7 @@ import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.TtlvCodec;
 import io.craton.hsm.kmip.ttlv.value.CertificateType;
 import io.craton.hsm.kmip.ttlv.value.HashingAlgorithm;
+import io.craton.hsm.kmip.ttlv.value.KeyCompressionType;
 import io.craton.hsm.kmip.ttlv.value.KeyFormatType;
 import io.craton.hsm.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kmip.ttlv.value.SecretDataType;
@@ -223,6 +225,29 @@ public record ObjectValue(ObjectClass kind, @Nullable KeySpec spec, byte[] value
             return form.tag().of(form.items().getFirst(), material.under(valueTag(form)));
         }
         return withKeyValue(format, Tag.KEY_VALUE.of(material));
+    }
+
+    /** The same with this form of the point, if it is an EC public key. */
+    public Ttlv write(Optional<Ttlv> chosen, KeyCompressionType compression) {
+        if (kind != ObjectClass.PUBLIC_KEY
+                || spec == null
+                || spec.type() != KeyType.EC
+                || compression == KeyCompressionType.EC_PUBLIC_KEY_TYPE_UNCOMPRESSED) {
+            return write(chosen);
+        }
+        if (compression == KeyCompressionType.EC_PUBLIC_KEY_TYPE_X9_62_COMPRESSED_CHAR2) {
+            throw ResultReason.KEY_COMPRESSION_TYPE_NOT_SUPPORTED.because("The curve has a prime field.");
+        }
+        try {
+            byte[] info =
+                    KeyEncodings.compressed(value, compression == KeyCompressionType.EC_PUBLIC_KEY_TYPE_X9_62_HYBRID);
+            Ttlv object = new ObjectValue(kind, spec, info, form).write(chosen);
+            List<Ttlv> block = new ArrayList<>(object.get(Tag.KEY_BLOCK).items());
+            block.add(1, compression.item());
+            return withBlock(object, block);
+        } catch (Der.MalformedException e) {
+            throw malformed(e);
+        }
     }
 
     /** The structure of the managed object around a Key Value. */

@@ -143,9 +143,6 @@ public final class AttributeTable {
         if (!isOfClients(attribute.tag()) || name.vendor().equals("y")) {
             throw ResultReason.ATTRIBUTE_READ_ONLY.because("A client cannot set " + name + ".");
         }
-        if (attribute.is(Tag.ROTATE_AUTOMATIC) && attribute.bool()) {
-            throw ResultReason.FEATURE_NOT_SUPPORTED.because("Call ReKey, or ask an operator for a rotation schedule.");
-        }
         boolean isValid = switch (attribute.tag()) {
             case NAME ->
                 term(attribute).isPresent() && attribute.find(NameType.class).isPresent();

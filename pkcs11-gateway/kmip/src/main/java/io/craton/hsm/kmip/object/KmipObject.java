@@ -12,6 +12,8 @@ import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
+import io.craton.hsm.keys.managed.ObjectSettings;
+import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.material.KeyAlgorithms;
 import io.craton.hsm.kmip.material.ObjectValue;
@@ -183,7 +185,7 @@ public final class KmipObject {
         boolean isExpired = AvailabilityRules.ofValidity(
                         stored.status().validity(), call.keys().time().millis())
                 .contains(Obstacle.EXPIRED);
-        return isExpired && state() == State.ACTIVE ? State.DEACTIVATED : state();
+        return isExpired && stored.object().isKey() && state() == State.ACTIVE ? State.DEACTIVATED : state();
     }
 
     /** @param action the end of a sentence, such as {@code be activated} */
@@ -209,7 +211,7 @@ public final class KmipObject {
     /** Reading a count makes the nodes return their reserved uses, so operations do without it. */
     private List<Ttlv> uncounted() {
         if (all == null) {
-            all = new ServerAttributes(call.keys(), this).with(recorded);
+            all = new ServerAttributes(call.keys(), this).with(RecordedAttributes.withSchedule(stored, recorded));
         }
         return all;
     }
@@ -265,7 +267,14 @@ public final class KmipObject {
     /** Reads the value, which the audit log records. The caller closes it. */
     public ObjectValue material() {
         requireOnline();
-        return ObjectValue.of(stored.objectClass(), spec().orElse(null), objects.read(stored), form());
+        byte[] value = objects.read(stored);
+        if (lacksParity()) {
+            // FIPS 46-3: the last bit of each byte makes its parity odd.
+            for (int i = 0; i < value.length; i++) {
+                value[i] ^= (byte) (~Integer.bitCount(value[i] & 0xff) & 1);
+            }
+        }
+        return ObjectValue.of(stored.objectClass(), spec().orElse(null), value, form());
     }
 
     /** Tells a client whether the uses that it plans are allowed. It may ask before it activates the object. */
@@ -294,19 +303,38 @@ public final class KmipObject {
             // The Protect Stop Date restricts an expired key. As Deactivated, it could never be extended again.
             stricter.add(state().item());
         }
+        if (stored.status().record().constraints().ofKey().isDeletionProtected()) {
+            stricter.add(RecordedAttributes.DELETION_PROTECTED);
+        }
         if (constraints.minimum() != VersionConstraints.Minimum.MET
                 && constraints.expiresMillis() > now.toEpochMilli()) {
             stricter.add(Tag.PROTECT_STOP_DATE.of(now));
         }
         return Stream.concat(
-                        attributes().stream().filter(it -> stricter.stream().noneMatch(other -> other.is(it.tag()))),
+                        attributes().stream().filter(it -> stricter.stream().noneMatch(AttributeName.of(it)::names)),
                         stricter.stream())
                 .toList();
     }
 
     /** Asks the token for the present count. */
     public Optional<UsageLimit> usageLimit() {
-        return UsageLimit.of(call.keys(), stored);
+        return UsageLimit.of(call.keys(), stored, RecordedAttributes.usedElsewhere(recorded));
+    }
+
+    /** The index in KMIP 1.x of the instance at a position. */
+    public int index(AttributeName name, int position) {
+        return AttributeIndexes.of(recorded, name, position + 1).getLast();
+    }
+
+    /** How it was wrapped when it arrived, as a Key Wrapping Specification. */
+    public Optional<Ttlv> registeredWrapping() {
+        return recorded(RecordedAttributes.WRAPPING);
+    }
+
+    /** The token generates random bytes, because it does not know what kind of key this is. */
+    public boolean lacksParity() {
+        boolean isDes = recorded(Tag.CRYPTOGRAPHIC_ALGORITHM).stream().anyMatch(KeyAlgorithms::isDes);
+        return isDes && stored.isStoredOnly() && stored.isGenerated();
     }
 
     public static Ttlv linkTo(LinkType type, String id) {
@@ -329,19 +357,28 @@ public final class KmipObject {
         }
     }
 
-    /** Checks that the object has room for these attributes too, and that they would not weaken it. */
-    public void checkAddition(List<Ttlv> attributes) {
-        RecordedAttributes trial = new RecordedAttributes(stored.objectClass(), stored.limits(), recorded);
+    /** The settings of the next version, which gets these attributes besides the inherited ones. They must not weaken it. */
+    public ObjectSettings successor(List<Ttlv> attributes) {
+        List<Ttlv> inherited = new ArrayList<>(recorded);
+        inherited.removeIf(it -> !AttributeTable.is(it.tag(), AttributeTable.Trait.INHERITED));
+        RecordedAttributes next = new RecordedAttributes(stored, inherited);
         attributes.forEach(this::checkProtection);
-        attributes.forEach(trial::put);
-        trial.requireStorable();
+        attributes.forEach(next::put);
+        return next.settings(stored.metadata().revision() + 1, true);
+    }
+
+    /** The same for the public key that the successor of a single private key gets. */
+    public static ObjectSettings firstPublicKey(List<Ttlv> attributes) {
+        RecordedAttributes next = new RecordedAttributes(ObjectClass.PUBLIC_KEY);
+        attributes.forEach(next::put);
+        return next.settings(1, true);
     }
 
     private void checkProtection(Ttlv attribute) {
         if ((attribute.equals(Tag.SENSITIVE.of(false)) && stored.isSensitive())
                 || (attribute.equals(Tag.EXTRACTABLE.of(true)) && !stored.isExtractable())
                 || (attribute.is(Tag.USAGE_LIMITS)
-                        && !stored.limits().with(UsageLimit.parse(attribute)).tighten(stored.limits()))) {
+                        && !stored.limits().with(UsageLimit.parse(attribute, 0)).tighten(stored.limits()))) {
             throw ResultReason.ATTRIBUTE_READ_ONLY.because("The protection of an object cannot be weakened.");
         }
     }
@@ -350,8 +387,7 @@ public final class KmipObject {
     public void update(BiConsumer<KmipObject, RecordedAttributes> change) {
         KmipObject present = this;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            RecordedAttributes next =
-                    new RecordedAttributes(stored.objectClass(), present.stored.limits(), present.recorded);
+            RecordedAttributes next = new RecordedAttributes(present.stored, present.recorded);
             next.put(Tag.FRESH.of(present.isFresh()));
             next.put(Tag.LAST_CHANGE_DATE.of(call.keys().time().instant()));
             change.accept(present, next);

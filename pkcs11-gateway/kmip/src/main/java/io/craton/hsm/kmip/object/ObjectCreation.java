@@ -8,7 +8,6 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.lifecycle.KeyDates;
-import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
@@ -132,13 +131,13 @@ public final class ObjectCreation {
     private static Key create(KmipCall call, String label, List<Part> parts, KeySource source) {
         List<ObjectSettings> settings =
                 parts.stream().map(it -> settings(call, it)).toList();
-        return source.make(label, new ManagedObjects(call.keys()).properties(label, settings));
+        return new ManagedObjects(call.keys()).create(label, settings, it -> source.make(label, it));
     }
 
     private static ObjectSettings settings(KmipCall call, Part part) {
         String importedId =
                 part.find(RecordedAttributes.IMPORTED_ID).map(Ttlv::text).orElse("");
-        RecordedAttributes recorded = new RecordedAttributes(part.objectClass(), KeyLimits.NONE, List.of());
+        RecordedAttributes recorded = new RecordedAttributes(part.objectClass());
         List<Ttlv> attributes = kept(call, part);
         attributes.forEach(recorded::put);
         // First, because this limits the number of attributes.

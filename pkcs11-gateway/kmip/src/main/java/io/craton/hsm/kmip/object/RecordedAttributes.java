@@ -8,6 +8,7 @@ import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ObjectSettings;
 import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.material.ObjectValue;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.ResultReason;
@@ -16,9 +17,11 @@ import io.craton.hsm.kmip.ttlv.TagRegistry;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.TtlvCodec;
 import io.craton.hsm.kmip.ttlv.value.NameType;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -30,17 +33,63 @@ public final class RecordedAttributes {
     /** The note with the identifier that Import has chosen. */
     public static final Tag IMPORTED_ID = Tag.REPLACED_UNIQUE_IDENTIFIER;
 
-    private final boolean isKey;
+    /** The note with the units of the Usage Limits that were used before an Import. The token's limit is the rest. */
+    public static final Tag USED_ELSEWHERE = Tag.USAGE_LIMITS_COUNT;
+
+    /** The note with the way in which a registered object was wrapped. */
+    public static final Tag WRAPPING = Tag.KEY_WRAPPING_SPECIFICATION;
+
+    /** KMIP has no attribute for this, so Export adds one of the server's own. */
+    public static final Ttlv DELETION_PROTECTED =
+            new AttributeName(Tag.ATTRIBUTE, "y", "DeletionProtected").with(Tag.ATTRIBUTE_VALUE.of(true));
+
+    /** The note that stands for it in an Import. Only the token stores it. */
+    public static final Ttlv PROTECTION = Tag.DESTROY_ACTION.of(false);
+
+    private final ObjectClass objectClass;
     private final KeyLimits limits;
     private final ObjectSettings settings;
     private final List<Ttlv> items;
+    private final Duration periodBefore;
 
-    RecordedAttributes(ObjectClass objectClass, KeyLimits limits, List<Ttlv> before) {
-        this.isKey = objectClass.isKey();
+    /** For a new object. */
+    RecordedAttributes(ObjectClass objectClass) {
+        this(objectClass, KeyLimits.NONE, List.of());
+    }
+
+    RecordedAttributes(ManagedObject object, List<Ttlv> before) {
+        this(object.objectClass(), object.limits(), withSchedule(object, before));
+    }
+
+    private RecordedAttributes(ObjectClass objectClass, KeyLimits limits, List<Ttlv> before) {
+        this.objectClass = objectClass;
         this.limits = limits;
-
         this.settings = new ObjectSettings(objectClass);
         this.items = new ArrayList<>(before);
+        this.periodBefore = periodOf(before);
+    }
+
+    /** The token's schedule overrides what a client has asked for, because other interfaces can change it. */
+    static List<Ttlv> withSchedule(ManagedObject object, List<Ttlv> recorded) {
+        Stream<Ttlv> actual = object.period()
+                .map(it -> Stream.of(Tag.ROTATE_AUTOMATIC.of(true), Tag.ROTATE_INTERVAL.of(it)))
+                .orElseGet(
+                        () -> periodOf(recorded).isZero() ? Stream.empty() : Stream.of(Tag.ROTATE_AUTOMATIC.of(false)));
+        return AttributeTable.merged(actual.toList(), recorded);
+    }
+
+    /** Zero unless the attributes ask for a schedule. */
+    private static Duration periodOf(List<Ttlv> attributes) {
+        Ttlv all = Tag.ATTRIBUTES.of(attributes);
+        return all.find(Tag.ROTATE_INTERVAL)
+                .filter(_ -> all.flag(Tag.ROTATE_AUTOMATIC))
+                .map(Ttlv::interval)
+                .orElse(Duration.ZERO);
+    }
+
+    static long usedElsewhere(List<Ttlv> recorded) {
+        Ttlv all = Tag.ATTRIBUTES.of(recorded);
+        return Math.max(0, all.find(USED_ELSEWHERE).map(Ttlv::longInteger).orElse(0L));
     }
 
     /** An object of another interface has its label as its name. Inherited names belong only to the current version. */
@@ -78,6 +127,9 @@ public final class RecordedAttributes {
         var _ = switch (item.tag()) {
             case LAST_CHANGE_DATE, ARCHIVE_DATE, COMPROMISE_OCCURRENCE_DATE -> item.time();
 
+            case USAGE_LIMITS_COUNT -> item.longInteger();
+            case KEY_WRAPPING_SPECIFICATION -> item.items();
+            case ATTRIBUTE_INDEX -> AttributeIndexes.parse(item);
             default -> isNote(item) && !item.is(IMPORTED_ID) ? ObjectValue.formOf(item) : AttributeTable.term(item);
         };
     }
@@ -95,27 +147,44 @@ public final class RecordedAttributes {
     }
 
     /** Keeps the order of the instances. */
-    public void replace(Ttlv before, Ttlv after) {
+    public void replace(Ttlv before, int position, Ttlv after) {
         if (AttributeTable.is(after.tag(), AttributeTable.Trait.MULTIPLE)) {
-            items.set(indexOf(before), after);
+            items.set(indexOf(before, position), after);
         } else {
             put(after);
         }
     }
 
-    public void remove(Ttlv attribute) {
+    /** @param position among the instances of the attribute, of which several can be equal */
+    public void remove(Ttlv attribute, int position) {
         if (AttributeTable.is(attribute.tag(), AttributeTable.Trait.MULTIPLE)) {
-            items.remove(indexOf(attribute));
+            int count = places(attribute).size();
+            items.remove(indexOf(attribute, position));
+            AttributeIndexes.remove(items, AttributeName.of(attribute), count, position);
         } else {
             items.removeIf(it -> it.is(attribute.tag()));
         }
     }
 
-    private int indexOf(Ttlv attribute) {
+    private List<Integer> places(Ttlv attribute) {
+        AttributeName name = AttributeName.of(attribute);
+        return IntStream.range(0, items.size())
+                .filter(it -> name.names(items.get(it)))
+                .boxed()
+                .toList();
+    }
+
+    private int indexOf(Ttlv attribute, int position) {
+        List<Integer> places = places(attribute);
         if (!items.contains(attribute)) {
             throw ResultReason.ATTRIBUTE_READ_ONLY.because("The server maintains this " + attribute + ".");
         }
-        return items.indexOf(attribute);
+        // Equal links are shown only once, so a position can be too low.
+        return places.stream()
+                .skip(position)
+                .filter(it -> items.get(it).equals(attribute))
+                .findFirst()
+                .orElse(items.indexOf(attribute));
     }
 
     /** Returns false if the token does not enforce the attribute. */
@@ -124,13 +193,14 @@ public final class RecordedAttributes {
             settings.start(millis(attribute));
         } else if (attribute.is(Tag.DEACTIVATION_DATE)) {
             settings.end(millis(attribute));
-        } else if (attribute.is(Tag.PROTECT_STOP_DATE) && isKey) {
-            // A secret protects nothing inside the token, and must stay readable after this date (test case BL-M-4).
+        } else if (attribute.is(Tag.PROTECT_STOP_DATE) && (objectClass.isKey() || objectClass == ObjectClass.DATA)) {
             settings.constrain(new KeyEdit.Expires(millis(attribute)));
-        } else if (attribute.is(Tag.PROCESS_START_DATE) && isKey) {
+        } else if (attribute.is(Tag.PROCESS_START_DATE) && objectClass.isKey()) {
             settings.constrain(new KeyEdit.ProcessStart(millis(attribute)));
         } else if (attribute.is(Tag.USAGE_LIMITS)) {
-            settings.limits(limits.with(UsageLimit.parse(attribute)));
+            settings.limits(limits.with(UsageLimit.parse(attribute, usedElsewhere(items))));
+        } else if (attribute.equals(PROTECTION)) {
+            settings.constrain(new KeyEdit.DeletionProtection(true));
         } else if (attribute.is(Tag.SENSITIVE)) {
             settings.sensitive(attribute.bool());
         } else if (attribute.is(Tag.EXTRACTABLE)) {
@@ -141,15 +211,13 @@ public final class RecordedAttributes {
         return true;
     }
 
-    /** Throws unless the attributes are valid and fit into the object's metadata. */
-    void requireStorable() {
-        settings(1, true);
-    }
-
     /** @param isCurrent whether the object's names pass to the next version */
     ObjectSettings settings(long revision, boolean isCurrent) {
         // What is written must pass the check of every later read.
         items.forEach(RecordedAttributes::check);
+        if (!periodOf(items).equals(periodBefore)) {
+            settings.schedule(periodOf(items));
+        }
         Predicate<Ttlv> isInherited =
                 it -> AttributeTable.is(it.tag(), AttributeTable.Trait.INHERITED) && (isCurrent || !it.is(Tag.NAME));
         List<Long> terms = items.stream()

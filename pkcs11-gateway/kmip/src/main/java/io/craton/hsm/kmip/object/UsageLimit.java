@@ -15,17 +15,18 @@ import java.util.Optional;
  * The attribute Usage Limits, as a view of one total limit of the token.
  *
  * @param left the Usage Limits Count
+ * @param usedElsewhere the units that were used before the key was imported
  */
-public record UsageLimit(Limit limit, long left) {
+public record UsageLimit(Limit limit, long left, long usedElsewhere) {
     /** Shows the limit that KMIP can set, or else the one on a protecting operation that ends first. Asks the token. */
-    static Optional<UsageLimit> of(KeyService keys, ManagedObject object) {
+    static Optional<UsageLimit> of(KeyService keys, ManagedObject object, long usedElsewhere) {
         if (object.limits().limits().stream().noneMatch(UsageLimit::canShow)) {
             return Optional.empty();
         }
         LimitStatus status = keys.limits().status(object.object());
         return status.limits().limits().stream()
                 .filter(UsageLimit::canShow)
-                .map(it -> new UsageLimit(it, status.left(it)))
+                .map(it -> new UsageLimit(it, status.left(it), usedElsewhere))
                 .min(Comparator.comparing(
                                 (UsageLimit it) -> !it.limit.operation().isGroup())
                         .thenComparingLong(UsageLimit::left));
@@ -36,29 +37,30 @@ public record UsageLimit(Limit limit, long left) {
     }
 
     /** The limit that a client asks for. The token's highest limit stands for any higher one. */
-    static Limit parse(Ttlv attribute) {
+    static Limit parse(Ttlv attribute, long usedElsewhere) {
         AttributeTable.check(attribute);
         return new Limit(
                 attribute.get(UsageLimitsUnit.class) == UsageLimitsUnit.BYTE
                         ? LimitedOperation.PROTECT_BYTES
                         : LimitedOperation.PROTECT,
                 false,
-                Math.min(attribute.get(Tag.USAGE_LIMITS_TOTAL).longInteger(), Limit.MAX));
+                Math.clamp(attribute.get(Tag.USAGE_LIMITS_TOTAL).longInteger() - usedElsewhere, 0, Limit.MAX));
     }
 
-    /** A new key counts from zero, so it gets what was left of an exported limit as its total. */
-    public static Ttlv remainderOf(Ttlv attribute) {
+    /** The note for an exported attribute. The token counts from zero, so it gets only what was left as its limit. */
+    public static Ttlv usedOf(Ttlv attribute) {
+        AttributeTable.check(attribute);
         long total = attribute.get(Tag.USAGE_LIMITS_TOTAL).longInteger();
         long left =
                 attribute.find(Tag.USAGE_LIMITS_COUNT).map(Ttlv::longInteger).orElse(total);
-        return Tag.USAGE_LIMITS.of(
-                Tag.USAGE_LIMITS_TOTAL.longInteger(Math.min(total, left)), attribute.get(Tag.USAGE_LIMITS_UNIT));
+        return RecordedAttributes.USED_ELSEWHERE.longInteger(total - Math.clamp(left, 0, total));
     }
 
     Ttlv item() {
         UsageLimitsUnit unit =
                 limit.operation() == LimitedOperation.PROTECT_BYTES ? UsageLimitsUnit.BYTE : UsageLimitsUnit.OBJECT;
+        long total = limit.max() + Math.min(usedElsewhere, Long.MAX_VALUE - limit.max());
         return Tag.USAGE_LIMITS.of(
-                Tag.USAGE_LIMITS_TOTAL.longInteger(limit.max()), Tag.USAGE_LIMITS_COUNT.longInteger(left), unit.item());
+                Tag.USAGE_LIMITS_TOTAL.longInteger(total), Tag.USAGE_LIMITS_COUNT.longInteger(left), unit.item());
     }
 }

@@ -23,8 +23,6 @@ final class Batch {
     /** Bounds the work of one message, and the length of its error messages. */
     static final int MAX_ITEMS = 256;
 
-    private static final int ASYNCHRONOUS_MANDATORY = 1;
-
     private final Ttlv header;
     private final List<Ttlv> items;
     private final Response response;
@@ -61,9 +59,6 @@ final class Batch {
                     "The server speaks the versions " + List.of(ProtocolVersion.values()) + ".");
         }
 
-        if (header.items().contains(Tag.ASYNCHRONOUS_INDICATOR.enumeration(ASYNCHRONOUS_MANDATORY))) {
-            throw ResultReason.FEATURE_NOT_SUPPORTED.because("Asynchronous operations are not supported.");
-        }
         if (items.stream()
                 .flatMap(it -> it.all(Tag.MESSAGE_EXTENSION).stream())
                 .anyMatch(it -> it.flag(Tag.CRITICALITY_INDICATOR))) {

@@ -1,10 +1,12 @@
 package io.craton.hsm.kmip.server;
 
+import io.craton.hsm.keys.explicit.OperationStreams;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.crypto.CipherOperations;
 import io.craton.hsm.kmip.crypto.DeriveKey;
 import io.craton.hsm.kmip.crypto.KeylessOperations;
 import io.craton.hsm.kmip.crypto.SignatureOperations;
+import io.craton.hsm.kmip.crypto.Validate;
 import io.craton.hsm.kmip.management.AttributeOperations;
 import io.craton.hsm.kmip.management.CreateOperations;
 import io.craton.hsm.kmip.management.ImportExportOperations;
@@ -68,17 +70,20 @@ final class Operations {
         table.put(Operation.GET_USAGE_ALLOCATION, LifecycleOperations::getUsageAllocation);
 
         // Cryptography.
-        CipherOperations ciphers = new CipherOperations();
+        OperationStreams streams = new OperationStreams(System::nanoTime);
+        CipherOperations ciphers = new CipherOperations(streams);
+        SignatureOperations signatures = new SignatureOperations(streams);
         table.put(Operation.ENCRYPT, ciphers::encrypt);
         table.put(Operation.DECRYPT, ciphers::decrypt);
-        table.put(Operation.SIGN, SignatureOperations::sign);
-        table.put(Operation.SIGNATURE_VERIFY, SignatureOperations::verify);
-        table.put(Operation.MAC, SignatureOperations::mac);
-        table.put(Operation.MAC_VERIFY, SignatureOperations::verifyMac);
-        table.put(Operation.HASH, KeylessOperations::hash);
+        table.put(Operation.SIGN, signatures::sign);
+        table.put(Operation.SIGNATURE_VERIFY, signatures::verify);
+        table.put(Operation.MAC, signatures::mac);
+        table.put(Operation.MAC_VERIFY, signatures::verifyMac);
+        table.put(Operation.HASH, (call, payload) -> KeylessOperations.hash(call, payload, streams));
         table.put(Operation.RNG_RETRIEVE, KeylessOperations::random);
         table.put(Operation.RNG_SEED, (_, payload) -> KeylessOperations.seed(payload));
         table.put(Operation.DERIVE_KEY, DeriveKey::derive);
+        table.put(Operation.VALIDATE, Validate::validate);
     }
 
     Handler handler(Ttlv operation, ProtocolVersion version) {

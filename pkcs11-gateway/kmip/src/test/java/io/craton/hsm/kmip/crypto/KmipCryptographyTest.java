@@ -32,12 +32,15 @@ import io.craton.hsm.kmip.ttlv.value.PaddingMethod;
 import io.craton.hsm.kmip.ttlv.value.ValidityIndicator;
 import io.craton.hsm.kms.KmsFixture;
 import java.security.KeyPair;
+import java.security.MessageDigest;
 import java.security.Signature;
 import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.PSSParameterSpec;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.OAEPParameterSpec;
@@ -229,8 +232,7 @@ class KmipCryptographyTest {
         assertThatThrownBy(() -> kmip.call(
                         Operation.ENCRYPT, key, with(BlockCipherMode.GCM, RANDOM, Tag.IV_LENGTH.of(88)), DATA))
                 .hasMessageContaining("96");
-        assertThatThrownBy(() -> kmip.call(Operation.MAC, key, DATA, Tag.INIT_INDICATOR.of(true)))
-                .hasMessageContaining("several parts");
+
         assertThat(kmip.call(Operation.RNG_SEED, DATA).get(Tag.DATA_LENGTH).integer())
                 .isZero();
     }
@@ -352,6 +354,93 @@ class KmipCryptographyTest {
         assertThat(approved.call(Operation.MAC, key, DATA).has(Tag.MAC_DATA)).isTrue();
         assertThatThrownBy(() -> approved.call(Operation.MAC, key, with(CryptographicAlgorithm.HMAC_SHA256), DATA))
                 .hasMessageContaining("approved mode");
+    }
+
+    /** Sends {@link CryptoClient#DATA} in three parts, and returns the last result. */
+    private Ttlv inParts(Operation operation, List<Ttlv> ofEach, Ttlv ofFirst, Ttlv... ofLast) {
+        byte[] data = DATA.bytes();
+        Function<Stream<Ttlv>, Ttlv> send = items ->
+                kmip.call(operation, Stream.concat(ofEach.stream(), items).toArray(Ttlv[]::new));
+        Ttlv stream = send.apply(Stream.of(ofFirst, Tag.DATA.of(Arrays.copyOf(data, 5)), Tag.INIT_INDICATOR.of(true)))
+                .get(Tag.CORRELATION_VALUE);
+        send.apply(Stream.of(stream, Tag.DATA.of(Arrays.copyOfRange(data, 5, data.length))));
+        return send.apply(Stream.concat(Stream.of(stream, Tag.FINAL_INDICATOR.of(true)), Stream.of(ofLast)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RSA", "EC", "Ed25519"})
+    void signsAndVerifiesInParts(String type) throws Exception {
+        Ttlv signer = client.register(pair(type).getPrivate(), mask("SIGN"));
+        Ttlv verifier = client.register(pair(type).getPublic(), mask("VERIFY"));
+        Ttlv signature = inParts(Operation.SIGN, List.of(signer), with()).get(Tag.SIGNATURE_DATA);
+        Ttlv other = kmip.call(Operation.SIGN, signer, Tag.DATA.of(bytes(3))).get(Tag.SIGNATURE_DATA);
+
+        assertThat(isValid(Operation.SIGNATURE_VERIFY, verifier, DATA, signature))
+                .isTrue();
+        assertThat(List.of(
+                        inParts(Operation.SIGNATURE_VERIFY, List.of(verifier), with(), signature),
+                        inParts(Operation.SIGNATURE_VERIFY, List.of(verifier), signature),
+                        inParts(Operation.SIGNATURE_VERIFY, List.of(verifier), with(), other),
+                        inParts(Operation.SIGNATURE_VERIFY, List.of(verifier), with())))
+                .map(it -> it.get(ValidityIndicator.class))
+                .containsExactly(
+                        ValidityIndicator.VALID,
+                        ValidityIndicator.VALID,
+                        ValidityIndicator.INVALID,
+                        ValidityIndicator.INVALID);
+    }
+
+    @Test
+    void hashesAndComputesMacsInParts() throws Exception {
+        Ttlv key = client.register(new SecretKeySpec(KEY.getEncoded(), "HMAC_SHA256"), mask("MAC_GENERATE MAC_VERIFY"));
+        Ttlv aes = client.register(KEY, mask("MAC_VERIFY"));
+        Ttlv sha256 = with(HashingAlgorithm.SHA_256);
+        Ttlv mac = Tag.MAC_DATA.of(hmac(DATA.bytes()));
+
+        assertThat(inParts(Operation.HASH, List.of(), sha256).get(Tag.DATA).bytes())
+                .isEqualTo(MessageDigest.getInstance("SHA-256").digest(DATA.bytes()));
+        assertThat(inParts(Operation.MAC, List.of(key), sha256).items()).contains(mac);
+        assertThat(inParts(Operation.MAC_VERIFY, List.of(key), sha256, mac).items())
+                .contains(ValidityIndicator.VALID.item());
+        assertThat(inParts(Operation.MAC_VERIFY, List.of(aes), with(), mac).items())
+                .contains(ValidityIndicator.INVALID.item());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"AES", "HMAC_SHA256"})
+    void truncatesAMacOnlyToTheTagLength(String algorithm) {
+        Ttlv key = client.register(new SecretKeySpec(bytes(32), algorithm), mask("MAC_GENERATE MAC_VERIFY"));
+        Ttlv truncated = with(Tag.TAG_LENGTH.of(12));
+        Ttlv whole = kmip.call(Operation.MAC, key, DATA).get(Tag.MAC_DATA);
+        Ttlv start = Tag.MAC_DATA.of(Arrays.copyOf(whole.bytes(), 12));
+
+        assertThat(kmip.call(Operation.MAC, key, truncated, DATA).items()).contains(start);
+        assertThat(isValid(Operation.MAC_VERIFY, key, truncated, DATA, start)).isTrue();
+        assertThat(isValid(Operation.MAC_VERIFY, key, DATA, start)).isFalse();
+    }
+
+    @Test
+    void masksAPssSignatureWithAnotherHash() throws Exception {
+        Ttlv how = with(
+                PaddingMethod.PSS,
+                HashingAlgorithm.SHA_256,
+                Tag.MASK_GENERATOR_HASHING_ALGORITHM.of(HashingAlgorithm.SHA_1));
+        Signature jdk = Signature.getInstance("RSASSA-PSS");
+        jdk.setParameter(new PSSParameterSpec("SHA-256", "MGF1", MGF1ParameterSpec.SHA1, 32, 1));
+        jdk.initVerify(pair("RSA").getPublic());
+        jdk.update(DATA.bytes());
+
+        Ttlv signature = kmip.call(Operation.SIGN, client.register(pair("RSA").getPrivate(), mask("SIGN")), how, DATA)
+                .get(Tag.SIGNATURE_DATA);
+
+        assertThat(jdk.verify(signature.bytes())).isTrue();
+        assertThat(isValid(
+                        Operation.SIGNATURE_VERIFY,
+                        client.register(pair("RSA").getPublic(), mask("VERIFY")),
+                        how,
+                        DATA,
+                        signature))
+                .isTrue();
     }
 
     private boolean isValid(Operation operation, Ttlv... payload) {

@@ -29,6 +29,7 @@ import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.DerivationMethod;
 import io.craton.hsm.kmip.ttlv.value.EncodingOption;
 import io.craton.hsm.kmip.ttlv.value.HashingAlgorithm;
+import io.craton.hsm.kmip.ttlv.value.KeyCompressionType;
 import io.craton.hsm.kmip.ttlv.value.KeyFormatType;
 import io.craton.hsm.kmip.ttlv.value.KeyWrapType;
 import io.craton.hsm.kmip.ttlv.value.LinkType;
@@ -45,8 +46,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.MessageDigest;
+import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
@@ -97,6 +100,27 @@ class KmipKeyMaterialTest {
         assertThat(old.get(copy, KeyFormatType.PKCS_8.item())).isEqualTo(old.get(original));
         assertThat(material(old.get(publicKey, KeyFormatType.X_509.item())).bytes())
                 .isEqualTo(pair.getPublic().getEncoded());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EC_PUBLIC_KEY_TYPE_X9_62_COMPRESSED_PRIME, 2", "EC_PUBLIC_KEY_TYPE_X9_62_HYBRID, 6"})
+    void compressesAPoint(KeyCompressionType type, int prefix) throws Exception {
+        ECPublicKey key = (ECPublicKey) pair("EC").getPublic();
+        byte[] info = key.getEncoded();
+        Ttlv id = client.register(key);
+        KeyFormatType format = KeyFormatType.TRANSPARENT_EC_PUBLIC_KEY;
+        byte[] whole = material(client.get(id, format.item())).get(Tag.Q_STRING).bytes();
+        byte[] expected = Arrays.copyOf(whole, prefix == 2 ? 1 + whole.length / 2 : whole.length);
+        expected[0] = (byte) (prefix + (key.getW().getAffineY().testBit(0) ? 1 : 0));
+
+        assertThat(material(client.get(id, format.item(), type.item()))
+                        .get(Tag.Q_STRING)
+                        .bytes())
+                .isEqualTo(expected);
+        assertThat(client.get(id, type.item()).get(Tag.KEY_BLOCK).items()).contains(type.item());
+        assertThat(material(client.get(id, type.item())).bytes())
+                .endsWith(expected)
+                .isNotEqualTo(info);
     }
 
     @Test
@@ -208,8 +232,13 @@ class KmipKeyMaterialTest {
 
                 assertThat(client.get(copy, KeyWrapType.NOT_WRAPPED.item()))
                         .isEqualTo(client.get(object, KeyWrapType.AS_REGISTERED.item()));
-                assertThat(kmip.refused(Operation.GET, copy, KeyWrapType.AS_REGISTERED.item()))
-                        .isEqualTo(ResultReason.KEY_WRAP_TYPE_NOT_SUPPORTED);
+                Ttlv again = client.get(copy, KeyWrapType.AS_REGISTERED.item());
+                assertThat(again.get(Tag.KEY_BLOCK)
+                                .get(Tag.KEY_WRAPPING_DATA)
+                                .get(Tag.ENCRYPTION_KEY_INFORMATION)
+                                .items())
+                        .contains(kek);
+                assertThat(client.get(client.register(again))).isEqualTo(client.get(object));
             }
         }
     }

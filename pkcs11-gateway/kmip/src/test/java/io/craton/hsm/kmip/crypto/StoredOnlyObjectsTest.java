@@ -21,6 +21,7 @@ import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.DerivationMethod;
+import io.craton.hsm.kmip.ttlv.value.EncodingOption;
 import io.craton.hsm.kmip.ttlv.value.HashingAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.KeyFormatType;
 import io.craton.hsm.kmip.ttlv.value.KeyWrapType;
@@ -33,6 +34,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,6 +145,22 @@ class StoredOnlyObjectsTest {
             assertThat(kmip.refused(Operation.MAC, id, DATA)).isEqualTo(ResultReason.FEATURE_NOT_SUPPORTED);
         });
         assertThat(client.get(second)).isNotEqualTo(client.get(first));
+    }
+
+    @Test
+    void givesGeneratedDesKeysAnOddParity() {
+        Ttlv id = create(CryptographicAlgorithm.DES3, 168);
+        byte[] key = material(client.get(id)).bytes();
+        Ttlv wrapping = Tag.KEY_WRAPPING_SPECIFICATION.of(
+                WrappingMethod.ENCRYPT.item(),
+                Tag.ENCRYPTION_KEY_INFORMATION.of(client.register(KEY, mask("WRAP_KEY UNWRAP_KEY"))),
+                EncodingOption.NO_ENCODING.item());
+
+        assertThat(IntStream.range(0, key.length).map(it -> Integer.bitCount(key[it] & 0xff) % 2))
+                .containsOnly(1);
+        assertThat(material(client.get(client.register(client.get(id, wrapping))))
+                        .bytes())
+                .isEqualTo(key);
     }
 
     @ParameterizedTest

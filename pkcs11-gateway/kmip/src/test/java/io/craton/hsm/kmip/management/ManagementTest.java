@@ -8,6 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
@@ -15,11 +17,14 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.keys.managed.ObjectSettings;
 import io.craton.hsm.kmip.AttributeName;
@@ -42,6 +47,7 @@ import io.craton.hsm.kmip.ttlv.value.HashingAlgorithm;
 import io.craton.hsm.kmip.ttlv.value.LinkType;
 import io.craton.hsm.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kmip.ttlv.value.Operation;
+import io.craton.hsm.kmip.ttlv.value.ResultStatus;
 import io.craton.hsm.kmip.ttlv.value.RevocationReasonCode;
 import io.craton.hsm.kmip.ttlv.value.State;
 import io.craton.hsm.kmip.ttlv.value.StorageStatusMask;
@@ -141,12 +147,149 @@ class ManagementTest {
     }
 
     @Test
-    void storesTheAttributesOfRotationUnlessTheyAskForOne() {
-        Ttlv[] manual = {Tag.ROTATE_AUTOMATIC.of(false), Tag.ROTATE_INTERVAL.of(Duration.ofDays(30))};
+    void schedulesTheRotationThatItsAttributesAskFor() {
+        Ttlv[] monthly = {Tag.ROTATE_AUTOMATIC.of(true), Tag.ROTATE_INTERVAL.of(Duration.ofDays(30))};
+        Ttlv first = client.createAes(name(name), ACTIVE, monthly[0], monthly[1]);
+        assertThat(NamedKeys.periodOf(stored())).hasDays(30);
 
-        assertThat(client.attributesOf(client.createAes(manual)).items()).contains(manual);
-        assertThatThrownBy(() -> client.createAes(Tag.ROTATE_AUTOMATIC.of(true)))
-                .hasMessageContaining("rotation schedule");
+        Ttlv second = client.call(Operation.REKEY, first).get(Tag.UNIQUE_IDENTIFIER);
+        assertThat(client.attributesOf(second).items()).contains(monthly);
+        assertThat(client.attributesOf(first).flag(Tag.ROTATE_AUTOMATIC)).isFalse();
+        set(second, Tag.ROTATE_INTERVAL.of(Duration.ofDays(7)));
+        assertThat(NamedKeys.periodOf(stored())).hasDays(7);
+        set(second, Tag.ROTATE_AUTOMATIC.of(false));
+        assertThat(stored().schedule()).isEmpty();
+
+        keys.namedKeys().scheduleFromNow(stored(), Duration.ofDays(30));
+        assertThat(client.attributesOf(second).items()).contains(monthly);
+        set(second, Tag.COMMENT.of("leaves the schedule alone"));
+        assertThat(NamedKeys.periodOf(stored())).hasDays(30);
+        keys.rotation().unschedule(stored());
+        assertThat(client.attributesOf(second).flag(Tag.ROTATE_AUTOMATIC)).isFalse();
+    }
+
+    @Test
+    void createsNothingIfItsScheduleWouldBeRefused() {
+        KmipClient user = client(name + "-b", "owner=" + name + " allow=use,create,destroy");
+        Ttlv automatic = Tag.ROTATE_AUTOMATIC.of(true);
+
+        assertThatThrownBy(() -> user.createAes(automatic, Tag.ROTATE_INTERVAL.of(Duration.ofDays(1))))
+                .hasMessageContaining("lifecycle");
+        assertThatThrownBy(() -> client.createAes(automatic, Tag.ROTATE_INTERVAL.of(Duration.ofMinutes(59))))
+                .hasMessageContaining("one hour");
+        assertThat(located(client)).isEmpty();
+    }
+
+    @Test
+    void givesASuccessorItsDatesAndAttributesInTheSameChange() {
+        Instant end = keys.time().instant().plusSeconds(900);
+        Ttlv[] given = {
+            Tag.DEACTIVATION_DATE.of(end), Tag.PROTECT_STOP_DATE.of(end), Tag.EXTRACTABLE.of(false), custom(2)
+        };
+        Ttlv first = client.createAes(name(name), ACTIVE, custom(1));
+
+        assertThat(FIXTURE.requestsOf(() -> client.call(Operation.REKEY, first, client.attributes(given))))
+                .contains("Rotate")
+                .doesNotContain("SetAttributes", "Change");
+        assertThat(client.attributesOf(located(client, name(name)).getFirst()).items())
+                .contains(given)
+                .contains(custom(1));
+    }
+
+    @Test
+    void givesEachHalfOfANewPairItsOwnAttributes() {
+        Ttlv old = client.call(
+                        Operation.CREATE_KEY_PAIR,
+                        Tag.COMMON_ATTRIBUTES.of(CryptographicAlgorithm.EC.item(), Tag.CRYPTOGRAPHIC_LENGTH.of(256)))
+                .get(Tag.PRIVATE_KEY_UNIQUE_IDENTIFIER);
+
+        Ttlv pair = client.call(
+                Operation.REKEY_KEY_PAIR,
+                old,
+                Tag.COMMON_ATTRIBUTES.of(ACTIVE),
+                Tag.PRIVATE_KEY_ATTRIBUTES.of(custom(1)),
+                Tag.PUBLIC_KEY_ATTRIBUTES.of(custom(2)));
+
+        assertThat(identifiers(pair))
+                .map(it -> client.attributesOf(it).get(Tag.ATTRIBUTE))
+                .containsExactly(custom(1), custom(2));
+        assertThat(identifiers(pair))
+                .map(it -> client.attributesOf(it).get(State.class))
+                .containsOnly(State.ACTIVE);
+    }
+
+    @Test
+    void givesASuccessorAttributesOnlyForACallerThatMayChangeIt() {
+        client.createAes(name(name));
+        KeyService rotator =
+                FIXTURE.keys(FIXTURE.application(name + "-b", "slot=0 owner=" + name + " allow=use,lifecycle"));
+        Attributes stricter =
+                Attributes.builder().put(AttributeType.EXTRACTABLE, false).build();
+
+        assertThatThrownBy(() -> rotator.rotation()
+                        .rotate(stored(), Duration.ZERO, Staging.NEVER, List.of(), stricter, Attributes.NONE))
+                .isInstanceOf(Refusal.class);
+        assertThat(rotator.rotation()
+                        .rotate(stored(), Duration.ZERO, Staging.NEVER)
+                        .versions())
+                .hasSize(2);
+    }
+
+    @Test
+    void rotatesToNoWeakerKeyWhateverAnAdapterAsksFor() {
+        client.createAes(name(name), Tag.EXTRACTABLE.of(false));
+
+        for (AttributeType flag : List.of(AttributeType.EXTRACTABLE, AttributeType.WRAP)) {
+            Attributes weaker = Attributes.builder().put(flag, true).build();
+            assertThatThrownBy(() -> keys.rotation()
+                            .rotate(stored(), Duration.ZERO, Staging.NEVER, List.of(), weaker, Attributes.NONE))
+                    .isInstanceOfSatisfying(
+                            Refusal.class, it -> assertThat(it.fault()).contains(Fault.ATTRIBUTE_READ_ONLY));
+        }
+    }
+
+    @Test
+    void keepsTheIndexesOfOtherInstancesAfterADeletion() {
+        KmipClient old = client.in(ProtocolVersion.V1_2);
+        Ttlv key = client.createAes(custom(1), custom(2), custom(3));
+        Ttlv attribute = Tag.ATTRIBUTE_NAME.of("x-count");
+
+        old.call(Operation.DELETE_ATTRIBUTE, key, attribute, Tag.ATTRIBUTE_INDEX.of(1));
+        assertThat(old.refused(Operation.DELETE_ATTRIBUTE, key, attribute, Tag.ATTRIBUTE_INDEX.of(1)))
+                .isEqualTo(ResultReason.ITEM_NOT_FOUND);
+        old.call(Operation.MODIFY_ATTRIBUTE, key, KmipAttributes.named(custom(1), 2));
+        assertThat(old.call(Operation.ADD_ATTRIBUTE, key, KmipAttributes.named(custom(4), 0))
+                        .items())
+                .contains(KmipAttributes.named(custom(4), 3));
+        old.call(Operation.DELETE_ATTRIBUTE, key, attribute, Tag.ATTRIBUTE_INDEX.of(2));
+
+        assertThat(old.call(Operation.GET_ATTRIBUTES, key, attribute).all(Tag.ATTRIBUTE))
+                .containsExactly(KmipAttributes.named(custom(1), 0), KmipAttributes.named(custom(4), 3));
+    }
+
+    @Test
+    void locatesItsOwnDestroyedObjectsOnRequest() {
+        Ttlv gone = client.createAes(name(name));
+        client.call(Operation.DESTROY, gone);
+        client.call(Operation.DESTROY, client.createAes());
+        Ttlv[] query = {StorageStatusMask.DESTROYED_STORAGE.item(), client.attributes(name(name))};
+
+        assertThat(client.call(Operation.LOCATE, query).items()).containsExactly(gone);
+        assertThat(located(client, name(name))).isEmpty();
+        assertThat(client(name + "-b", "owner=" + name + "-b" + RIGHTS)
+                        .call(Operation.LOCATE, query)
+                        .items())
+                .isEmpty();
+    }
+
+    @Test
+    void answersAtOnceIfAskedToAnswerLater() {
+        assertThat(client.batch(
+                                List.of(Tag.ASYNCHRONOUS_INDICATOR.enumeration(1)),
+                                KmipClient.item(Operation.CREATE, client.aes()))
+                        .getFirst()
+                        .items())
+                .contains(ResultStatus.SUCCESS.item());
     }
 
     @Test

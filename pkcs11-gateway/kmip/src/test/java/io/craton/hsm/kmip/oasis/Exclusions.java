@@ -8,7 +8,7 @@ import java.util.Optional;
 /** What the server does not offer. docs/reference/kmip.md gives the reasons. */
 final class Exclusions {
     static final String OPERATIONS =
-            "Certify|ReCertify|Validate|Cancel|Poll|Notify|Put|CreateSplitKey|JoinSplitKey|Login|Logout|DelegatedLogin|SetEndpointRole|PKCS_11|ReProvision|SetDefaults|SetConstraints|GetConstraints|QueryAsynchronousRequests|Process";
+            "Certify|ReCertify|Cancel|Poll|Notify|Put|CreateSplitKey|JoinSplitKey|Login|Logout|DelegatedLogin|SetEndpointRole|PKCS_11|ReProvision|SetDefaults|SetConstraints|GetConstraints|QueryAsynchronousRequests|Process";
 
     /** A case has ended with a difference that is known. */
     static final class Excused extends RuntimeException {

@@ -51,14 +51,12 @@ public record ExplicitOperations(KeyService keys, Key key, boolean wrapsData) {
     }
 
     public byte[] sign(Signed what, MechanismChoice choice, byte[] data) {
-        return VersionOperation.ofSelected(keys.token(), key, Operation.SIGN, what.purpose, choice)
-                .sign(data);
+        return inUse(Operation.SIGN, what, choice).sign(data);
     }
 
     /** False if the signature or MAC is wrong or malformed. */
     public boolean verify(Signed what, MechanismChoice choice, byte[] data, byte[] signature) {
-        return VersionOperation.ofSelected(keys.token(), key, Operation.VERIFY, what.purpose, choice)
-                .verify(data, signature);
+        return inUse(Operation.VERIFY, what, choice).verify(data, signature);
     }
 
     /** Returns the ciphertext and its tag. */
@@ -83,6 +81,11 @@ public record ExplicitOperations(KeyService keys, Key key, boolean wrapsData) {
                         cipher.parametersFor(ciphertext.length - cipher.tagBytes()),
                         (session, spec) -> new HsmRequest.Decrypt(session, spec, Slice.of(ciphertext)));
         return cipher.padding().removed(padded);
+    }
+
+    VersionOperation inUse(Operation operation, Signed what, MechanismChoice choice) {
+        Purpose purpose = choice.macBytes() == 0 ? what.purpose : Purpose.TRUNCATED_MAC;
+        return VersionOperation.ofSelected(keys.token(), key, operation, purpose, choice);
     }
 
     VersionOperation inUse(Operation operation, CipherChoice cipher) {

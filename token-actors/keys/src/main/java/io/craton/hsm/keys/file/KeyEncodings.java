@@ -98,6 +98,16 @@ public final class KeyEncodings {
         return Arrays.copyOfRange(bits, Math.min(1, bits.length), bits.length);
     }
 
+    /** The info of an EC public key with its point in the compressed or the hybrid form (ANSI X9.62, section 4.3.6). */
+    public static byte[] compressed(byte[] info, boolean isHybrid) throws MalformedException {
+        byte[] whole = publicValue(info);
+        byte[] point = Arrays.copyOf(whole, isHybrid ? whole.length : 1 + whole.length / 2);
+        point[0] = (byte) ((isHybrid ? 6 : 2) | (whole[whole.length - 1] & 1));
+        byte[] algorithm =
+                new Der.Reader(info).enter(Der.SEQUENCE).whole(Der.SEQUENCE).toByteArray();
+        return Der.element(Der.SEQUENCE, algorithm, Der.element(Der.BIT_STRING, new byte[1], point));
+    }
+
     /** The reverse of {@link #ofRsa}. The numbers cannot be wiped. */
     public static List<BigInteger> rsaNumbers(boolean isPrivate, byte[] info) throws MalformedException {
         if (!isPrivate) {

@@ -39,8 +39,7 @@ public final class KeyRotation {
     }
 
     /**
-     * Generates the next version for a protocol that cannot show a staged one, so it is refused if it would have to
-     * wait.
+     * Generates the next version for a protocol that cannot show a staged one, so it is refused if it would have to wait.
      *
      * @param defaultOverlap applies unless the key's schedule has one
      */
@@ -55,9 +54,34 @@ public final class KeyRotation {
 
     /** See {@link VersionOptions}. */
     Key rotate(Key key, Duration overlap, Staging staging, List<KeyEdit> edits, Attributes size) {
+        return rotate(key, overlap, staging, edits, size, Attributes.NONE, Attributes.NONE);
+    }
+
+    /** The new version has these {@linkplain Successor#with attributes} from the start. */
+    public Key rotate(
+            Key key, Duration overlap, Staging staging, List<KeyEdit> edits, Attributes ofKey, Attributes ofPublicKey) {
+        return rotate(key, overlap, staging, edits, Attributes.NONE, ofKey, ofPublicKey);
+    }
+
+    private Key rotate(
+            Key key,
+            Duration overlap,
+            Staging staging,
+            List<KeyEdit> edits,
+            Attributes size,
+            Attributes ofKey,
+            Attributes ofPublicKey) {
         VersionOptions next = nextVersion(key, overlap, staging);
         return TokenKeyAccess.keyOf(token.inSession(session -> new KeyRequest.Rotate(
-                session, key.selected(), next.ifVersion(), next.overlapMillis(), next.staging(), edits, size)));
+                session,
+                key.selected(),
+                next.ifVersion(),
+                next.overlapMillis(),
+                next.staging(),
+                edits,
+                size,
+                ofKey,
+                ofPublicKey)));
     }
 
     /**

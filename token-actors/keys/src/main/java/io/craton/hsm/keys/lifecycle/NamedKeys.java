@@ -170,7 +170,7 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
     }
 
     /** The token checks this again. This check only keeps a request with two changes from being done in part. */
-    static void checkPeriod(Duration period, KeyConstraints constraints) {
+    public static void checkPeriod(Duration period, KeyConstraints constraints) {
         if (!period.isZero()
                 && (period.compareTo(RotationSchedule.MIN_INTERVAL) < 0 || period.compareTo(MAX_PERIOD) > 0)) {
             throw Refusal.malformed("The rotation period must be between one hour and ten years, or 0 for none.");

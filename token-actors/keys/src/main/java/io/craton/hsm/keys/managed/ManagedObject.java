@@ -19,6 +19,7 @@ import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.keys.token.TokenObject;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -95,6 +96,11 @@ public record ManagedObject(SearchPage.Hit hit) {
     /** Whether it has the name of its key. A public key that outlives its private key is a key of its own, but keeps its suffix. */
     public boolean isCurrent() {
         return version().stage() == Key.Stage.CURRENT && !VersionLabels.hasSuffix(attributes());
+    }
+
+    /** The interval after which it is replaced by a new version, if it is. */
+    public Optional<Duration> period() {
+        return key().schedule().filter(_ -> isCurrent()).map(it -> Duration.ofMillis(it.everyMillis()));
     }
 
     public ObjectMetadata metadata() {

@@ -19,7 +19,9 @@ import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.SearchPage;
+import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
@@ -42,6 +44,8 @@ import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
+import io.craton.hsm.keys.token.TokenRefusals;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -166,7 +170,54 @@ public record ManagedObjects(KeyService keys) {
             }
             properties = properties.withPart(settings.objectClass(), part.build());
         }
-        return properties.with(strictest(parts));
+        Stream<KeyEdit> ofKey =
+                parts.stream().flatMap(it -> it.edits().stream()).filter(KeyEdit.OfKey.class::isInstance);
+        return properties.with(strictest(parts)).with(ofKey.toList());
+    }
+
+    /** Creates a key from its {@link #properties}, and then gives it its schedule. */
+    public Key create(String label, List<ObjectSettings> parts, Function<KeyProperties, Key> source) {
+        KeyProperties properties = properties(label, parts);
+        Duration period = periodOf(parts).orElse(Duration.ZERO);
+        if (period.isZero()) {
+            return source.apply(properties);
+        }
+        // The token checks both again. This only keeps a key from being created in part.
+        ObjectClass main = parts.getFirst().objectClass();
+        if (!main.holdsKeyMaterial()) {
+            throw TokenAccess.refusal(KeyRefusal.NOT_ROTATABLE);
+        }
+        if (!token().permits(Right.LIFECYCLE, properties.ofPart(main))) {
+            throw TokenRefusals.notGranted(
+                    Fault.ACTION_PROHIBITED, "rotate a key on a schedule", Right.LIFECYCLE.text());
+        }
+        Key key = source.apply(properties);
+        keys.namedKeys().scheduleFromNow(key, period);
+        return key;
+    }
+
+    private static Optional<Duration> periodOf(List<ObjectSettings> parts) {
+        return parts.stream().flatMap(it -> it.period().stream()).findFirst();
+    }
+
+    /**
+     * Generates the next version with its settings in one change. The old one stays active as long as the schedule allows.
+     *
+     * @param parts none, or the private or secret key and then a public key. Where they share a date, the first stands.
+     */
+    public Key rotate(ManagedObject old, List<ObjectSettings> parts) {
+        Key key = keys.rotation()
+                .rotate(
+                        old.key(),
+                        old.key().overlapOr(RotationSchedule.LONGEST_OVERLAP),
+                        Staging.REFUSE,
+                        parts.reversed().stream()
+                                .flatMap(it -> it.edits().stream())
+                                .toList(),
+                        parts.isEmpty() ? Attributes.NONE : parts.getFirst().attributes(),
+                        parts.size() < 2 ? Attributes.NONE : parts.getLast().attributes());
+        periodOf(parts).ifPresent(it -> keys.namedKeys().change(key, List.of(), it));
+        return key;
     }
 
     /** The parts of a version share their dates. */
@@ -347,14 +398,24 @@ public record ManagedObjects(KeyService keys) {
     }
 
     /**
-     * Changes the attributes, and then the constraints. Returns false, and changes nothing, if the metadata has changed since the object was found.
+     * Changes the schedule, the attributes, and then the constraints. Returns false, and changes only the schedule, if the metadata has changed since the object was found.
      */
     public boolean change(ManagedObject object, ObjectSettings settings) {
+        settings.period().ifPresent(it -> schedule(object, it));
         boolean isChanged = changeAttributes(object, settings);
         if (isChanged) {
             keys.edit(object.key(), settings.edits());
         }
         return isChanged;
+    }
+
+    private void schedule(ManagedObject object, Duration period) {
+        requireChangeable(object);
+        if (object.isCurrent()) {
+            keys.namedKeys().change(object.key(), List.of(), period);
+        } else if (!period.isZero()) {
+            throw TokenAccess.refusal(KeyRefusal.NOT_CURRENT);
+        }
     }
 
     private boolean changeAttributes(ManagedObject object, ObjectSettings settings) {

@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -15,12 +16,15 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.keys.lifecycle.NamedKeys;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The attributes and constraints to set on a new or existing {@link ManagedObject}. Not thread-safe. */
 public final class ObjectSettings {
@@ -34,6 +38,7 @@ public final class ObjectSettings {
     private final Attributes.Builder attributes = Attributes.builder();
     private final List<KeyEdit> edits = new ArrayList<>();
     private boolean isStoredOnly;
+    private @Nullable Duration period;
 
     public ObjectSettings(ObjectClass objectClass) {
         this.objectClass = objectClass;
@@ -83,8 +88,19 @@ public final class ObjectSettings {
         attributes.put(AttributeType.VENDOR_END_TIME, millis);
     }
 
-    /** Constrains the whole version of a key, so both keys of a pair. */
-    public void constrain(KeyEdit.OfVersion edit) {
+    /** @param every the interval of the key's rotation schedule; zero for none */
+    public void schedule(Duration every) {
+        NamedKeys.checkPeriod(every, KeyConstraints.NONE);
+        period = every;
+    }
+
+    /** Empty if the schedule stays as it is. */
+    Optional<Duration> period() {
+        return Optional.ofNullable(period);
+    }
+
+    /** Constrains the whole key or version, so both keys of a pair. */
+    public void constrain(KeyEdit edit) {
         edits.add(edit);
     }
 

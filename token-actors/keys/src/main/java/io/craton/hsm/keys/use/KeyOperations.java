@@ -288,9 +288,7 @@ public final class KeyOperations {
 
     public byte[] digest(Hash hash, byte[] data) {
         checkLength("message", data, MAX_DATA_BYTES);
-        Mechanism mechanism = Scheme.digestWith(hash)
-                .orElseThrow(() -> Refusal.of(
-                        Fault.MECHANISM_INVALID, "The token has no digest with " + hash.standardName() + "."));
+        Mechanism mechanism = Scheme.digestWith(hash);
         return keys.token().inSession(session -> new HsmRequest.Digest(session, mechanism, Slice.of(data)));
     }
 

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param saltBytes of a PSS signature: a number, or one of the constants of this class
  * @param isDer whether ECDSA signatures are in DER (RFC 3279, section 2.2.3) instead of {@code r || s}. Other
  *     signatures have only one format.
- * @param macBytes the length of a truncated CMAC; 0 for a whole MAC
+ * @param macBytes the length of a truncated MAC; 0 for a whole one
+ * @param pssMask the hash of MGF1 in a PSS signature, if it is not that of the message
  * @param isPrehashedEddsa whether EdDSA is Ed25519ph or Ed448ph (RFC 8032), which hash the message first
  */
 public record MechanismChoice(
@@ -23,7 +24,8 @@ public record MechanismChoice(
         int saltBytes,
         boolean isDer,
         int macBytes,
-        boolean isPrehashedEddsa) {
+        boolean isPrehashedEddsa,
+        @Nullable Hash pssMask) {
     /** The salt is as long as the hash. */
     public static final int SALT_OF_HASH = -1;
 
@@ -43,23 +45,27 @@ public record MechanismChoice(
     }
 
     public MechanismChoice(@Nullable Algorithm algorithm, @Nullable Hash hash) {
-        this(algorithm, hash, SALT_OF_HASH, false, 0, false);
+        this(algorithm, hash, SALT_OF_HASH, false, 0, false, null);
     }
 
     public MechanismChoice withSalt(int bytes) {
-        return new MechanismChoice(algorithm, hash, bytes, isDer, macBytes, isPrehashedEddsa);
+        return new MechanismChoice(algorithm, hash, bytes, isDer, macBytes, isPrehashedEddsa, pssMask);
     }
 
     public MechanismChoice withDer(boolean chosen) {
-        return new MechanismChoice(algorithm, hash, saltBytes, chosen, macBytes, isPrehashedEddsa);
+        return new MechanismChoice(algorithm, hash, saltBytes, chosen, macBytes, isPrehashedEddsa, pssMask);
     }
 
     public MechanismChoice withMacLength(int bytes) {
-        return new MechanismChoice(algorithm, hash, saltBytes, isDer, bytes, isPrehashedEddsa);
+        return new MechanismChoice(algorithm, hash, saltBytes, isDer, bytes, isPrehashedEddsa, pssMask);
     }
 
     public MechanismChoice withPrehashedEddsa(boolean chosen) {
-        return new MechanismChoice(algorithm, hash, saltBytes, isDer, macBytes, chosen);
+        return new MechanismChoice(algorithm, hash, saltBytes, isDer, macBytes, chosen, pssMask);
+    }
+
+    public MechanismChoice withPssMask(@Nullable Hash mask) {
+        return new MechanismChoice(algorithm, hash, saltBytes, isDer, macBytes, isPrehashedEddsa, mask);
     }
 
     /** Whether the choice leaves the mechanism to the key. */

@@ -54,7 +54,7 @@ public record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) 
         EXPLICIT("this operation", Algorithm.values()),
         /** The same for a data key, with an algorithm that is never the default. */
         EXPLICIT_WRAPPING("wrapping data keys", Algorithm.RSA_PKCS1),
-        TRUNCATED_MAC("truncated MACs", Algorithm.AES_CMAC),
+        TRUNCATED_MAC("truncated MACs", Algorithm.AES_CMAC, Algorithm.HMAC),
         ENCRYPTION("encryption", Algorithm.AES_GCM, Algorithm.CHACHA20_POLY1305, Algorithm.RSA_OAEP);
 
         private final String words;
@@ -176,10 +176,13 @@ public record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) 
                 .map(mechanism -> new Scheme(purpose, mechanism, hash));
     }
 
-    static Optional<Mechanism> digestWith(Hash hash) {
+    /** @throws Refusal if the token has no such digest */
+    public static Mechanism digestWith(Hash hash) {
         return VARIANTS.getOrDefault(Algorithm.DIGEST, List.of()).stream()
                 .filter(it -> it.hash().equals(Optional.of(hash)))
-                .findFirst();
+                .findFirst()
+                .orElseThrow(() -> Refusal.of(
+                        Fault.MECHANISM_INVALID, "The token has no digest with " + hash.standardName() + "."));
     }
 
     /** The length of the random prefix of a ciphertext. */

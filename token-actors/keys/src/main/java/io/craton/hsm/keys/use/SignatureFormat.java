@@ -14,10 +14,11 @@ import io.craton.hsm.crypto.engine.PssSalt;
 import java.math.BigInteger;
 import java.security.SignatureException;
 import java.util.Arrays;
+import java.util.Objects;
 
 /** The salt and the encoding of the signatures and MACs of one key, as the caller has chosen them. */
-record SignatureFormat(Scheme scheme, Attributes key, MechanismChoice choice) {
-    MechanismParameters toSign() {
+public record SignatureFormat(Scheme scheme, Attributes key, MechanismChoice choice) {
+    public MechanismParameters toSign() {
         if (scheme.purpose() == Scheme.Purpose.TRUNCATED_MAC) {
             return new MechanismParameters.MacLength(choice.macBytes());
         }
@@ -28,23 +29,27 @@ record SignatureFormat(Scheme scheme, Attributes key, MechanismChoice choice) {
             return MechanismParameters.None.NONE;
         }
         Hash hash = scheme.hash().orElseThrow();
-        return new MechanismParameters.Pss(hash, hash, saltBytes(hash));
+        return new MechanismParameters.Pss(hash, mask(), saltBytes(hash));
     }
 
     /** The token needs the length of the salt. If any length is accepted, the signature and the public key show it. */
-    MechanismParameters toVerify(byte[] signature) {
+    public MechanismParameters toVerify(byte[] signature) {
         if (choice.saltBytes() != MechanismChoice.SALT_ANY) {
             return toSign();
         }
         Hash hash = scheme.hash().orElseThrow();
         int found = PssSalt.bytesOf(
-                        signature, number(AttributeType.MODULUS), number(AttributeType.PUBLIC_EXPONENT), hash)
+                        signature, number(AttributeType.MODULUS), number(AttributeType.PUBLIC_EXPONENT), hash, mask())
                 .orElse(hash.bytes());
-        return new MechanismParameters.Pss(hash, hash, Math.min(found, longestSalt(hash)));
+        return new MechanismParameters.Pss(hash, mask(), Math.min(found, longestSalt(hash)));
+    }
+
+    private Hash mask() {
+        return Objects.requireNonNullElse(choice.pssMask(), scheme.hash().orElseThrow());
     }
 
     /** A signature of the token in the chosen encoding. */
-    byte[] encoded(byte[] signature) {
+    public byte[] encoded(byte[] signature) {
         byte[] canonical = is(Algorithm.ECDSA) && curve() == NamedCurve.SECP256K1 ? withLowS(signature) : signature;
         return isDer() ? EcdsaSignature.toDer(canonical) : canonical;
     }
@@ -64,7 +69,7 @@ record SignatureFormat(Scheme scheme, Attributes key, MechanismChoice choice) {
     }
 
     /** The reverse of {@link #encoded}. A malformed signature becomes an empty one, which the token rejects. */
-    byte[] decoded(byte[] signature) {
+    public byte[] decoded(byte[] signature) {
         if (!isDer()) {
             return signature;
         }

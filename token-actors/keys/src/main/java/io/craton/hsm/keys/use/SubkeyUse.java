@@ -34,6 +34,10 @@ enum SubkeyUse {
                             : subject.get() + " is not derived, so a \"context\" would have no effect. Leave it out,"
                                     + " or give it as associated data.");
         }
+        if (purpose == Scheme.Purpose.TRUNCATED_MAC && isHmac) {
+            // A subkey takes the place of the parameter with the length.
+            return NONE;
+        }
         if (isHmac && purpose == Scheme.Purpose.MAC_OF_VALUE) {
             return key.keyType().filter(KeyType.AES::equals).isPresent() ? VALUE_AS_HMAC_KEY : NONE;
         }

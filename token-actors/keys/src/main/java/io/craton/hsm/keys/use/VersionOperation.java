@@ -125,10 +125,14 @@ public final class VersionOperation {
         return attributes;
     }
 
+    public SignatureFormat format() {
+        return new SignatureFormat(scheme, attributes, choice);
+    }
+
     public byte[] sign(byte[] data) {
         KeyOperations.checkLength("message", data, KeyOperations.MAX_DATA_BYTES);
         Slice input = scheme.toBeSigned(data);
-        SignatureFormat format = new SignatureFormat(scheme, attributes, choice);
+        SignatureFormat format = format();
         return format.encoded(ask(format.toSign(), (session, use) -> new HsmRequest.Sign(session, use, input)));
     }
 
@@ -137,10 +141,16 @@ public final class VersionOperation {
         KeyOperations.checkLength("message", data, KeyOperations.MAX_DATA_BYTES);
         KeyOperations.checkLength("signature", signature, KeyOperations.MAX_DATA_BYTES);
         Slice input = scheme.toBeSigned(data);
-        SignatureFormat format = new SignatureFormat(scheme, attributes, choice);
+        SignatureFormat format = format();
         byte[] decoded = format.decoded(signature);
+        return isValid(() ->
+                ask(format.toVerify(decoded), (session, use) -> new HsmRequest.Verify(session, use, input, decoded)));
+    }
+
+    /** Runs a verification, and returns false if the token has rejected the signature. */
+    public static boolean isValid(Runnable verification) {
         try {
-            ask(format.toVerify(decoded), (session, use) -> new HsmRequest.Verify(session, use, input, decoded));
+            verification.run();
             return true;
         } catch (Refusal refusal) {
             if (refusal.is(Fault.SIGNATURE_INVALID) || refusal.is(Fault.SIGNATURE_LEN_RANGE)) {

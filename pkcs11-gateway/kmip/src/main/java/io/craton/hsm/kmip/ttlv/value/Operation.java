@@ -24,6 +24,7 @@ public enum Operation implements Enumerated {
     DESTROY,
     ARCHIVE,
     RECOVER,
+    VALIDATE,
     QUERY,
     REKEY_KEY_PAIR,
     DISCOVER_VERSIONS,

@@ -51,6 +51,7 @@ import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.usage.KeyUser;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -289,11 +290,25 @@ public final class KeyRequestHandler {
         }
         boolean isStaged = request instanceof KeyRequest.RotateIfDue due && due.isStaged();
         Attributes size = options.map(VersionOptions::size).orElse(Attributes.NONE);
-        return successors
-                .generate(call, scope, plan, size)
+        Outcome<Successor> wanted =
+                request instanceof KeyRequest.Rotate own ? adjusted(call, own, plan) : Outcome.done(plan);
+        return wanted.flatMap(it -> successors.generate(call, scope, it, size))
                 .map(objects -> new KeyCommand.AddVersion(
                         requester(call, scope), request.key(), options, Optional.of(plan), objects, isStaged))
                 .flatMap(command -> change(call, request, command, Denial.LIFECYCLE_NOT_GRANTED));
+    }
+
+    /** Attributes of its own need the same rights as a later change of the new version. */
+    private static Outcome<Successor> adjusted(Call call, KeyRequest.Rotate request, Successor plan) {
+        boolean isPlain = request.ofKey().size() + request.ofPublicKey().size() == 0;
+        Predicate<Right> isGranted =
+                it -> call.policy().permits(it, request.scope().slot(), plan.key());
+        if (!isPlain && !(isGranted.test(Right.CREATE) && isGranted.test(Right.DESTROY))) {
+            return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.CHANGE_NOT_GRANTED);
+        }
+        return plan.with(request.ofKey(), request.ofPublicKey())
+                .map(Outcome::done)
+                .orElseGet(() -> Outcome.refused(Fault.ATTRIBUTE_READ_ONLY));
     }
 
     /** An earlier attempt of the same request may be the reason for the refusal. */

@@ -12,8 +12,8 @@ import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.explicit.CipherChoice;
-import io.craton.hsm.keys.explicit.CipherStreams;
 import io.craton.hsm.keys.explicit.ExplicitOperations;
+import io.craton.hsm.keys.explicit.OperationStreams;
 import io.craton.hsm.keys.explicit.Padding;
 import io.craton.hsm.kms.KmsFixture;
 import java.util.List;
@@ -21,12 +21,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class CipherStreamsTest {
+class OperationStreamsTest {
     private static final CipherChoice ECB =
             new CipherChoice(Algorithm.AES_ECB, MechanismParameters.None.NONE, Padding.NONE, Octets.EMPTY);
 
     private final AtomicLong nanos = new AtomicLong();
-    private final CipherStreams streams = new CipherStreams(nanos::get);
+    private final OperationStreams streams = new OperationStreams(nanos::get);
     private final KeyService keys = new KmsFixture().keys();
     private final ExplicitOperations part =
             new ExplicitOperations(keys, keys.generate("key", KeySpec.named("aes"), KeyProperties.DEFAULT));
@@ -34,9 +34,9 @@ class CipherStreamsTest {
     @Test
     void limitsTheStreamsOfASessionAndReplacesAbandonedOnes() {
         List<Octets> ids = Stream.generate(this::begin)
-                .limit(CipherStreams.MAX_PER_SESSION)
+                .limit(OperationStreams.MAX_PER_SESSION)
                 .toList();
-        nanos.addAndGet(CipherStreams.MAX_IDLE.toNanos());
+        nanos.addAndGet(OperationStreams.MAX_IDLE.toNanos());
 
         assertThatThrownBy(this::begin).hasMessageContaining("unfinished");
         assertThat(next(ids.getLast())).hasSize(16);
@@ -58,7 +58,7 @@ class CipherStreamsTest {
     }
 
     private byte[] next(Octets id) {
-        return streams.next(part, Operation.ENCRYPT, id, new byte[16], Octets.EMPTY, false)
+        return streams.next(keys, part.key().selected(), Operation.ENCRYPT, id, new byte[16], Octets.EMPTY, false)
                 .output();
     }
 }
