@@ -173,9 +173,12 @@ public record KeyCertificates(KeyService keys) {
         return chain(first, it -> named(owners(key), it, AttributeType.ISSUER));
     }
 
-    /** A certificate, followed by those of its issuers that a bundle has in any order. */
-    public static List<ParsedCertificate> chain(ParsedCertificate first, List<ParsedCertificate> bundle) {
-        return chain(first, _ -> bundle.stream());
+    /**
+     * A certificate, followed by those of its issuers that a bundle has in any order. This is a slow operation, because it
+     * can verify many signatures with keys that the caller has chosen.
+     */
+    public List<ParsedCertificate> chain(ParsedCertificate first, List<ParsedCertificate> bundle) {
+        return keys.token().computeSlowly(() -> chain(first, _ -> bundle.stream()));
     }
 
     /** @param candidates the possible issuers of a certificate */

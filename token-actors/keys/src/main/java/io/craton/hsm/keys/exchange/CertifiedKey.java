@@ -63,12 +63,12 @@ public final class CertifiedKey implements AutoCloseable {
         }
         this.key = found.getFirst().template();
         this.attributes = KeyFileReading.checked(keys, found.getFirst(), key);
-        this.chain = keys.token()
-                .computeSlowly(() -> chainOf(
-                        attributes.bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow(),
-                        all(ObjectClass.CERTIFICATE).stream()
-                                .map(KeyFileReading::certificate)
-                                .toList()));
+        this.chain = chainOf(
+                keys,
+                attributes.bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow(),
+                all(ObjectClass.CERTIFICATE).stream()
+                        .map(KeyFileReading::certificate)
+                        .toList());
     }
 
     /** Parses a file, but only for a caller that may create keys. The caller wipes the content and the password. */
@@ -98,12 +98,12 @@ public final class CertifiedKey implements AutoCloseable {
     }
 
     /** Files have their certificates in any order. Those that do not belong to the chain are left out. */
-    private static List<ParsedCertificate> chainOf(Octets publicKey, List<ParsedCertificate> given) {
+    private static List<ParsedCertificate> chainOf(KeyService keys, Octets publicKey, List<ParsedCertificate> given) {
         ParsedCertificate own = given.stream()
                 .filter(it -> it.publicKey().equals(publicKey))
                 .max(KeyCertificates.BY_EXPIRY)
                 .orElseThrow(() -> Refusal.malformed("None of the certificates belongs to the key."));
-        return KeyCertificates.chain(own, given);
+        return new KeyCertificates(keys).chain(own, given);
     }
 
     /** Gives the selected version the certificate that is for it, and stores the issuers that are among the others. */
@@ -112,7 +112,7 @@ public final class CertifiedKey implements AutoCloseable {
             throw Refusal.malformed("A chain can be given in at most " + MAX_CERTIFICATES + " certificates.");
         }
         List<ParsedCertificate> chain =
-                chainOf(keys.object(key.selectedVersion().handle()).publicKey(), given);
+                chainOf(keys, keys.object(key.selectedVersion().handle()).publicKey(), given);
         KeyCertificates certificates = new KeyCertificates(keys);
         certificates.requireIssuers(Optional.of(key), false, chain);
         certificates.replaceChain(key, chain);

@@ -44,7 +44,7 @@ final class TransitCertificates {
         Key key = chosen(call);
         List<ParsedCertificate> chain = CertificateText.chain(call.parameters().requiredText("certificate_chain"));
         KeyCertificates certificates = new KeyCertificates(call.keys());
-        certificates.replaceChain(key, chain.isEmpty() ? chain : KeyCertificates.chain(chain.getFirst(), chain));
+        certificates.replaceChain(key, chain.isEmpty() ? chain : certificates.chain(chain.getFirst(), chain));
         List<ParsedCertificate> stored = certificates.chain(key, chain.getFirst());
         if (stored.size() < chain.size()) {
             call.warn("The certificate was stored, but not all that follow it. An operator can add them with"
