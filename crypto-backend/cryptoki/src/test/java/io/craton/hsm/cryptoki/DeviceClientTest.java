@@ -60,7 +60,8 @@ class DeviceClientTest {
         assertThat(Repository.resolve("docs/reference/device-profiles.md"))
                 .content()
                 .contains(Stream.of(DeviceProfile.values())
-                        .map(it -> "| `%s` | %d |".formatted(it.word(), it.sessions()))
+                        .map(it -> "| `%s`%s | %d |"
+                                .formatted(it.word(), it.isExperimental() ? " (experimental)" : "", it.sessions()))
                         .toList());
     }
 }

@@ -67,6 +67,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -110,6 +111,7 @@ class AuditedHsmTest {
     private static final ObjectHandle SESSION_KEY = ObjectHandle.ofSession(SESSION, 1);
     private static final Principal WEB = Principal.application("web", AccessPolicy.UNRESTRICTED);
     private static final Call CALL = new Call(WEB, APPLICATION, 5, 5, Long.MAX_VALUE, 0);
+    private static final Supplier<String> COMPUTATION = () -> "computed";
 
     /** A PIN argument that counts how often it was closed. */
     private static final class Pin implements Secret {
@@ -222,6 +224,7 @@ class AuditedHsmTest {
                         new MechanismParameters.Password(Hash.SHA_256, Octets.EMPTY, 1)),
                 Map.entry(Slice.class, Slice.of(new byte[1])),
                 Map.entry(Call.class, CALL),
+                Map.entry(Supplier.class, COMPUTATION),
                 Map.entry(ApplicationId.class, APPLICATION),
                 Map.entry(ApplicationTicket.class, new ApplicationTicket(APPLICATION, Octets.EMPTY)),
                 Map.entry(Set.class, Set.of(APPLICATION)),

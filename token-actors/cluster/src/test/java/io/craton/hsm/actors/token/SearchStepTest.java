@@ -142,7 +142,7 @@ final class SearchStepTest {
 
     private static Attributes attributes(int number) {
         return Attributes.builder()
-                .put(ObjectClass.DATA)
+                .put(ObjectClass.PUBLIC_KEY)
                 .put(AttributeType.ID, Octets.ofHex("01"))
                 .put(AttributeType.LABEL, Octets.ofHex("%04x".formatted(number)))
                 .build();

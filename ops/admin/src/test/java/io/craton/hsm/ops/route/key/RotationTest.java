@@ -504,7 +504,8 @@ class RotationTest {
         String first = keys.generate("ec", "web");
         String second = rotate(first, Map.of());
 
-        assertThat(refusal(AdminOperation.KEY_DESTROY, "web", Map.of())).contains("Destroy the whole key", "undo");
+        assertThat(refusal(AdminOperation.KEY_DESTROY, "web", Map.of()))
+                .contains("The current version cannot be destroyed");
         assertThat(find("web"))
                 .hasSize(2)
                 .allSatisfy(part -> assertThat(keys.ask(session -> new HsmRequest.DestroyObject(session, part))

@@ -48,6 +48,7 @@ enum ApplicationService {
             "admit",
             "isGenuine",
             "requestMemory",
+            "computeSlowly",
             "applicationGone",
             "applicationEnded",
             "OpenSession",

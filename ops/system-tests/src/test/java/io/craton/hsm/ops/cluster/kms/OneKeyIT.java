@@ -393,7 +393,7 @@ class OneKeyIT {
         admin.doneApproved(cluster, "token delete --yes --slot " + cluster.slot());
 
         for (Signer signer : signers.subList(1, signers.size())) {
-            assertThat(refusal(signer, key)).matches("(?s)(404|NOT_FOUND|400 .*NotFoundException).*");
+            assertThat(refusal(signer, key)).matches("(?s)(404|NOT_FOUND|400 .*There is no token).*");
             assertThatThrownBy(() -> signer.verify(earlier.getFirst())).isInstanceOf(RefusedException.class);
         }
     }
