@@ -622,7 +622,7 @@ static CK_RV answer_handshake(struct exchange *x) {
         return CKR_SESSION_CLOSED;
     }
     struct ch_handshake_reply reply = {
-        .version = 1,
+        .version = CH_MAX_VERSION,
         .application_id = {id, sizeof id},
         .resume_token = {token, sizeof token},
         .node_name = text("fake"),

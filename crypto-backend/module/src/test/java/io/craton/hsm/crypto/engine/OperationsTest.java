@@ -356,6 +356,17 @@ public class OperationsTest {
     }
 
     @Test
+    void computesAnHmacWithAnAesKeyOnlyOutsideApprovedMode() {
+        try (UsableKey usual = secretKey(Modules.all(), KeyType.AES, 32);
+                UsableKey approved = secretKey(Modules.approved(), KeyType.AES, 32)) {
+            assertThat(done(Modules.all().sign(usual, Mechanism.SHA256_HMAC, NONE, bytes(5), 0, 5)))
+                    .hasSize(32);
+            assertThat(Modules.approved().sign(approved, Mechanism.SHA256_HMAC, NONE, bytes(5), 0, 5))
+                    .isEqualTo(no(Fault.KEY_TYPE_INCONSISTENT));
+        }
+    }
+
+    @Test
     void refusesWrongKeyTypesAndUnsupportedOperations() {
         CryptoModule module = Modules.all();
         try (UsableKey own = rsa(module, ObjectClass.PRIVATE_KEY);
@@ -368,7 +379,7 @@ public class OperationsTest {
                     .isEqualTo(no(Fault.KEY_TYPE_INCONSISTENT));
             assertThat(module.verify(own, Mechanism.RSA_PKCS, NONE, bytes(5), 0, 5, new byte[256]))
                     .isEqualTo(no(Fault.KEY_TYPE_INCONSISTENT));
-            assertThat(module.sign(aes, Mechanism.SHA256_HMAC, NONE, bytes(5), 0, 5))
+            assertThat(module.sign(aes, Mechanism.ECDSA, NONE, bytes(5), 0, 5))
                     .isEqualTo(no(Fault.KEY_TYPE_INCONSISTENT));
             assertThat(module.encrypt(generic, Mechanism.AES_GCM, gcm(IV, 128), bytes(5), 0, 5))
                     .isEqualTo(no(Fault.KEY_TYPE_INCONSISTENT));

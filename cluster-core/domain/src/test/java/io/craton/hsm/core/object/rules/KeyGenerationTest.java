@@ -155,7 +155,8 @@ final class KeyGenerationTest {
         "3072, true",
         "4096, true",
         "4097, false",
-        "5120, false",
+        "8192, true",
+        "9216, false",
         "-2048, false",
         "4294969344, false"
     })

@@ -96,7 +96,7 @@ final class ObjectCreationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1023, false", "1024, true", "2047, true", "2048, true", "4096, true", "4097, false"})
+    @CsvSource({"1023, false", "1024, true", "2047, true", "2048, true", "8192, true", "8193, false"})
     void importsRsaKeysOfTheSizesItCanUse(int bits, boolean valid) {
         Template key = with(creation(Kind.RSA_PUBLIC), AttributeType.MODULUS, AttributeValue.of(Samples.modulus(bits)));
         if (valid) {
