@@ -379,6 +379,18 @@ class ManagementTest {
     }
 
     @Test
+    void hidesTheDigestOfASuspendedKeyAlthoughItWasReadBefore() {
+        Ttlv key = client.createAes(name(name), ACTIVE);
+        assertThat(client.attributesOf(key).get(Tag.DIGEST).has(Tag.DIGEST_VALUE))
+                .isTrue();
+
+        FIXTURE.operatorKeys().states().set(stored(), KeyState.SUSPENDED, "test");
+
+        assertThat(client.attributesOf(key).get(Tag.DIGEST).has(Tag.DIGEST_VALUE))
+                .isFalse();
+    }
+
+    @Test
     void archivesForEveryInterface() {
         Ttlv key = client.createAes(name(name), ACTIVE);
         client.call(Operation.ARCHIVE, key);

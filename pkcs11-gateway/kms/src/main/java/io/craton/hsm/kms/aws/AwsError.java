@@ -133,7 +133,8 @@ enum AwsError {
     static Raised unenforced() {
         return UNSUPPORTED_OPERATION.because(
                 "Key policies and AWS's grants are not enforced here, so only a policy that"
-                        + " delegates to the account is accepted." + KeyPolicies.ADVICE + " "
+                        + " delegates to the account is accepted: one statement allows kms:* to its root, and no"
+                        + " statement denies anything or names a service or another account." + KeyPolicies.ADVICE + " "
                         + Exemption.UNENFORCED_AWS_POLICIES.advice());
     }
 
