@@ -106,7 +106,7 @@ public sealed interface KeyChange {
     }
 
     /**
-     * Idempotent.
+     * Idempotent. Without a deletion, one that {@code disables} is refused unless the key is already disabled.
      *
      * @param isRecovery whether the deletion is purgeable. An application cancels only the kind that its interface schedules,
      *     and an operator both.

@@ -73,7 +73,7 @@ public enum KeyRefusal implements Reason.WithFault {
     WAITING_PERIOD(
             "The key or secret is in a waiting period before its deletion, which only an operator can shorten. Wait"
                     + " until it ends, or cancel the deletion."),
-    NOT_DELETED("The key or secret is not waiting for its deletion, so it cannot be purged."),
+    NOT_DELETED("The key or secret is not waiting for its deletion."),
     FIXED_VALUE("The key was created through the AWS API, whose clients expect that its public key or MAC key never"
             + " changes. Create another key, or have an operator rotate this one."),
     NEEDS_STAGING(

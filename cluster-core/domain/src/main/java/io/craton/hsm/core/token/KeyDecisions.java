@@ -273,14 +273,15 @@ final class KeyDecisions {
 
     private Decision<TokenEvent> cancelDeletion(KeyChange.CancelDeletion it) {
         ObjectHandle series = keys.versionOf(key).series();
-        if (keys.versions().deletionOf(series).isEmpty()) {
-            return Decision.unchanged();
-        }
         List<ObjectHandle> mains = allVersions();
         KeyStateDecisions states = new KeyStateDecisions(keys);
-        Stream<TokenEvent> holds = Stream.concat(
-                states.hold(it.disables() && canBeDisabled() ? mains : List.of(), KeyHold.APPLICATION, true),
-                states.hold(mains, KeyHold.DELETION, false));
+        Stream<TokenEvent> disabling =
+                states.hold(it.disables() && canBeDisabled() ? mains : List.of(), KeyHold.APPLICATION, true);
+        if (keys.versions().deletionOf(series).isEmpty()) {
+            // If somebody else has recovered the key, success would tell the caller that it is disabled.
+            return disabling.findAny().isEmpty() ? Decision.unchanged() : Decision.refused(KeyRefusal.NOT_DELETED);
+        }
+        Stream<TokenEvent> holds = Stream.concat(disabling, states.hold(mains, KeyHold.DELETION, false));
         return covering(
                 mains, Stream.concat(Stream.of(new TokenEvent.DeletionScheduled(series, Optional.empty())), holds));
     }

@@ -427,6 +427,21 @@ final class KeyDecisionsTest {
     }
 
     @Test
+    void refusesToCancelAndDisableIfAnotherCallerHasRecoveredTheKey() {
+        ObjectHandle key = create(privateKey("www"));
+        actAs("shop", ALL);
+        KeyChange cancellation = new KeyChange.CancelDeletion(true, true);
+        change(key, new KeyChange.ScheduleDeletion(DAY, true, true));
+        change(key, new KeyChange.CancelDeletion(true));
+
+        assertThat(change(key, cancellation)).isEqualTo(refused(KeyRefusal.NOT_DELETED));
+
+        change(key, new KeyChange.ScheduleDeletion(DAY, true, true));
+        change(key, cancellation);
+        assertThat(change(key, cancellation)).isEqualTo(objects());
+    }
+
+    @Test
     void appliesTheRulesOfAKeyToItsTemporaryCopy() {
         ObjectHandle key = create(wrappingKey());
         KeyChange wrap = new KeyChange.UseCopy(Operation.WRAP, Mechanism.AES_KEY_WRAP, 16);
