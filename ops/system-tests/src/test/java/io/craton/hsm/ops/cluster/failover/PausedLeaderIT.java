@@ -17,7 +17,14 @@ import org.junit.jupiter.api.Timeout;
 /** Creates two live copies of a token: the leader is paused until its successor is elected, then resumed. */
 @Tag("faults")
 class PausedLeaderIT {
+    /** Ten times as long as the signer waits between two requests. */
+    private static final Duration NEXT_REQUEST = Duration.ofMillis(100);
+
     private final TestCluster cluster = TestCluster.shared();
+
+    private void signal(String signal, long pid) {
+        cluster.run(Map.of(), Duration.ofSeconds(10), "kill", "-" + signal, String.valueOf(pid));
+    }
 
     @AfterEach
     void repair() {
@@ -25,7 +32,7 @@ class PausedLeaderIT {
     }
 
     @Test
-    void aLeaderThatWakesUpDoesNotSignWithAKeyDestroyedMeanwhile() {
+    void aLeaderThatWakesUpDoesNotSignWithAKeyDestroyedMeanwhile() throws InterruptedException {
         String paused = cluster.settledLeader();
         String other = cluster.nodes().stream()
                 .filter(node -> !node.equals(paused))
@@ -37,22 +44,30 @@ class PausedLeaderIT {
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> signer.linesSoFar().size() > 20);
 
+        // A signature that is finished before the pause may arrive after it, and proves nothing. So the signer
+        // pauses too, and its next request is already waiting when the old leader continues.
         long pid = cluster.pid(paused);
-        long pausedNanos = System.nanoTime();
-        cluster.signal(paused, "STOP");
-        List<Operation> destroyed = cluster.loop(cluster.clientConfiguration(other), "destroy", "doomed", 0)
-                .operations();
+        signal("STOP", signer.pid());
+        signal("STOP", pid);
+        List<Operation> destroyed;
+        try {
+            destroyed = cluster.loop(cluster.clientConfiguration(other), "destroy", "doomed", 0)
+                    .operations();
+        } finally {
+            signal("CONT", signer.pid());
+        }
         long destroyedNanos = destroyed.getFirst().endNanos();
         assertThat(destroyed).allMatch(Operation::succeeded, "succeeded");
-        cluster.run(Map.of(), Duration.ofSeconds(10), "kill", "-CONT", String.valueOf(pid));
+        Thread.sleep(NEXT_REQUEST);
+        signal("CONT", pid);
 
         signer.awaitOperationsAfter(destroyedNanos, 5);
         signer.stop();
         List<Operation> operations = signer.operations();
         assertThat(operations).anyMatch(Operation::succeeded, "signed before the pause");
-        assertThat(operations).anyMatch(operation -> operation.startNanos() > destroyedNanos, "after the pause");
         assertThat(operations)
-                .filteredOn(operation -> operation.startNanos() > pausedNanos && operation.endNanos() > destroyedNanos)
+                .filteredOn(operation -> operation.startNanos() > destroyedNanos)
+                .isNotEmpty()
                 .noneMatch(Operation::succeeded, "signed with the destroyed key");
         // The old leader is a follower now: what is created through it is in the new leader's history.
         assertThat(cluster.loop(cluster.clientConfiguration(paused), "generate", "after", 1)
@@ -70,7 +85,7 @@ class PausedLeaderIT {
         long pid = cluster.pid(paused);
         cluster.signal(paused, "STOP");
         Thread.sleep(Duration.ofSeconds(65));
-        cluster.run(Map.of(), Duration.ofSeconds(10), "kill", "-CONT", String.valueOf(pid));
+        signal("CONT", pid);
 
         cluster.signal(
                 cluster.nodes().stream()
