@@ -22,6 +22,7 @@ public enum EditDetail {
     KEPT_VERSIONS,
     CHECK_AND_SET,
     VERSION_LIFETIME_MILLIS,
+    ROTATION_PERIOD_MILLIS,
     NOT_BEFORE_MILLIS,
     EXPIRES_MILLIS,
     PROCESS_START_MILLIS,
@@ -36,6 +37,10 @@ public enum EditDetail {
     AWS_GRANT,
     AZURE_NOTE_CHANGED;
 
+    static List<AuditAction.Detail> of(List<KeyEdit> edits) {
+        return edits.stream().limit(KeyEdit.MAX_AT_ONCE).map(EditDetail::of).toList();
+    }
+
     /** Free text is not recorded, because an application may have put anything into it. */
     static AuditAction.Detail of(KeyEdit edit) {
         return switch (edit) {
@@ -48,6 +53,7 @@ public enum EditDetail {
             case KeyEdit.KeptVersions it -> KEPT_VERSIONS.with(it.count());
             case KeyEdit.CheckAndSet it -> CHECK_AND_SET.with(it.isRequired());
             case KeyEdit.VersionLifetime it -> VERSION_LIFETIME_MILLIS.with(it.millis());
+            case KeyEdit.RotationPeriod it -> ROTATION_PERIOD_MILLIS.with(it.millis());
             case KeyEdit.NotBefore it -> NOT_BEFORE_MILLIS.with(it.millis());
             case KeyEdit.Expires it -> EXPIRES_MILLIS.with(it.millis());
             case KeyEdit.ProcessStart it -> PROCESS_START_MILLIS.with(it.millis());

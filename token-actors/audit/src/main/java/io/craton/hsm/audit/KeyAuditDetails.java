@@ -8,7 +8,7 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
-import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -24,13 +24,9 @@ final class KeyAuditDetails {
     static AuditAction of(KeyRequest.Changing request, String action) {
         AuditAction act = switch (request) {
             case KeyRequest.Change it -> of(it.change());
-            case KeyRequest.Rotate it ->
-                AuditAction.of(action, detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
-                        .with(details(it.edits()))
-                        .with(given(it));
+            case KeyRequest.Rotate it -> of(action, it.options()).with(given(it));
             case KeyRequest.AddVersion it ->
-                AuditAction.of(action, detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
-                        .with(details(it.edits()));
+                of(action, new VersionOptions(it.ifVersion(), it.overlapMillis(), it.staging(), it.edits()));
             case KeyRequest.RotateIfDue _, KeyRequest.ReplaceCertificates _ -> AuditAction.of(action);
         };
         return act.with(List.of(detail("slot", request.scope().slot().value()), detail("key", request.key())));
@@ -76,7 +72,7 @@ final class KeyAuditDetails {
                 AuditAction.of(
                         it.isPlaced() ? "DisableKey" : "EnableKey",
                         detail("hold", it.hold().word()));
-            case KeyChange.Edit it -> AuditAction.of("EditKey").with(details(it.edits()));
+            case KeyChange.Edit it -> AuditAction.of("EditKey").with(EditDetail.of(it.edits()));
             case KeyChange.RepeatEdit it -> AuditAction.of("RepeatKeyEdit", EditDetail.of(it.edit()));
             case KeyChange.CancelDeletion it -> AuditAction.of("CancelKeyDeletion", detail("disables", it.disables()));
             case KeyChange.Destroy it -> AuditAction.of("DestroyKey", detail("all_versions", it.allVersions()));
@@ -85,15 +81,16 @@ final class KeyAuditDetails {
         };
     }
 
+    private static AuditAction of(String action, VersionOptions it) {
+        return AuditAction.of(action, detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
+                .with(EditDetail.of(it.edits()));
+    }
+
     /** The attributes that a new version gets besides the inherited ones. */
     private static List<Detail> given(KeyRequest.Rotate request) {
         Attributes all =
                 request.ofPublicKey().toBuilder().putAll(request.ofKey()).build();
         return all.size() == 0 ? List.of() : List.of(RequestAuditDetails.set(Template.of(all)));
-    }
-
-    private static List<Detail> details(List<KeyEdit> edits) {
-        return edits.stream().limit(KeyEdit.MAX_AT_ONCE).map(EditDetail::of).toList();
     }
 
     private static AuditAction limits(LimitChange change) {

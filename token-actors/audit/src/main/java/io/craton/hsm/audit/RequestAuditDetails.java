@@ -15,6 +15,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -29,6 +30,13 @@ final class RequestAuditDetails {
     private RequestAuditDetails() {}
 
     static AuditAction of(HsmRequest<?> request, RequestDescription description, RecordNames names) {
+        AuditAction act = withoutEdits(request, description, names);
+        return request instanceof HsmRequest.Creating<?> it
+                ? act.with(EditDetail.of(it.creation().map(KeyCreation::edits).orElse(List.of())))
+                : act;
+    }
+
+    private static AuditAction withoutEdits(HsmRequest<?> request, RequestDescription description, RecordNames names) {
         if (request instanceof HsmRequest.WithKey it) {
             AuditAction act = AuditAction.of(
                     description.action(),

@@ -90,33 +90,12 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      */
     record Change(KeyScope scope, ObjectHandle key, KeyChange change) implements Changing {}
 
-    /** Generates the next version. See {@link VersionOptions}, and {@link io.craton.hsm.core.key.Successor#with} for the attributes. */
+    /** Generates the next version. See {@link io.craton.hsm.core.key.Successor#with} for the attributes. */
     record Rotate(
-            SessionHandle session,
-            ObjectHandle key,
-            int ifVersion,
-            long overlapMillis,
-            Staging staging,
-            List<KeyEdit> edits,
-            Attributes size,
-            Attributes ofKey,
-            Attributes ofPublicKey)
+            SessionHandle session, ObjectHandle key, VersionOptions options, Attributes ofKey, Attributes ofPublicKey)
             implements Changing {
         public Rotate(SessionHandle session, ObjectHandle key, int ifVersion, long overlapMillis, Staging staging) {
-            this(
-                    session,
-                    key,
-                    ifVersion,
-                    overlapMillis,
-                    staging,
-                    List.of(),
-                    Attributes.NONE,
-                    Attributes.NONE,
-                    Attributes.NONE);
-        }
-
-        public VersionOptions options() {
-            return new VersionOptions(ifVersion, overlapMillis, staging, edits, size);
+            this(session, key, new VersionOptions(ifVersion, overlapMillis, staging), Attributes.NONE, Attributes.NONE);
         }
 
         @Override

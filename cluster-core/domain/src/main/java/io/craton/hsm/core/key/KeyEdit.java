@@ -9,8 +9,10 @@ import io.craton.hsm.core.object.AzureNote;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectLimits;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Sets one constraint or description of a key or secret, and leaves all others as they are. The token's leader applies a list
@@ -71,6 +73,24 @@ public sealed interface KeyEdit {
             if (millis < 0 || millis > KeyConstraints.MAX_LIFETIME_MILLIS) {
                 throw Refusal.malformed("The lifetime of a version must be at most 100 years.");
             }
+        }
+    }
+
+    /**
+     * Sets the interval of the key's {@link RotationSchedule}, which counts from the creation of the current version.
+     *
+     * @param millis 0 for no schedule
+     */
+    record RotationPeriod(long millis) implements KeyEdit {
+        public RotationPeriod {
+            if (millis != 0
+                    && (millis < RotationSchedule.MIN_INTERVAL.toMillis() || millis > RotationSchedule.MAX_MILLIS)) {
+                throw Refusal.malformed("The rotation period must be between one hour and ten years, or 0 for none.");
+            }
+        }
+
+        public RotationPeriod(Duration period) {
+            this(TimeUnit.MILLISECONDS.convert(period));
         }
     }
 

@@ -32,12 +32,19 @@ public final class KeyEdits {
             case KeyEdit.KeptVersions _, KeyEdit.VaultCreation _, KeyEdit.SoftDeletionAt _ ->
                 Set.of(Right.LIFECYCLE, Right.DESTROY);
             case KeyEdit.SoftDeletion it -> it.isDeleted() ? Set.of(Right.DESTROY) : Set.of(Right.LIFECYCLE);
-            case KeyEdit.OfKey _, KeyEdit.OfVersion _ -> Set.of(Right.LIFECYCLE);
+            case KeyEdit.OfKey _, KeyEdit.OfVersion _, KeyEdit.RotationPeriod _ -> Set.of(Right.LIFECYCLE);
         };
     }
 
     private static <E extends KeyEdit> List<E> only(Class<E> kind, List<KeyEdit> edits) {
         return edits.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    /** The interval of the rotation schedule that the edits set, if any; 0 removes the schedule. */
+    public static Optional<Long> periodMillis(List<KeyEdit> edits) {
+        return only(KeyEdit.RotationPeriod.class, edits).reversed().stream()
+                .map(KeyEdit.RotationPeriod::millis)
+                .findFirst();
     }
 
     /** The constraints of a key after those edits that concern them. */

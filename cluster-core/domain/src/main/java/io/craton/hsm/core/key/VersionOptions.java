@@ -19,4 +19,8 @@ public record VersionOptions(int ifVersion, long overlapMillis, Staging staging,
     public VersionOptions(int ifVersion, long overlapMillis, Staging staging) {
         this(ifVersion, overlapMillis, staging, List.of());
     }
+
+    public VersionOptions with(List<KeyEdit> chosenEdits, Attributes chosenSize) {
+        return new VersionOptions(ifVersion, overlapMillis, staging, chosenEdits, chosenSize);
+    }
 }

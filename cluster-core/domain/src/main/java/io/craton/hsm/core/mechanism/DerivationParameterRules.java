@@ -6,7 +6,6 @@ import java.util.List;
 
 /** The limits of the parameters of key derivations and of CKM_RSA_AES_KEY_WRAP. */
 final class DerivationParameterRules {
-    private static final int BLOCK_BYTES = 16;
 
     /** The maximum size of an attribute. */
     private static final int MAX_DATA_BYTES = 64 * 1024;
@@ -31,7 +30,10 @@ final class DerivationParameterRules {
             case MechanismParameters.Data(Octets data) ->
                 isData(data) && (kind == Kind.DATA || kind == Kind.BLOCKS && isBlocks(data));
             case MechanismParameters.IvAndData(Octets iv, Octets data) ->
-                kind == Kind.IV_AND_BLOCKS && iv.length() == BLOCK_BYTES && isData(data) && isBlocks(data);
+                kind == Kind.IV_AND_BLOCKS
+                        && iv.length() == Mechanism.AES_BLOCK_BYTES
+                        && isData(data)
+                        && isBlocks(data);
             case MechanismParameters.OtherKey _ -> kind == Kind.OTHER_KEY;
             case MechanismParameters.FirstBit(int bit) -> kind == Kind.FIRST_BIT && bit >= 0;
             case MechanismParameters.CounterKdf(Hash _, List<KdfField> fields) ->
@@ -50,7 +52,7 @@ final class DerivationParameterRules {
     }
 
     private static boolean isBlocks(Octets data) {
-        return !data.isEmpty() && data.length() % BLOCK_BYTES == 0;
+        return !data.isEmpty() && data.length() % Mechanism.AES_BLOCK_BYTES == 0;
     }
 
     /** Exactly one counter, at most one length, and a bounded size (PKCS#11 3.2, section 6.42, counter mode). */

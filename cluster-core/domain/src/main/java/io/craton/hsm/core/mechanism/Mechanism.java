@@ -194,7 +194,8 @@ public enum Mechanism {
     CHACHA20_KEY_GEN(250, Algorithm.SECRET_KEY.with(KeyType.CHACHA20).notApproved()),
     CHACHA20_POLY1305(251, Algorithm.CHACHA20_POLY1305);
 
-    private static final int AES_BLOCK_BYTES = 16;
+    /** FIPS 197, section 3.1. */
+    public static final int AES_BLOCK_BYTES = 16;
 
     private final int id;
     private final Algorithm algorithm;

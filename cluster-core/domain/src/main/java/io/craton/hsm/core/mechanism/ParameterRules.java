@@ -4,7 +4,6 @@ import io.craton.hsm.core.Octets;
 
 /** Checks the format and the limits of mechanism parameters. */
 final class ParameterRules {
-    private static final int BLOCK_BYTES = 16;
     private static final int GMAC_IV_BYTES = 12;
 
     /** RFC 8439, section 2.8. PKCS#11 also has variants with 8 and 24 bytes. */
@@ -43,7 +42,7 @@ final class ParameterRules {
     static boolean fit(Mechanism mechanism, MechanismParameters parameters) {
         return switch (mechanism.parameters()) {
             case NONE -> isNone(parameters);
-            case IV_16 -> isIv(parameters, BLOCK_BYTES);
+            case IV_16 -> isIv(parameters, Mechanism.AES_BLOCK_BYTES);
             case IV_12 -> isIv(parameters, GMAC_IV_BYTES);
             case ICV_8 -> isNone(parameters) || isIv(parameters, 8);
             case ICV_4 ->
@@ -107,9 +106,9 @@ final class ParameterRules {
     }
 
     private static boolean isCounter(MechanismParameters.Counter counter) {
-        return counter.block().length() == BLOCK_BYTES
+        return counter.block().length() == Mechanism.AES_BLOCK_BYTES
                 && counter.counterBits() >= 1
-                && counter.counterBits() <= BLOCK_BYTES * Byte.SIZE;
+                && counter.counterBits() <= Mechanism.AES_BLOCK_BYTES * Byte.SIZE;
     }
 
     private static boolean isGcm(MechanismParameters.Gcm gcm) {
@@ -131,7 +130,7 @@ final class ParameterRules {
                 && (nonce < MAX_CCM_NONCE_BYTES || ccm.dataBytes() < 1 << 16)
                 && ccm.aad().length() <= MAX_AAD_BYTES
                 && ccm.tagBytes() >= 4
-                && ccm.tagBytes() <= BLOCK_BYTES
+                && ccm.tagBytes() <= Mechanism.AES_BLOCK_BYTES
                 && ccm.tagBytes() % 2 == 0;
     }
 

@@ -1,17 +1,14 @@
 package io.craton.hsm.core.tls;
 
 import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.core.x509.AlternativeNames;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** How a client checks the certificate of a node. Thread-safe. */
 public final class NodeTrust extends ExtendedTrust {
-    /** In {@link X509Certificate#getSubjectAlternativeNames}. */
-    private static final Integer DNS_NAME = 2;
 
     /** Trusts these CAs, and no others. */
     public NodeTrust(List<X509Certificate> authorities) {
@@ -24,9 +21,8 @@ public final class NodeTrust extends ExtendedTrust {
      */
     @Override
     void check(X509Certificate[] chain, boolean isClient, ChainCheck byAuthorities) throws CertificateException {
-        Collection<List<?>> names = Objects.requireNonNullElse(chain[0].getSubjectAlternativeNames(), List.of());
         if (Stream.of(chain).skip(1).anyMatch(SelfIssued::isIssuer)
-                && names.stream().noneMatch(name -> DNS_NAME.equals(name.getFirst()))) {
+                && AlternativeNames.dnsNames(chain[0]).isEmpty()) {
             throw new CertificateException("the certificate was issued by a node, and has no DNS name");
         }
         byAuthorities.run(chain);

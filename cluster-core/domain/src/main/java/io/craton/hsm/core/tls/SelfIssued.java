@@ -2,6 +2,7 @@ package io.craton.hsm.core.tls;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.x509.AlternativeNames;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.core.x509.Extensions;
 import io.craton.hsm.core.x509.LocalIssuer;
@@ -44,7 +45,6 @@ record SelfIssued(List<X509Certificate> chain, PrivateKey key, Instant issued) {
     private static final int DIGITAL_SIGNATURE = 0;
 
     private static final int CRL_SIGN = 6;
-    private static final int DNS_NAME = 2;
     private static final Pattern COMMON_NAME = Pattern.compile("[A-Za-z0-9.-]{1,64}");
 
     /** Whether this is the certificate of a node that may issue its own, as opposed to that of an ordinary CA. */
@@ -84,9 +84,7 @@ record SelfIssued(List<X509Certificate> chain, PrivateKey key, Instant issued) {
      */
     private static X500Principal subject(X509Certificate issuer, TlsUse use) throws CertificateException {
         X500Principal own = issuer.getSubjectX500Principal();
-        return issuer.getSubjectAlternativeNames().stream()
-                .filter(it -> it.getFirst().equals(DNS_NAME))
-                .map(it -> (String) it.getLast())
+        return AlternativeNames.dnsNames(issuer).stream()
                 .filter(it -> COMMON_NAME.matcher(it).matches() && it.contains("."))
                 .map(it -> new X500Principal("CN=" + it))
                 .filter(it -> !it.equals(own))

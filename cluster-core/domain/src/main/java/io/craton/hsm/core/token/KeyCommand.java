@@ -2,6 +2,7 @@ package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -92,6 +93,10 @@ public sealed interface KeyCommand {
                 Optional<Successor> plan,
                 List<NewObject> objects) {
             this(by, key, options, plan, objects, false);
+        }
+
+        List<KeyEdit> edits() {
+            return options.map(VersionOptions::edits).orElse(List.of());
         }
 
         @Override

@@ -89,7 +89,8 @@ final class KeyDecisions {
                 access.refusal(version(), Right.LIFECYCLE).orElseGet(() -> setState(it));
             case KeyChange.RepeatState it -> new KeyStateDecisions(keys).repeat(key, it.change());
             case KeyChange.SetHold it -> setHold(it);
-            case KeyChange.Edit it -> new EditDecisions(keys, clock.millis()).edit(access, key, it);
+            case KeyChange.Edit it ->
+                rotation().withPeriod(new EditDecisions(keys, clock.millis()).edit(access, key, it), key, it.edits());
             case KeyChange.RepeatEdit it -> new EditDecisions(keys, clock.millis()).repeat(key, it.edit());
             case KeyChange.SetLimits it ->
                 access.refusal(version(), Right.LIFECYCLE).orElseGet(() -> setLimits(it));

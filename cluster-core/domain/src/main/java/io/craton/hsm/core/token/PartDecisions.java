@@ -7,6 +7,7 @@ import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Key.Part;
+import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -70,7 +71,19 @@ final class PartDecisions {
                 .ofNewVersion(Constraints.NONE, created.getFirst(), key.firstVersion(), key.edits());
         return KeyEdits.problem(constraints)
                 .map(Decision::<TokenEvent>refused)
-                .orElseGet(() -> accepted.followedBy(EditDecisions.recording(created, constraints)));
+                .orElseGet(() -> scheduled(key, accepted.followedBy(EditDecisions.recording(created, constraints))));
+    }
+
+    private Decision<TokenEvent> scheduled(KeyCreation key, Decision<TokenEvent> accepted) {
+        KeyAccess creator =
+                new KeyAccess(keys, new Requester(creation.by().user(), creation.grants(), Optional.empty()));
+        ObjectHandle main = created.stream()
+                .filter(it -> !isCompanion(it))
+                .findFirst()
+                .orElseGet(created::getFirst)
+                .handle();
+        return new RotationDecisions(creator, new KeyClock(creation.by().atMillis(), false, 0))
+                .withPeriod(accepted, main, key.edits());
     }
 
     /**

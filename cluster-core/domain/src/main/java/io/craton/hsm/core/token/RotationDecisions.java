@@ -219,7 +219,10 @@ final class RotationDecisions {
             }
             return (it.plan().isPresent() ? outdated(it.key(), it.plan().get(), it.options()) : unfit(current, parts))
                     .map(Decision::<TokenEvent>refused)
-                    .orElseGet(() -> constrained(current, named(current, parts).identifiedAs(current), created, it));
+                    .orElseGet(() -> withPeriod(
+                            constrained(current, named(current, parts).identifiedAs(current), created, it),
+                            it.key(),
+                            it.edits()));
         });
     }
 
@@ -266,7 +269,7 @@ final class RotationDecisions {
     /** Adds the version with the texts and the constraints that it inherits, and with its own edits. */
     private Decision<TokenEvent> constrained(
             Member current, Member successor, List<StoredObject> created, KeyCommand.AddVersion command) {
-        List<KeyEdit> edits = command.options().map(VersionOptions::edits).orElse(List.of());
+        List<KeyEdit> edits = command.edits();
         List<Part> parts = new ArrayList<>(successor.parts());
         Attributes inherited = KeyEdits.describedLike(
                 current.parts().getFirst().attributes(), parts.getFirst().attributes());
@@ -363,7 +366,7 @@ final class RotationDecisions {
     }
 
     private Decision<TokenEvent> complete(Optional<Member> current, Member staged, KeyChange.CompleteRotation it) {
-        if (stateOf(staged.version()) != KeyState.ACTIVE
+        if (!canBeCurrent(staged.version())
                 || current.filter(one -> isPaused(one.version())).isPresent()) {
             return Decision.refused(KeyRefusal.WRONG_STATE);
         }
@@ -381,6 +384,14 @@ final class RotationDecisions {
                         Rotation.promoting(current, staged, clock.millis()),
                         List.of(),
                         current.stream().flatMap(one -> deactivation(one, it.overlapMillis()))));
+    }
+
+    /** An application may also choose a version that it has disabled, as Azure's certificates can be from the start. */
+    private boolean canBeCurrent(VersionRecord staged) {
+        boolean isOwnHold = !access.by().user().isOperator()
+                && state.lifecycles().states().of(staged.key()).holds().equals(List.of(KeyHold.VERSION));
+        return (isOwnHold ? keys.validityWithoutHolds(staged.key()).stateAt(clock.millis()) : stateOf(staged))
+                == KeyState.ACTIVE;
     }
 
     Decision<TokenEvent> undo(ObjectHandle key, KeyChange.UndoRotation it) {
@@ -529,6 +540,52 @@ final class RotationDecisions {
                 .or(() -> access.ownerRefusal(version.key()))
                 .or(() -> unsuitable(version, true).or(() -> fixed(version)).map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> Decision.accepted(recording(version.with(Optional.of(schedule))), Result.NOTHING));
+    }
+
+    /**
+     * Adds the {@link KeyEdit.RotationPeriod} among the edits to the change that creates, rotates or edits a key. It is
+     * decided for the key as that change leaves it, and a refusal refuses both.
+     */
+    Decision<TokenEvent> withPeriod(Decision<TokenEvent> change, ObjectHandle key, List<KeyEdit> edits) {
+        Optional<Long> every = KeyEdits.periodMillis(edits);
+        if (every.isEmpty() || !(change instanceof Decision.Accepted<TokenEvent>(var events, Result result))) {
+            return change;
+        }
+        TokenState changed = state;
+        for (TokenEvent event : events) {
+            changed = TokenMachine.evolve(changed, event);
+        }
+        KeyAccess after = new KeyAccess(new TokenKeys(changed, keys.reader()), access.by());
+        Decision<TokenEvent> scheduled = new RotationDecisions(after, clock).period(key, every.get());
+        return scheduled instanceof Decision.Accepted<TokenEvent>(var more, Result _)
+                ? new Decision.Accepted<>(
+                        Stream.concat(events.stream(), more.stream()).toList(), result)
+                : scheduled;
+    }
+
+    /** Keeps the overlap and the staging that an operator has chosen. */
+    private Decision<TokenEvent> period(ObjectHandle key, long everyMillis) {
+        VersionRecord current = keys.inStage(key, Key.Stage.CURRENT).orElseGet(() -> keys.versionOf(key));
+        Optional<RotationSchedule> before = current.schedule();
+        if (before.map(RotationSchedule::everyMillis).orElse(0L) == everyMillis) {
+            return Decision.unchanged();
+        }
+        if (everyMillis == 0) {
+            return unschedule(key);
+        }
+        long ageMillis = state.usage()
+                .of(current.key())
+                .totals()
+                .created()
+                .map(it -> clock.millis() - it.atMillis())
+                .orElse(0L);
+        return schedule(
+                current.key(),
+                new KeyChange.SetSchedule(
+                        everyMillis,
+                        before.map(RotationSchedule::overlapMillis).orElse(RotationSchedule.MAX_MILLIS),
+                        before.filter(RotationSchedule::isStaged).isPresent(),
+                        Math.clamp(everyMillis - ageMillis, 0, everyMillis)));
     }
 
     Decision<TokenEvent> unschedule(ObjectHandle key) {

@@ -3,7 +3,10 @@ package io.craton.hsm.core.x509;
 import io.craton.hsm.core.Octets;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -11,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes the subject alternative names of a certificate: DNS names, IP addresses, email addresses and URIs. */
+/** Encodes and reads the subject alternative names of a certificate: DNS names, IP addresses, email addresses and URIs. */
 public final class AlternativeNames {
     // The tags of a GeneralName (RFC 5280, section 4.2.1.6).
     private static final int OTHER = 0xa0;
@@ -19,6 +22,7 @@ public final class AlternativeNames {
     private static final int DNS = 0x82;
     private static final int URI_NAME = 0x86;
     private static final int ADDRESS = 0x87;
+    private static final int TAG_NUMBER = 0x1f;
 
     private static final String PRINCIPAL_NAME = "1.3.6.1.4.1.311.20.2.3";
     private static final String LABEL = "[A-Za-z0-9_-]{1,63}";
@@ -28,6 +32,15 @@ public final class AlternativeNames {
     private static final Pattern NAME = Pattern.compile(URI_START + "\\S*[^\\s,]|[^\\s,]+");
 
     private AlternativeNames() {}
+
+    /** The DNS names among the alternative names of a certificate. */
+    public static List<String> dnsNames(X509Certificate certificate) throws CertificateParsingException {
+        return Stream.ofNullable(certificate.getSubjectAlternativeNames())
+                .flatMap(Collection::stream)
+                .filter(it -> it.getFirst().equals(DNS & TAG_NUMBER))
+                .map(it -> (String) it.get(1))
+                .toList();
+    }
 
     /** Splits at commas and white space. A URI may contain commas, so only white space ends it. */
     public static List<String> split(@Nullable String names) {

@@ -58,7 +58,6 @@ record KeyIdentity(CryptoModule module, DeviceMechanisms mechanisms, DeviceClien
     private static final List<Mechanism> PROOFS =
             List.of(Mechanism.AES_CBC, Mechanism.AES_ECB, Mechanism.AES_CMAC, Mechanism.SHA256_HMAC);
 
-    private static final int BLOCK_BYTES = 16;
     private static final int CHECK_VALUE_BYTES = 3;
 
     /**
@@ -168,7 +167,8 @@ record KeyIdentity(CryptoModule module, DeviceMechanisms mechanisms, DeviceClien
         Mechanism primitive = mechanisms.primitive(mechanism, Operation.SIGN);
         // For a signature that is known in advance, a caller could construct a second public key.
         byte[] message = Secrets.concatenation(
-                CHALLENGE.toByteArray(), KeyReference.random(BLOCK_BYTES).toByteArray());
+                CHALLENGE.toByteArray(),
+                KeyReference.random(Mechanism.AES_BLOCK_BYTES).toByteArray());
         byte[] signature = client.sign(
                 DeviceMechanisms.encode(primitive),
                 name,
@@ -195,7 +195,7 @@ record KeyIdentity(CryptoModule module, DeviceMechanisms mechanisms, DeviceClien
         Attributes reported = DeviceAttributes.read(client, name, KEY_TYPE, AttributeType.ENCRYPT, CHECK_VALUE);
         Optional<byte[]> block =
                 reported.flag(AttributeType.ENCRYPT) && reported.keyType().equals(Optional.of(KeyType.AES))
-                        ? compute(client, mechanisms, name, Mechanism.AES_CBC, new byte[BLOCK_BYTES])
+                        ? compute(client, mechanisms, name, Mechanism.AES_CBC, new byte[Mechanism.AES_BLOCK_BYTES])
                         : Optional.empty();
         Optional<Octets> computed = block.map(it -> Octets.copyOf(it, 0, CHECK_VALUE_BYTES));
         // The whole block is the authentication key of GCM.
@@ -214,7 +214,7 @@ record KeyIdentity(CryptoModule module, DeviceMechanisms mechanisms, DeviceClien
         Pkcs11Mechanism encoded = DeviceMechanisms.encode(
                 mechanism,
                 mechanism == Mechanism.AES_CBC
-                        ? new MechanismParameters.Iv(Octets.wrap(new byte[BLOCK_BYTES]))
+                        ? new MechanismParameters.Iv(Octets.wrap(new byte[Mechanism.AES_BLOCK_BYTES]))
                         : MechanismParameters.None.NONE);
         try {
             return Optional.of(signs ? client.sign(encoded, name, block) : client.encrypt(encoded, name, block));

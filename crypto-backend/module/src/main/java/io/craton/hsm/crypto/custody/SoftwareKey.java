@@ -20,7 +20,6 @@ import java.util.List;
 
 /** A key that is loaded into a backend of the module. It adds no lock, copy or allocation to a signature. */
 class SoftwareKey implements OpenKey {
-    private static final int AES_BLOCK_BYTES = 16;
 
     private final CryptoModule module;
     private final UsableKey key;
@@ -109,7 +108,7 @@ class SoftwareKey implements OpenKey {
         long bytes = wanted.keyType().orElseThrow().isSecret()
                 ? wanted.number(AttributeType.VALUE_LEN).orElse((long) padded.length)
                 : sequenceBytes(padded);
-        boolean fits = bytes > 0 && bytes <= padded.length && padded.length - bytes < AES_BLOCK_BYTES;
+        boolean fits = bytes > 0 && bytes <= padded.length && padded.length - bytes < Mechanism.AES_BLOCK_BYTES;
         int padding = 0;
         for (int i = fits ? (int) bytes : padded.length; i < padded.length; i++) {
             padding |= padded[i];
@@ -128,7 +127,7 @@ class SoftwareKey implements OpenKey {
 
     /** The length that the header of a PKCS#8 encoding states, including itself. The import checks the rest. */
     private static int sequenceBytes(byte[] der) {
-        int first = der.length < AES_BLOCK_BYTES ? 0 : Byte.toUnsignedInt(der[1]);
+        int first = der.length < Mechanism.AES_BLOCK_BYTES ? 0 : Byte.toUnsignedInt(der[1]);
         return switch (first) {
             case 0x81 -> 3 + Byte.toUnsignedInt(der[2]);
             case 0x82 -> 4 + (Byte.toUnsignedInt(der[2]) << Byte.SIZE) + Byte.toUnsignedInt(der[3]);

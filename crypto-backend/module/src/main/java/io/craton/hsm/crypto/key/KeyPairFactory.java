@@ -12,6 +12,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.rules.KeyGeneration;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.x509.Der;
@@ -32,14 +33,12 @@ import java.security.KeyPair;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Generates key pairs. Each must pass the pairwise consistency test before it is returned (FIPS 140-3, section 10.3.B).
  */
 public final class KeyPairFactory {
-    private static final Set<Integer> RSA_BITS = Set.of(2048, 3072, 4096, 6144, 8192);
     private final Backends backends;
     private final SecretMemory secrets;
     private final PairwiseCheck pairCheck;
@@ -195,7 +194,8 @@ public final class KeyPairFactory {
         }
         if (mechanism == Mechanism.RSA_PKCS_KEY_PAIR_GEN
                 && parameters instanceof KeyPairParameters.Rsa(int bits, Octets exponent)) {
-            if (!RSA_BITS.contains(bits) || !policy.allows(mechanism, Operation.GENERATE_KEY_PAIR, bits)) {
+            if (!KeyGeneration.RSA_BITS.contains(bits)
+                    || !policy.allows(mechanism, Operation.GENERATE_KEY_PAIR, bits)) {
                 return Fault.KEY_SIZE_RANGE;
             }
             return MechanismPolicy.APPROVED.allowsExponent(new BigInteger(1, exponent.toByteArray()))

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.backup;
 
 import io.craton.hsm.actors.seal.SealContext;
+import io.craton.hsm.actors.seal.StoredAttributes;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.codec.Check;
@@ -105,21 +106,14 @@ record BackedUpObjects(
                         saved.handle(),
                         saved.uid(),
                         saved.isPrivate(),
-                        kept(saved, stored),
+                        StoredAttributes.of(slot, saved, stored, privateObjects),
                         saved.material().map(blob -> {
                             try (KeyMaterial material = opened(saved, blob)) {
                                 return material.seal(keeper(saved), SealContext.of(slot, saved.uid(), true));
                             }
                         }),
                         SearchDigests.of(stored, saved.isPrivate() ? blind : LongUnaryOperator.identity()))
-                .withOutline(stored, it -> kept(saved, it));
-    }
-
-    private Octets kept(StoredObject object, Attributes attributes) {
-        byte[] encoded = AttributesCodec.encode(attributes);
-        return object.isPrivate()
-                ? privateObjects.seal(encoded, SealContext.of(slot, object.uid(), false))
-                : Octets.wrap(encoded);
+                .withOutline(stored, it -> StoredAttributes.of(slot, saved, it, privateObjects));
     }
 
     private KeyMaterial opened(StoredObject saved, SealedMaterial blob) {

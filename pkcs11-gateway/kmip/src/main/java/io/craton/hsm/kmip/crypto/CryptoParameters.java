@@ -5,6 +5,7 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.keys.explicit.CipherChoice;
 import io.craton.hsm.keys.explicit.Padding;
@@ -31,7 +32,6 @@ import java.util.stream.Stream;
  * method reads only the fields that concern its operation.
  */
 record CryptoParameters(Ttlv fields, KmipObject object) {
-    private static final int BLOCK_BYTES = 16;
     private static final int NONCE_BYTES = 12;
     private static final int MIN_GCM_TAG_BYTES = 12;
 
@@ -109,7 +109,7 @@ record CryptoParameters(Ttlv fields, KmipObject object) {
             throw bad(algorithm.displayName() + " takes no IV.");
         }
         Octets random = needsIv && given.isEmpty()
-                ? randomIv(mayMakeIv, isAuthenticated ? NONCE_BYTES : BLOCK_BYTES)
+                ? randomIv(mayMakeIv, isAuthenticated ? NONCE_BYTES : Mechanism.AES_BLOCK_BYTES)
                 : Octets.EMPTY;
         Octets iv = given.isEmpty() ? random : given;
         if (needsIv
@@ -119,9 +119,10 @@ record CryptoParameters(Ttlv fields, KmipObject object) {
         }
         MechanismParameters parameters = switch (algorithm) {
             case AES_CBC -> new MechanismParameters.Iv(iv);
-            case AES_CTR -> new MechanismParameters.Counter(number(Tag.COUNTER_LENGTH, BLOCK_BYTES * Byte.SIZE), iv);
+            case AES_CTR ->
+                new MechanismParameters.Counter(number(Tag.COUNTER_LENGTH, Mechanism.AES_BLOCK_BYTES * Byte.SIZE), iv);
             case AES_GCM, CHACHA20_POLY1305 -> new MechanismParameters.Gcm(iv, aad, gcmTagBytes() * Byte.SIZE);
-            case AES_CCM -> new MechanismParameters.Ccm(0, iv, aad, number(Tag.TAG_LENGTH, BLOCK_BYTES));
+            case AES_CCM -> new MechanismParameters.Ccm(0, iv, aad, number(Tag.TAG_LENGTH, Mechanism.AES_BLOCK_BYTES));
             case RSA_OAEP -> oaep();
             default -> MechanismParameters.None.NONE;
         };
@@ -167,8 +168,8 @@ record CryptoParameters(Ttlv fields, KmipObject object) {
     }
 
     private int gcmTagBytes() {
-        int bytes = number(Tag.TAG_LENGTH, BLOCK_BYTES);
-        if (bytes < MIN_GCM_TAG_BYTES || bytes > BLOCK_BYTES) {
+        int bytes = number(Tag.TAG_LENGTH, Mechanism.AES_BLOCK_BYTES);
+        if (bytes < MIN_GCM_TAG_BYTES || bytes > Mechanism.AES_BLOCK_BYTES) {
             // The reason is that of the profiles.
             throw ResultReason.GENERAL_FAILURE.because("The Tag Length must be between 12 and 16 bytes.");
         }

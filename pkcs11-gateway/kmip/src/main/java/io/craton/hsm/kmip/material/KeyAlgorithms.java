@@ -71,7 +71,7 @@ public final class KeyAlgorithms {
     private KeyAlgorithms() {}
 
     /**
-     * A symmetric key with so many bytes. If the token cannot compute with it, it is a generic secret that {@linkplain
+     * A symmetric key of this length in bytes. If the token cannot compute with it, it is a generic secret that {@linkplain
      * #isStoredOnly is only stored}.
      */
     static KeySpec secret(Ttlv algorithm, int bytes) {

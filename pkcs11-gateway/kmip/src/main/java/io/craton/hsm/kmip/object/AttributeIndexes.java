@@ -31,7 +31,7 @@ final class AttributeIndexes {
         return indexes.subList(0, count);
     }
 
-    /** Updates the note after one of so many instances was removed. */
+    /** Updates the note after one instance of an attribute was removed. */
     static void remove(List<Ttlv> recorded, AttributeName name, int count, int position) {
         List<Integer> indexes = of(recorded, name, count);
         indexes.remove(position);

@@ -131,7 +131,7 @@ public final class ObjectCreation {
     private static Key create(KmipCall call, String label, List<Part> parts, KeySource source) {
         List<ObjectSettings> settings =
                 parts.stream().map(it -> settings(call, it)).toList();
-        return new ManagedObjects(call.keys()).create(label, settings, it -> source.make(label, it));
+        return source.make(label, new ManagedObjects(call.keys()).properties(label, settings));
     }
 
     private static ObjectSettings settings(KmipCall call, Part part) {

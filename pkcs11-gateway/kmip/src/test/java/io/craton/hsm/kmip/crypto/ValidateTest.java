@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ValidateTest {
-    private static final KmipClient KMIP = KmipClient.of(new KmsFixture());
+    private static final KmsFixture FIXTURE = new KmsFixture();
+    private static final KmipClient KMIP = KmipClient.of(FIXTURE);
 
     @Test
     void trustsOnlyAChainThatEndsInAStoredCertificate(@TempDir Path directory) throws Exception {
@@ -42,6 +43,8 @@ class ValidateTest {
                         validity(leaf, forged, stored),
                         validity(leaf, stored, Tag.VALIDITY_DATE.of(Instant.EPOCH))))
                 .containsOnly(ValidityIndicator.INVALID);
+
+        assertThat(FIXTURE.requestsOf(() -> validity(root, leaf))).contains("computeSlowly");
 
         Ttlv[] most = Collections.nCopies(Validate.MAX_CERTIFICATES, stored).toArray(Ttlv[]::new);
         assertThat(validity(most)).isEqualTo(ValidityIndicator.VALID);

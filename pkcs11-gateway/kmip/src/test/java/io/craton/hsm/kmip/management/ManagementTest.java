@@ -15,6 +15,7 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
@@ -169,6 +170,23 @@ class ManagementTest {
     }
 
     @Test
+    void givesANewKeyOrVersionItsScheduleInTheSameChange() {
+        Ttlv automatic = Tag.ROTATE_AUTOMATIC.of(true);
+
+        assertThat(FIXTURE.requestsOf(() ->
+                        client.createAes(name(name), ACTIVE, automatic, Tag.ROTATE_INTERVAL.of(Duration.ofDays(30)))))
+                .doesNotContain("Change");
+        assertThat(NamedKeys.periodOf(stored())).hasDays(30);
+
+        Ttlv weekly = client.attributes(automatic, Tag.ROTATE_INTERVAL.of(Duration.ofDays(7)));
+        assertThat(FIXTURE.requestsOf(
+                        () -> client.call(Operation.REKEY, located(client).getFirst(), weekly)))
+                .doesNotContain("Change");
+        assertThat(stored().current().number()).isEqualTo(2);
+        assertThat(NamedKeys.periodOf(stored())).hasDays(7);
+    }
+
+    @Test
     void createsNothingIfItsScheduleWouldBeRefused() {
         KmipClient user = client(name + "-b", "owner=" + name + " allow=use,create,destroy");
         Ttlv automatic = Tag.ROTATE_AUTOMATIC.of(true);
@@ -227,7 +245,11 @@ class ManagementTest {
                 Attributes.builder().put(AttributeType.EXTRACTABLE, false).build();
 
         assertThatThrownBy(() -> rotator.rotation()
-                        .rotate(stored(), Duration.ZERO, Staging.NEVER, List.of(), stricter, Attributes.NONE))
+                        .rotate(
+                                stored(),
+                                new VersionOptions(stored().current().number(), 0, Staging.NEVER),
+                                stricter,
+                                Attributes.NONE))
                 .isInstanceOf(Refusal.class);
         assertThat(rotator.rotation()
                         .rotate(stored(), Duration.ZERO, Staging.NEVER)
@@ -242,7 +264,11 @@ class ManagementTest {
         for (AttributeType flag : List.of(AttributeType.EXTRACTABLE, AttributeType.WRAP)) {
             Attributes weaker = Attributes.builder().put(flag, true).build();
             assertThatThrownBy(() -> keys.rotation()
-                            .rotate(stored(), Duration.ZERO, Staging.NEVER, List.of(), weaker, Attributes.NONE))
+                            .rotate(
+                                    stored(),
+                                    new VersionOptions(stored().current().number(), 0, Staging.NEVER),
+                                    weaker,
+                                    Attributes.NONE))
                     .isInstanceOfSatisfying(
                             Refusal.class, it -> assertThat(it.fault()).contains(Fault.ATTRIBUTE_READ_ONLY));
         }

@@ -3,6 +3,7 @@ package io.craton.hsm.kms.azure;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.mechanism.Algorithm;
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.explicit.ExplicitOperations;
 import io.craton.hsm.keys.use.KeyOperations;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 final class OperationRoutes {
     private static final int IV_BYTES = 12;
     private static final int TAG_BYTES = 16;
-    private static final int BLOCK_BYTES = 16;
     private static final byte[] NO_IV = {};
 
     /** Azure's limit. */
@@ -97,7 +97,7 @@ final class OperationRoutes {
         Cipher request = call.body(Cipher.class);
         try (Base64Url plaintext = AzureCall.require("value", request.value())) {
             OperationRoutes use = new OperationRoutes(call, request.alg());
-            byte[] iv = use.requireLength("iv", request.iv(), use.algorithm.isCbc() ? BLOCK_BYTES : 0);
+            byte[] iv = use.requireLength("iv", request.iv(), use.algorithm.isCbc() ? Mechanism.AES_BLOCK_BYTES : 0);
             byte[] aad = use.associatedData(request);
             if (use.algorithm.isExplicit()) {
                 byte[] ciphertext =
@@ -127,8 +127,8 @@ final class OperationRoutes {
         Cipher request = call.body(Cipher.class);
         byte[] value = AzureCall.require("value", request.value()).bytes();
         OperationRoutes use = new OperationRoutes(call, request.alg());
-        byte[] iv =
-                use.requireLength("iv", request.iv(), use.isGcm() ? IV_BYTES : use.algorithm.isCbc() ? BLOCK_BYTES : 0);
+        byte[] iv = use.requireLength(
+                "iv", request.iv(), use.isGcm() ? IV_BYTES : use.algorithm.isCbc() ? Mechanism.AES_BLOCK_BYTES : 0);
         byte[] tag = use.requireLength("tag", request.tag(), use.isGcm() ? TAG_BYTES : 0);
         byte[] aad = use.associatedData(request);
         if (use.algorithm.isExplicit()) {

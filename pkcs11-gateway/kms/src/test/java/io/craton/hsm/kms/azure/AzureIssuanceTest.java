@@ -1,6 +1,7 @@
 package io.craton.hsm.kms.azure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.key.Key;
@@ -186,7 +187,11 @@ class AzureIssuanceTest {
         X509Certificate next =
                 issued(client.send("POST /certificates/www/create", disabled, UNKNOWN.replace('\'', '"')));
         assertThat(client.send("GET " + PENDING).text("/csr")).isEmpty();
-        assertThat(merge(next).text("/attributes/enabled")).isEqualTo("false");
+        // The one change completes the rotation. The version is not enabled meanwhile.
+        assertThat(fixture.requestsOf(
+                        () -> assertThat(assertDoesNotThrow(() -> merge(next)).text("/attributes/enabled"))
+                                .isEqualTo("false")))
+                .containsOnlyOnce("Change");
         assertThat(current()).isEqualTo(next);
     }
 

@@ -194,7 +194,7 @@ public final class Edge implements AutoCloseable {
         KeyLoans loans = new KeyLoans(client, sessions, access, crypto, custodians, transit);
         DataPlane data = new DataPlane(
                 registry, access, crypto, custodians, dispatcher, meter, loans, new EncryptionBudget(client), limits);
-        ObjectPlacement placement = new ObjectPlacement(registry, sessions, crypto, transit, kept);
+        ObjectPlacement placement = new ObjectPlacement(registry, sessions, crypto, transit, kept, time);
         ObjectFactory factory =
                 new ObjectFactory(registry, sessions, access, crypto, custodians, custodian, maker, placement);
         KeyTransport transport = new KeyTransport(access, data, factory, custodians);

@@ -2,6 +2,7 @@ package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.seal.LoginKeys;
 import io.craton.hsm.actors.seal.SealContext;
+import io.craton.hsm.actors.seal.StoredAttributes;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -189,10 +190,7 @@ final class ObjectVault implements AutoCloseable {
     }
 
     private Octets kept(StoredObject object, Attributes attributes) {
-        byte[] encoded = AttributesCodec.encode(attributes);
-        return object.isPrivate()
-                ? keeper(true).seal(encoded, context(object.uid(), Part.ATTRIBUTES))
-                : Octets.wrap(encoded);
+        return StoredAttributes.of(slot, object, attributes, keeper(object.isPrivate()));
     }
 
     /** The data key of a token that is attended again must not wait for the next read. */

@@ -521,7 +521,8 @@ public final class MessageRegistry {
             new Entry(1201, HealthReport.class),
             new Entry(1202, HealthReport.Silence.class),
             new Entry(1203, HealthReport.Stall.class),
-            new Entry(1204, Backlog.Work.class));
+            new Entry(1204, Backlog.Work.class),
+            new Entry(1205, KeyEdit.RotationPeriod.class));
 
     private static final MessageRegistry STANDARD = new MessageRegistry(Stream.of(
                     VALUES,

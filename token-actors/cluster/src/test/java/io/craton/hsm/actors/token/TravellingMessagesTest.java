@@ -230,6 +230,7 @@ class TravellingMessagesTest {
                                 new KeyEdit.KeptVersions(3),
                                 new KeyEdit.CheckAndSet(true),
                                 new KeyEdit.VersionLifetime(4),
+                                new KeyEdit.RotationPeriod(0),
                                 new KeyEdit.NotBefore(5),
                                 new KeyEdit.Expires(6),
                                 new KeyEdit.ProcessStart(7),

@@ -1,5 +1,6 @@
 package io.craton.hsm.keys.certificate;
 
+import io.craton.hsm.keys.KeyService;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateFactory;
@@ -14,7 +15,7 @@ import java.util.Set;
 
 /** One or more X.509 certificates, each followed by its issuer. The caller decides whether it trusts the last one. */
 public record CertificateChain(List<X509Certificate> chain) {
-    /** Sorts the certificates. Certificates that form no chain come in any order, and are then invalid. */
+    /** Sorts by name, without checking a signature. Certificates that form no chain come in any order, and are then invalid. */
     public static CertificateChain of(List<X509Certificate> all) {
         List<X509Certificate> rest = new ArrayList<>(all);
         List<X509Certificate> chain = new ArrayList<>();
@@ -31,9 +32,15 @@ public record CertificateChain(List<X509Certificate> chain) {
         return new CertificateChain(List.copyOf(chain));
     }
 
-    /** RFC 5280, section 6.1, and the dates and basic constraints of the last certificate. No revocation list is fetched. */
-    public boolean isValidAt(Instant time) {
-        Date at = Date.from(time);
+    /**
+     * RFC 5280, section 6.1, and the dates and basic constraints of the last certificate. No revocation list is fetched. This
+     * is a slow operation, because it verifies signatures with keys that the caller has chosen.
+     */
+    public boolean isValidAt(KeyService keys, Instant time) {
+        return keys.token().computeSlowly(() -> isValidAt(Date.from(time)));
+    }
+
+    private boolean isValidAt(Date at) {
         try {
             chain.getLast().checkValidity(at);
             PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(chain.getLast(), null)));

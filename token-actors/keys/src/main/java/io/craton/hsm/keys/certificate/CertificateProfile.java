@@ -2,6 +2,7 @@ package io.craton.hsm.keys.certificate;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.x509.AlternativeNames;
 import io.craton.hsm.core.x509.Extensions;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -9,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -44,7 +44,6 @@ public record CertificateProfile(
             "decipherOnly");
 
     private static final String IDENTIFIER = "([01]\\.[1-3]?\\d|2\\.\\d{1,8})(\\.\\d{1,9}){0,32}";
-    private static final Integer DNS_NAME = 2;
     private static final double DAYS_PER_MONTH = 365.25 / 12;
     private static final int MAX_MONTHS = 1_200;
 
@@ -58,11 +57,7 @@ public record CertificateProfile(
         List<String> purposes = List.of();
         try {
             purposes = Objects.requireNonNullElse(x509.getExtendedKeyUsage(), purposes);
-            hosts = Stream.ofNullable(x509.getSubjectAlternativeNames())
-                    .flatMap(Collection::stream)
-                    .filter(it -> DNS_NAME.equals(it.getFirst()))
-                    .map(it -> String.valueOf(it.get(1)))
-                    .toList();
+            hosts = AlternativeNames.dnsNames(x509);
         } catch (CertificateParsingException _) {
             // A malformed extension must not hide the certificate.
         }

@@ -8,7 +8,6 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Obstacle;
-import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.AzureNote;
@@ -110,17 +109,9 @@ public record PendingCertificate(KeyService keys, Key key) {
         return completed();
     }
 
-    /** Only an active version becomes current, so one that was created disabled is enabled for that step. */
     private PendingCertificate completed() {
         if (isStaged()) {
-            boolean isDisabled = version().holds().contains(KeyHold.VERSION);
-            try {
-                keys.namedKeys().complete(isDisabled ? keys.setVersionEnabled(key, true) : key);
-            } finally {
-                if (isDisabled) {
-                    keys.setVersionEnabled(key, false);
-                }
-            }
+            keys.namedKeys().complete(key);
         }
         return new PendingCertificate(keys, keys.find(key.selected()));
     }

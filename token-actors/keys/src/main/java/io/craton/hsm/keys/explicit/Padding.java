@@ -1,5 +1,6 @@
 package io.craton.hsm.keys.explicit;
 
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.keys.use.VersionOperation;
 import java.util.Arrays;
 
@@ -11,14 +12,12 @@ public enum Padding {
     /** ANSI X9.23: zeros, and then the length of the padding. */
     X923;
 
-    private static final int BLOCK_BYTES = 16;
-
     /** A new array. */
     public byte[] added(byte[] data) {
         if (this == NONE) {
             return data.clone();
         }
-        int count = BLOCK_BYTES - data.length % BLOCK_BYTES;
+        int count = Mechanism.AES_BLOCK_BYTES - data.length % Mechanism.AES_BLOCK_BYTES;
         byte[] padded = Arrays.copyOf(data, data.length + count);
         Arrays.fill(padded, this == PKCS7 ? data.length : padded.length - 1, padded.length, (byte) count);
         return padded;
@@ -32,8 +31,8 @@ public enum Padding {
         try {
             int count = padded.length == 0 ? 0 : Byte.toUnsignedInt(padded[padded.length - 1]);
             int filler = this == PKCS7 ? count : 0;
-            int wrong = (count - 1) & -BLOCK_BYTES;
-            for (int i = 1; i < Math.min(BLOCK_BYTES, padded.length); i++) {
+            int wrong = (count - 1) & -Mechanism.AES_BLOCK_BYTES;
+            for (int i = 1; i < Math.min(Mechanism.AES_BLOCK_BYTES, padded.length); i++) {
                 wrong |= ((i - count) >> (Integer.SIZE - 1)) & (padded[padded.length - 1 - i] ^ filler);
             }
             if (wrong != 0) {

@@ -69,7 +69,7 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
                 throw Refusal.conflict("The key was rotated during the import. Delete it, and import it again.");
             }
         }
-        return period.isZero() ? key : named.schedule(key, period);
+        return period.isZero() ? key : named.change(key, List.of(), period);
     }
 
     private KeyConstraints constraints() {
@@ -93,7 +93,10 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
         if (constraints().minimumFor(first + count - 1) != VersionConstraints.Minimum.MET) {
             throw TokenAccess.refusal(KeyRefusal.INVALID_MINIMUM);
         }
-        NamedKeys.checkPeriod(period, constraints());
+        // The schedule is set last, so that it cannot rotate half of a key.
+        if (new KeyEdit.RotationPeriod(period).millis() > 0 && constraints().isImportOnly()) {
+            throw TokenAccess.refusal(KeyRefusal.IMPORT_ONLY);
+        }
     }
 
     private Attributes checked(TokenKeyAccess keys, SuppliedKey version) {

@@ -49,46 +49,24 @@ public final class KeyRotation {
 
     /** Generates the version after the selected one, which must be current. */
     public Key rotate(Key key, Duration overlap, Staging staging) {
-        return rotate(key, overlap, staging, List.of(), Attributes.NONE);
+        return rotate(key, nextVersion(key, overlap, staging), Attributes.NONE, Attributes.NONE);
     }
 
-    /** See {@link VersionOptions}. */
-    Key rotate(Key key, Duration overlap, Staging staging, List<KeyEdit> edits, Attributes size) {
-        return rotate(key, overlap, staging, edits, size, Attributes.NONE, Attributes.NONE);
-    }
-
-    /** The new version has these {@linkplain Successor#with attributes} from the start. */
-    public Key rotate(
-            Key key, Duration overlap, Staging staging, List<KeyEdit> edits, Attributes ofKey, Attributes ofPublicKey) {
-        return rotate(key, overlap, staging, edits, Attributes.NONE, ofKey, ofPublicKey);
-    }
-
-    private Key rotate(
-            Key key,
-            Duration overlap,
-            Staging staging,
-            List<KeyEdit> edits,
-            Attributes size,
-            Attributes ofKey,
-            Attributes ofPublicKey) {
-        VersionOptions next = nextVersion(key, overlap, staging);
-        return TokenKeyAccess.keyOf(token.inSession(session -> new KeyRequest.Rotate(
-                session,
-                key.selected(),
-                next.ifVersion(),
-                next.overlapMillis(),
-                next.staging(),
-                edits,
-                size,
-                ofKey,
-                ofPublicKey)));
+    /**
+     * The new version has these {@linkplain Successor#with attributes} from the start.
+     *
+     * @param options from {@link #nextVersion}
+     */
+    public Key rotate(Key key, VersionOptions options, Attributes ofKey, Attributes ofPublicKey) {
+        return TokenKeyAccess.keyOf(token.inSession(
+                session -> new KeyRequest.Rotate(session, key.selected(), options, ofKey, ofPublicKey)));
     }
 
     /**
      * Decides for every new version of a key whether it is staged. If an application would lose the key, the version is
      * staged or refused, unless an operator insists. The token decides the same for certificates, trust and limits.
      */
-    VersionOptions nextVersion(Key key, Duration overlap, Staging asked) {
+    public VersionOptions nextVersion(Key key, Duration overlap, Staging asked) {
         Key.Version seen = key.selectedVersion();
         // The token refuses and records a request without the right.
         boolean locksOut = token.permits(Right.LIFECYCLE, seen.main().attributes())

@@ -9,7 +9,6 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
-import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
@@ -25,7 +24,6 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
@@ -38,7 +36,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Creates, rotates and trims keys that applications manage by name, as in Vault, AWS and Azure. Previous versions stay
@@ -55,8 +53,6 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
             .put(AttributeType.LABEL, KeyWording.utf8(NameRules.NO_UPSERT))
             .build();
 
-    private static final Duration MAX_PERIOD = Duration.ofMillis(RotationSchedule.MAX_MILLIS);
-
     /** The interval of the key's schedule; zero if it has none. */
     public static Duration periodOf(Key key) {
         return Duration.ofMillis(
@@ -65,7 +61,7 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
 
     /** How long a replaced version stays active: as long as possible, unless an operator has scheduled less. */
     static Duration overlapOf(Key key) {
-        return key.schedule().map(it -> Duration.ofMillis(it.overlapMillis())).orElse(MAX_PERIOD);
+        return key.overlapOr(RotationSchedule.LONGEST_OVERLAP);
     }
 
     /** The whole key with this name. Secrets, certificates and the labels of single versions do not count. */
@@ -81,19 +77,14 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
      */
     public Key generate(String name, KeySpec spec, KeyProperties properties, Duration period) {
         try {
-            return create(name, spec, properties, period, () -> new KeyCreator(keys).generate(name, spec, properties));
+            return new KeyCreator(keys).generate(name, spec, scheduled(properties, period));
         } catch (Refusal refusal) {
             Key key = (refusal.kind() == ProblemKind.NAME_TAKEN ? lookUp(name) : Optional.<Key>empty())
                     .orElseThrow(() -> refusal);
             if (key.deletion().isPresent()) {
                 throw TokenAccess.refusal(KeyRefusal.DELETED);
             }
-            // An earlier attempt may have ended before it set the schedule.
-            return key.schedule().isEmpty()
-                            && key.current().number() == 1
-                            && !key.constraints().isImportOnly()
-                    ? schedule(key, period)
-                    : key;
+            return key;
         }
     }
 
@@ -124,14 +115,9 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
         return Optional.of("");
     }
 
-    /** Creates a key with a schedule, or nothing if the caller may not schedule it. */
-    Key create(String name, KeySpec spec, KeyProperties properties, Duration period, Supplier<Key> creation) {
-        NameRules.check(name);
-        checkPeriod(period, KeyEdits.applied(properties.edits(), KeyConstraints.NONE));
-        if (!period.isZero()) {
-            require(Right.LIFECYCLE, name, spec, "rotate a key on a schedule");
-        }
-        return schedule(creation.get(), period);
+    /** @param period zero for no schedule */
+    static KeyProperties scheduled(KeyProperties properties, Duration period) {
+        return period.isZero() ? properties : properties.with(List.of(new KeyEdit.RotationPeriod(period)));
     }
 
     /**
@@ -169,52 +155,19 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
         }
     }
 
-    /** The token checks this again. This check only keeps a request with two changes from being done in part. */
-    public static void checkPeriod(Duration period, KeyConstraints constraints) {
-        if (!period.isZero()
-                && (period.compareTo(RotationSchedule.MIN_INTERVAL) < 0 || period.compareTo(MAX_PERIOD) > 0)) {
-            throw Refusal.malformed("The rotation period must be between one hour and ten years, or 0 for none.");
-        }
-        if (!period.isZero() && constraints.isImportOnly()) {
-            throw TokenAccess.refusal(KeyRefusal.IMPORT_ONLY);
-        }
-    }
-
     /**
-     * Edits a key, and then changes its schedule.
+     * Edits a key and its schedule in one change.
      *
      * @param period zero for no schedule
      */
     public Key change(Key key, List<KeyEdit> edits, Duration period) {
-        if (period.equals(periodOf(key))) {
-            return keys.edit(key, edits);
-        }
-        checkPeriod(period, key.constraints());
-        return schedule(keys.edit(key, edits), period);
-    }
-
-    /** The first rotation is due one period after the current version was created. */
-    Key schedule(Key key, Duration period) {
-        if (period.equals(periodOf(key))) {
-            return key;
-        }
-        if (period.isZero()) {
-            return rotation.unschedule(key);
-        }
-        long now = keys.time().millis();
-        long age = now
-                - key.current().totals().created().map(UserAndTime::atMillis).orElse(now);
-        return rotation.schedule(
-                key.selecting(key.current()),
-                period,
-                Duration.ofMillis(Math.clamp(period.toMillis() - age, 0, period.toMillis())),
-                overlapOf(key),
-                key.schedule().filter(RotationSchedule::isStaged).isPresent());
+        Stream<KeyEdit> schedule =
+                period.equals(periodOf(key)) ? Stream.empty() : Stream.of(new KeyEdit.RotationPeriod(period));
+        return keys.edit(key, Stream.concat(edits.stream(), schedule).toList());
     }
 
     /** Gives a key without a schedule one whose first rotation is a whole period away, however old the key is. */
     public Key scheduleFromNow(Key key, Duration period) {
-        checkPeriod(period, key.constraints());
         return rotation.schedule(key.selecting(key.current()), period, period, overlapOf(key), false);
     }
 
@@ -225,12 +178,17 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
 
     /** See {@link VersionOptions} for the edits and the size. */
     public Key rotate(Key key, List<KeyEdit> edits, Attributes size) {
-        return rotation.rotate(key.selecting(key.current()), overlapOf(key), Staging.REFUSE, edits, size);
+        return rotate(key.selecting(key.current()), Staging.REFUSE, edits, size);
     }
 
     /** As {@link #rotate}, but the new version waits for {@link #complete}, so that it can get its certificate first. */
     public Key stage(Key key, List<KeyEdit> edits, Attributes size) {
-        return rotation.rotate(keepingItsUsers(key), overlapOf(key), Staging.ALWAYS, edits, size);
+        return rotate(keepingItsUsers(key), Staging.ALWAYS, edits, size);
+    }
+
+    private Key rotate(Key current, Staging staging, List<KeyEdit> edits, Attributes size) {
+        VersionOptions options = rotation.nextVersion(current, overlapOf(current), staging);
+        return rotation.rotate(current, options.with(edits, size), Attributes.NONE, Attributes.NONE);
     }
 
     /** Makes the staged version current, unless {@link #rotate} would refuse that version. */

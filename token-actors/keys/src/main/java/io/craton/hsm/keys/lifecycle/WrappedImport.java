@@ -8,8 +8,10 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionOptions;
@@ -77,18 +79,15 @@ public record WrappedImport(NamedKeys named, Supplier<ObjectHandle> wrappingKey)
 
     /** @param kind the type and size that the key must have, as {@link KeySpec#describe} has them; empty for any size */
     public Key importKey(KeyEstablishment.NewKey key, String kind, Duration period, Wrapped wrapped) {
-        return named.create(key.name(), key.spec(), key.properties(), period, () -> {
-            OperationSpec use = wrapped.use(wrappingKey.get());
-            List<ObjectHandle> created = explained(
-                    kind,
-                    () -> named.keys()
-                            .token()
-                            .create(
-                                    key.name(),
-                                    key.properties().creation(),
-                                    session -> key.unwrapped(session, use, wrapped.value(), kind)));
-            return named.keys().find(created.getFirst());
-        });
+        NameRules.check(key.name());
+        KeyCreation creation = NamedKeys.scheduled(key.properties(), period).creation();
+        OperationSpec use = wrapped.use(wrappingKey.get());
+        List<ObjectHandle> created = explained(
+                kind,
+                () -> named.keys()
+                        .token()
+                        .create(key.name(), creation, session -> key.unwrapped(session, use, wrapped.value(), kind)));
+        return named.keys().find(created.getFirst());
     }
 
     /** Adds the version after the current one, unless that has the same public key. */

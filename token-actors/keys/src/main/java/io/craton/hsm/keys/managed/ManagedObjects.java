@@ -44,8 +44,8 @@ import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
-import io.craton.hsm.keys.token.TokenRefusals;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -170,34 +170,10 @@ public record ManagedObjects(KeyService keys) {
             }
             properties = properties.withPart(settings.objectClass(), part.build());
         }
-        Stream<KeyEdit> ofKey =
-                parts.stream().flatMap(it -> it.edits().stream()).filter(KeyEdit.OfKey.class::isInstance);
+        Stream<KeyEdit> ofKey = parts.stream()
+                .flatMap(it -> it.edits().stream())
+                .filter(it -> it instanceof KeyEdit.OfKey || it instanceof KeyEdit.RotationPeriod);
         return properties.with(strictest(parts)).with(ofKey.toList());
-    }
-
-    /** Creates a key from its {@link #properties}, and then gives it its schedule. */
-    public Key create(String label, List<ObjectSettings> parts, Function<KeyProperties, Key> source) {
-        KeyProperties properties = properties(label, parts);
-        Duration period = periodOf(parts).orElse(Duration.ZERO);
-        if (period.isZero()) {
-            return source.apply(properties);
-        }
-        // The token checks both again. This only keeps a key from being created in part.
-        ObjectClass main = parts.getFirst().objectClass();
-        if (!main.holdsKeyMaterial()) {
-            throw TokenAccess.refusal(KeyRefusal.NOT_ROTATABLE);
-        }
-        if (!token().permits(Right.LIFECYCLE, properties.ofPart(main))) {
-            throw TokenRefusals.notGranted(
-                    Fault.ACTION_PROHIBITED, "rotate a key on a schedule", Right.LIFECYCLE.text());
-        }
-        Key key = source.apply(properties);
-        keys.namedKeys().scheduleFromNow(key, period);
-        return key;
-    }
-
-    private static Optional<Duration> periodOf(List<ObjectSettings> parts) {
-        return parts.stream().flatMap(it -> it.period().stream()).findFirst();
     }
 
     /**
@@ -206,18 +182,17 @@ public record ManagedObjects(KeyService keys) {
      * @param parts none, or the private or secret key and then a public key. Where they share a date, the first stands.
      */
     public Key rotate(ManagedObject old, List<ObjectSettings> parts) {
-        Key key = keys.rotation()
+        Duration overlap = old.key().overlapOr(RotationSchedule.LONGEST_OVERLAP);
+        List<KeyEdit> edits =
+                parts.reversed().stream().flatMap(it -> it.edits().stream()).toList();
+        return keys.rotation()
                 .rotate(
                         old.key(),
-                        old.key().overlapOr(RotationSchedule.LONGEST_OVERLAP),
-                        Staging.REFUSE,
-                        parts.reversed().stream()
-                                .flatMap(it -> it.edits().stream())
-                                .toList(),
+                        keys.rotation()
+                                .nextVersion(old.key(), overlap, Staging.REFUSE)
+                                .with(edits, Attributes.NONE),
                         parts.isEmpty() ? Attributes.NONE : parts.getFirst().attributes(),
                         parts.size() < 2 ? Attributes.NONE : parts.getLast().attributes());
-        periodOf(parts).ifPresent(it -> keys.namedKeys().change(key, List.of(), it));
-        return key;
     }
 
     /** The parts of a version share their dates. */
@@ -398,24 +373,23 @@ public record ManagedObjects(KeyService keys) {
     }
 
     /**
-     * Changes the schedule, the attributes, and then the constraints. Returns false, and changes only the schedule, if the metadata has changed since the object was found.
+     * Changes the attributes, and then the constraints and the schedule. Returns false, and changes nothing, if the metadata
+     * has changed since the object was found.
      */
     public boolean change(ManagedObject object, ObjectSettings settings) {
-        settings.period().ifPresent(it -> schedule(object, it));
+        List<KeyEdit> edits = new ArrayList<>(settings.edits());
+        if (!object.isCurrent()) {
+            // The schedule is that of the current version.
+            edits.removeIf(new KeyEdit.RotationPeriod(0)::equals);
+            if (KeyEdits.periodMillis(edits).isPresent()) {
+                throw TokenAccess.refusal(KeyRefusal.NOT_CURRENT);
+            }
+        }
         boolean isChanged = changeAttributes(object, settings);
         if (isChanged) {
-            keys.edit(object.key(), settings.edits());
+            keys.edit(object.key(), edits);
         }
         return isChanged;
-    }
-
-    private void schedule(ManagedObject object, Duration period) {
-        requireChangeable(object);
-        if (object.isCurrent()) {
-            keys.namedKeys().change(object.key(), List.of(), period);
-        } else if (!period.isZero()) {
-            throw TokenAccess.refusal(KeyRefusal.NOT_CURRENT);
-        }
     }
 
     private boolean changeAttributes(ManagedObject object, ObjectSettings settings) {

@@ -4,7 +4,6 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyPurpose;
-import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -16,7 +15,6 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.object.rules.ObjectRules;
-import io.craton.hsm.keys.lifecycle.NamedKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The attributes and constraints to set on a new or existing {@link ManagedObject}. Not thread-safe. */
 public final class ObjectSettings {
@@ -38,7 +35,6 @@ public final class ObjectSettings {
     private final Attributes.Builder attributes = Attributes.builder();
     private final List<KeyEdit> edits = new ArrayList<>();
     private boolean isStoredOnly;
-    private @Nullable Duration period;
 
     public ObjectSettings(ObjectClass objectClass) {
         this.objectClass = objectClass;
@@ -90,13 +86,7 @@ public final class ObjectSettings {
 
     /** @param every the interval of the key's rotation schedule; zero for none */
     public void schedule(Duration every) {
-        NamedKeys.checkPeriod(every, KeyConstraints.NONE);
-        period = every;
-    }
-
-    /** Empty if the schedule stays as it is. */
-    Optional<Duration> period() {
-        return Optional.ofNullable(period);
+        edits.add(new KeyEdit.RotationPeriod(every));
     }
 
     /** Constrains the whole key or version, so both keys of a pair. */

@@ -21,11 +21,12 @@ import io.craton.hsm.core.object.rules.KeyPairAttributes.Wanted;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Templates of C_GenerateKey and C_GenerateKeyPair (PKCS#11 3.2, section 5.18). */
 public final class KeyGeneration {
-    /** RSA key sizes are multiples of this, which every backend supports. */
-    private static final int RSA_STEP_BITS = 1024;
+    /** The sizes of RSA keys that every backend generates. */
+    public static final Set<Integer> RSA_BITS = Set.of(2048, 3072, 4096, 6144, 8192);
 
     /**
      * FIPS 186-5, section 5.1: the public exponent is between 2^16 and 2^256. If a backend rejects one, the next
@@ -210,7 +211,7 @@ public final class KeyGeneration {
             return false;
         }
         return switch (keyType.form()) {
-            case RSA -> size % RSA_STEP_BITS == 0;
+            case RSA -> RSA_BITS.contains((int) size);
             case SECRET -> keyType.hasSecretKeysOf((int) size);
             case EC, OCTETS, STATEFUL -> throw new IllegalStateException(keyType + " has no size of its own");
         };

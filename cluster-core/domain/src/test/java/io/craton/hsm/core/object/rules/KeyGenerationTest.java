@@ -155,6 +155,8 @@ final class KeyGenerationTest {
         "3072, true",
         "4096, true",
         "4097, false",
+        "5120, false",
+        "6144, true",
         "8192, true",
         "9216, false",
         "-2048, false",

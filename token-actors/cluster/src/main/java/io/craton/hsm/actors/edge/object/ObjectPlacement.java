@@ -4,6 +4,7 @@ import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.fault.Fault;
@@ -13,11 +14,12 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyCreation;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.session.SessionCommand;
-import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.Result;
@@ -39,13 +41,20 @@ public final class ObjectPlacement {
     private final KeyIds ids;
     private final Sealer transit;
     private final Sealer kept;
+    private final ClusterTime time;
 
     /**
      * @param transit seals objects sent to a token actor
      * @param kept seals session objects, which are stored as they are
      */
     public ObjectPlacement(
-            SessionRegistry registry, SessionService sessions, CryptoModule crypto, Sealer transit, Sealer kept) {
+            SessionRegistry registry,
+            SessionService sessions,
+            CryptoModule crypto,
+            Sealer transit,
+            Sealer kept,
+            ClusterTime time) {
+        this.time = time;
         this.registry = registry;
         this.sessions = sessions;
         this.uids = new ObjectUids(crypto);
@@ -90,6 +99,10 @@ public final class ObjectPlacement {
         Outcome<Result> result = onToken
                 ? sessions.ask(call, session.slot(), command(call, session, objects, creation))
                 : registry.execute(call, session, new SessionCommand.CreateObjects(sessions.request(call), objects));
+        if (result.isRefused(KeyRefusal.NOT_GRANTED)) {
+            // Only the schedule of a new key needs a right that the token checks.
+            return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.LIFECYCLE_NOT_GRANTED);
+        }
         return result.flatMap(made -> handles(made, drafts.size())).map(handles -> named(call, handles, drafts));
     }
 
@@ -119,7 +132,7 @@ public final class ObjectPlacement {
 
     private TokenCommand command(
             Call call, SessionHandle session, List<NewObject> objects, Optional<KeyCreation> creation) {
-        UserAndTime by = new UserAndTime(KeyUser.of(call.names().caller()), TimeOfDay.CLOCK.millis());
+        UserAndTime by = new UserAndTime(KeyUser.of(call.names().caller()), time.millis());
         return new TokenCommand.CreateObjects(
                 sessions.cause(call),
                 session,
