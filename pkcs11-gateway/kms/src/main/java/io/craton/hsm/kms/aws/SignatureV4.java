@@ -45,6 +45,10 @@ record SignatureV4(String region, ApplicationAuthenticator.Proof.SignedRequest p
                 : request.header("x-amz-date").orElse("");
         checkSkew(parse(time), now);
         checkExpiry(parse(time), query.get("X-Amz-Expires"), now);
+        if (service.equals("sts") && header.group("service").equals("kms")) {
+            throw AwsError.INCOMPLETE_SIGNATURE.because(
+                    "A request to KMS needs the header X-Amz-Target, also with a presigned URL.");
+        }
         if (!time.startsWith(header.group("day")) || !header.group("service").equals(service)) {
             throw AwsError.INVALID_REQUEST_SIGNATURE.because(
                     "The credential must be scoped to the day of X-Amz-Date and to the service " + service + ".");

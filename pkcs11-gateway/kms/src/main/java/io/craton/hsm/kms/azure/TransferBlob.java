@@ -25,7 +25,12 @@ record TransferBlob(@Nullable Header header, @Nullable Base64Url ciphertext) {
     record Header(@Nullable String kid, @Nullable String enc) {}
 
     static TransferBlob read(Base64Url json) {
-        return Json.readKnown(json.bytes(), TransferBlob.class);
+        try {
+            return Json.readKnown(json.bytes(), TransferBlob.class);
+        } catch (Refusal _) {
+            throw Refusal.malformed(
+                    "The field key_hsm must be a transfer blob: JSON with a header, and a ciphertext in Base64.");
+        }
     }
 
     /** Stores it as a new key or version. A request gives the curve of a key, but not its size. */

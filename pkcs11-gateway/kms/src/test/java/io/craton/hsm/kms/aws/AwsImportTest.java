@@ -305,6 +305,7 @@ class AwsImportTest {
         String asNew = "'ImportType':'NEW_KEY_MATERIAL','ValidTo':4000000000";
         String delete = "'KeyId':'k','KeyMaterialId':'%s'";
         byte[] value = new byte[32];
+        importValue(parameters, value).fails("IncorrectKeyMaterial", "NEW_KEY_MATERIAL");
         importWith(parameters, VALUE, asNew).fails("IncorrectKeyMaterial");
         importWith(parameters, new byte[16], asNew).fails("IncorrectKeyMaterial");
         client.call(

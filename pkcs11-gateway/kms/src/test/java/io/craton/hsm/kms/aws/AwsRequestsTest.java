@@ -292,6 +292,8 @@ class AwsRequestsTest {
         assertThat(sent.apply(presigned(10, 60))).contains(":user/owner</Arn>");
         assertThat(sent.apply(presigned(10, 60).replace("Expires=60", "Expires=61")))
                 .contains("SignatureDoesNotMatch");
+        assertThat(sent.apply(presigned(10, 60).replace("%2Fsts%2F", "%2Fkms%2F")))
+                .contains("needs the header X-Amz-Target");
         assertThat(sent.apply(presigned(70, 60))).contains("Signature expired");
         assertThat(sent.apply(presigned(310, 900))).contains("Signature expired");
     }

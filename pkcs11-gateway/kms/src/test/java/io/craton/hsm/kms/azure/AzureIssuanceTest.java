@@ -162,6 +162,22 @@ class AzureIssuanceTest {
     }
 
     @Test
+    void mergesBase64TextAndPkcs7() throws Exception {
+        String merge = "POST " + PENDING + "/merge";
+        X509Certificate first = issued(create(NAMED + UNKNOWN));
+        client.send(merge, "{'x5c':['%s']}", new byte[3]).isError(400, "DER, PEM or PKCS#7");
+        client.send(merge, "{'x5c':['%s']}", Base64.getEncoder().encode(first.getEncoded()))
+                .id();
+        assertThat(current()).isEqualTo(first);
+
+        X509Certificate second = issued(create(""));
+        TestAuthority.openssl(folder, "crl2pkcs7 -nocrl -certfile ca.pem -certfile www.pem -outform DER -out www.p7b");
+        client.send(merge, "{'x5c':['%s']}", Files.readAllBytes(folder.resolve("www.p7b")))
+                .id();
+        assertThat(current()).isEqualTo(second);
+    }
+
+    @Test
     void withdrawsItsOwnRequestsButNoVersionThatSomeoneElseHasStaged() throws Exception {
         create(NAMED + SELF).id();
         for (String policy : List.of(UNKNOWN, UNKNOWN + ",'key_props':{'reuse_key':true}")) {

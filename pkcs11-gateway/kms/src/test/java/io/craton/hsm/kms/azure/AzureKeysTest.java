@@ -161,7 +161,8 @@ class AzureKeysTest {
         sign(client.send("PUT /keys/ec", put, "EC-HSM", blob(kek, pair), 1).id())
                 .id();
 
-        client.send("PUT /keys/x", put, "RSA-HSM", blob(kek, pair), 1).isError(400, "damaged");
+        client.send("PUT /keys/x", put, "RSA-HSM", blob(kek, pair), 1).isError(400, "has another type");
+        client.send("PUT /keys/x", put, "RSA-HSM", pair, 1).isError(400, "key_hsm must be a transfer blob");
         client.send("PUT /keys/x", put, "oct", blob(client.create("plain", "'kty':'RSA'"), value), 1)
                 .isError(400, "only import");
         client.create("generated", "'kty':'oct'");

@@ -68,12 +68,21 @@ public final class CertificateText {
                 .toList();
     }
 
-    /** One certificate in DER, or several in PEM. */
+    /** A certificate or a PKCS#7 file, in DER, in Base64 or in PEM, which can also have several certificates. */
     public static List<ParsedCertificate> chain(byte[] file) {
-        return file.length > 0 && file[0] == Der.SEQUENCE
-                ? List.of(ParsedCertificate.parse(Octets.wrap(file))
-                        .orElseThrow(() -> Refusal.malformed("A certificate of the chain is malformed.")))
-                : chain(new String(file, StandardCharsets.UTF_8));
+        String text = new String(file, StandardCharsets.UTF_8);
+        // The JDK recognises PKCS#7 by its content, whatever the label says.
+        if (file.length > 0 && file[0] == Der.SEQUENCE) {
+            text = PemText.of("CERTIFICATE", file);
+        } else if (!text.contains("-----BEGIN ")) {
+            text = "-----BEGIN CERTIFICATE-----\n" + text + "\n-----END CERTIFICATE-----\n";
+        }
+        bounded(text);
+        try {
+            return chain(text);
+        } catch (Refusal _) {
+            throw Refusal.malformed("The chain must consist of certificates in DER, PEM or PKCS#7.");
+        }
     }
 
     private static String bounded(String pem) {

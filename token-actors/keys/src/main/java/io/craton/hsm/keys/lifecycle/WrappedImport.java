@@ -143,7 +143,7 @@ public record WrappedImport(NamedKeys named, Supplier<ObjectHandle> wrappingKey)
                     ProblemKind.MALFORMED_REQUEST,
                     Fault.WRAPPED_KEY_INVALID,
                     "The wrapped key is damaged, or was made with another wrapping key or hash"
-                            + (kind.isEmpty() ? "." : ", or is not of the type " + kind + "."));
+                            + (kind.isEmpty() ? ", or has another type." : ", or is not of the type " + kind + "."));
         }
     }
 }

@@ -73,6 +73,9 @@ final class TransitExchange {
             call.ignore(request, name, "A key without a private key has only one version.");
         }
         KeyEstablishment.NewKey key = TransitKeys.newKey(call);
+        if (key.spec().type().isSecret()) {
+            throw Refusal.malformed("Set the parameter \"type\" to that of the public key, such as ecdsa-p256.");
+        }
         byte[] info = PemText.read("PUBLIC KEY", request.requiredText("public_key"))
                 .orElseThrow(() -> Refusal.malformed("The parameter \"public_key\" must be a PUBLIC KEY in PEM."));
         KeyProperties properties = key.properties().with(List.of(new KeyEdit.ImportOnly(true)));

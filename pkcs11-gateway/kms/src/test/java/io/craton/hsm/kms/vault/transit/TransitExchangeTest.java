@@ -99,9 +99,10 @@ class TransitExchangeTest {
             String request = "{'type':'%s','public_key':%s}";
             String name = "public-" + type;
             String path = "transit/keys/" + name;
-            for (String other : List.of("ecdsa-p384", "rsa-3072", "aes256-gcm96")) {
+            for (String other : List.of("ecdsa-p384", "rsa-3072")) {
                 assertRefused(vault.post(path + "/import", request, other, pem), "not of the type");
             }
+            assertRefused(vault.post(path + "/import", "{'public_key':%s}", pem), "Set the parameter");
             assertDenied(
                     vault.as("user-" + type, "slot=0 keys=all allow=use").post(path + "/import", request, type, pem),
                     "create");
