@@ -18,12 +18,19 @@ import io.craton.hsm.keys.explicit.Padding;
 import io.craton.hsm.kms.KmsFixture;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class OperationStreamsTest {
     private static final CipherChoice ECB =
             new CipherChoice(Algorithm.AES_ECB, MechanismParameters.None.NONE, Padding.NONE, Octets.EMPTY);
+
+    private static final CipherChoice GCM = new CipherChoice(
+            Algorithm.AES_GCM,
+            new MechanismParameters.Gcm(Octets.wrap(new byte[12]), Octets.EMPTY, 128),
+            Padding.NONE,
+            Octets.EMPTY);
 
     private final AtomicLong nanos = new AtomicLong();
     private final OperationStreams streams = new OperationStreams(nanos::get);
@@ -51,6 +58,17 @@ class OperationStreamsTest {
         keys.setEnabled(part.key(), false);
 
         assertThatThrownBy(() -> next(id)).isInstanceOf(Refusal.class);
+    }
+
+    @Test
+    void holdsBackNoMorePlaintextThanAResponseCanHave() {
+        Octets id = streams.begin(part, Operation.DECRYPT, GCM);
+        IntConsumer send = bytes ->
+                streams.next(keys, part.key().selected(), Operation.DECRYPT, id, new byte[bytes], Octets.EMPTY, false);
+        send.accept(1 << 20);
+        send.accept(1 << 20);
+
+        assertThatThrownBy(() -> send.accept(1)).hasMessageContaining("with the last part");
     }
 
     private Octets begin() {

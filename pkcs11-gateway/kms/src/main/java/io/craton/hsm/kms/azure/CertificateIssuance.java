@@ -56,20 +56,22 @@ final class CertificateIssuance {
         PendingCertificate opened = new PendingCertificate(keys, key);
         PendingCertificate after = policy.issuedBy().is(Issuer.SELF) ? opened.selfSign(policy.profile()) : opened;
         // Azure always answers so, and the SDK for Python fetches the certificate only after it has polled.
-        Pending pending = describe(call, after, true);
+        Pending pending = describe(call, after, true, true);
         change.enabledAsChosen(call, after.key());
         Map<String, String> headers = Map.of("content-type", "application/json", "location", call.link(pending.id()));
         return new KmsResponse(202, headers, Json.write(pending), Map.of());
     }
 
     static Pending get(AzureCall call) {
-        return describe(call, new PendingCertificate(call.keys(), call.live()), false);
+        return describe(call, new PendingCertificate(call.keys(), call.live()), false, true);
     }
 
-    private static Pending describe(AzureCall call, PendingCertificate pending, boolean isNew) {
+    private static Pending describe(AzureCall call, PendingCertificate pending, boolean isNew, boolean signs) {
         Key key = pending.key();
         CertificatePolicy policy = CertificatePolicy.of(call, key, call.details(key.selectedVersion()));
-        String request = pending.request(policy.profile())
+        String request = Optional.of(pending)
+                .filter(_ -> signs)
+                .flatMap(it -> it.request(policy.profile()))
                 .map(Base64.getEncoder()::encodeToString)
                 .orElse(null);
         String status = isNew || pending.isOpen() ? "inProgress" : "completed";
@@ -78,7 +80,8 @@ final class CertificateIssuance {
 
     static Pending delete(AzureCall call) {
         PendingCertificate pending = new PendingCertificate(call.keys(), call.live());
-        Pending before = describe(call, pending, false);
+        // A request that can no longer be signed must still be withdrawn.
+        Pending before = describe(call, pending, false, false);
         pending.withdraw();
         return before;
     }

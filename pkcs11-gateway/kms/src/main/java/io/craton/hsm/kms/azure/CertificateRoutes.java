@@ -9,6 +9,7 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.object.AzureNote;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.keys.exchange.CertifiedKey;
+import io.craton.hsm.keys.exchange.PendingCertificate;
 import io.craton.hsm.keys.use.VersionDetails;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -99,6 +100,8 @@ final class CertificateRoutes {
     static CertificatePolicy setPolicy(AzureCall call) {
         Key key = call.live();
         CertificatePolicy policy = call.body(CertificatePolicy.class).completed(call, Optional.of(key));
+        // The next request says what the policy says, also if another application signs it.
+        PendingCertificate.requirePossible(call.keys(), call.name(), policy.spec());
         call.keys().edit(key, List.of(policy.stored()));
         return policy(call);
     }

@@ -7,20 +7,32 @@ import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AzureNote;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.core.x509.CertificateWriter;
+import io.craton.hsm.core.x509.Extensions;
+import io.craton.hsm.keys.certificate.CertificateText;
+import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.azure.AzureClient.Reply;
 import java.io.ByteArrayInputStream;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyFactory;
+import java.security.PublicKey;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.spec.DSAPublicKeySpec;
+import java.security.spec.RSAPublicKeySpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -191,6 +203,83 @@ class AzureIssuanceTest {
         create(SELF).isError(409, "staged");
         client.send("DELETE " + PENDING).id();
         assertThat(stored().inStage(Key.Stage.STAGED)).isPresent();
+    }
+
+    @Test
+    void liftsNoRestrictionOfAKeyThatARenewalKeeps() {
+        create(NAMED + SELF).id();
+        client.send("PATCH /keys/www", "{'key_ops':['verify']}");
+
+        create("'key_props':{'reuse_key':true}").isError(403, "operation-not-permitted");
+
+        assertThat(stored().current().constraints().permitted()).containsExactly(Operation.VERIFY);
+        client.send("DELETE " + PENDING).id();
+        assertThat(client.send("GET " + PENDING).text("/status")).isEqualTo("completed");
+    }
+
+    @Test
+    void stagesNoVersionOfAKeyThatCannotSign() throws Exception {
+        client.create("www", "'kty':'RSA','key_ops':['encrypt','decrypt']");
+        byte[] publicKey =
+                fixture.keys().object(stored().selected()).publicKey().toByteArray();
+        new KeyCertificates(fixture.keys()).replaceChain(stored(), CertificateText.chain(unsigned(publicKey)));
+
+        create(SELF).isError(400, "may sign");
+
+        assertThat(stored().versions()).hasSize(1);
+    }
+
+    @Test
+    void letsOnlyThoseWhoMaySignChooseWhatARequestSays() {
+        create(NAMED + UNKNOWN).id();
+
+        client.as("janitor", "slot=0 label=www allow=lifecycle,destroy")
+                .send("PATCH /certificates/www/policy", "{'x509_props':{'subject':'CN=bank'}}")
+                .isError(403, "sign");
+    }
+
+    @Test
+    void refusesIssuersWhoseKeysTakeTooLongToVerify() throws Exception {
+        create(NAMED + UNKNOWN).id();
+        Map.of(
+                        dsa(4_096, 256),
+                        "belongs",
+                        dsa(4_097, 256),
+                        "malformed",
+                        dsa(4_096, 257),
+                        "malformed",
+                        rsa(256),
+                        "belongs",
+                        rsa(257),
+                        "malformed")
+                .forEach((publicKey, word) -> client.send(
+                                "POST " + PENDING + "/merge", "{'x5c':['%s']}", unsigned(publicKey.getEncoded()))
+                        .isError(400, word));
+    }
+
+    private static PublicKey dsa(int modulusBits, int orderBits) throws Exception {
+        return KeyFactory.getInstance("DSA")
+                .generatePublic(new DSAPublicKeySpec(BigInteger.TEN, odd(modulusBits), odd(orderBits), BigInteger.TWO));
+    }
+
+    private static PublicKey rsa(int exponentBits) throws Exception {
+        return KeyFactory.getInstance("RSA").generatePublic(new RSAPublicKeySpec(odd(3_072), odd(exponentBits)));
+    }
+
+    private static BigInteger odd(int bits) {
+        return BigInteger.ONE.setBit(bits - 1);
+    }
+
+    private static byte[] unsigned(byte[] publicKey) {
+        X500Principal name = new X500Principal("CN=www");
+        CertificateWriter writer = new CertificateWriter(
+                BigInteger.ONE,
+                CertificateWriter.ECDSA_WITH_SHA256,
+                name,
+                Instant.EPOCH,
+                Instant.EPOCH.plus(Duration.ofDays(365)));
+        return CertificateWriter.signed(
+                writer.toBeSigned(name, publicKey, List.of(Extensions.END_ENTITY)), writer.algorithm(), new byte[8]);
     }
 
     @Test

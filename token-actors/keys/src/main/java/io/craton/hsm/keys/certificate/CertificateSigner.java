@@ -77,6 +77,11 @@ public final class CertificateSigner {
         this.requested = requested.get();
     }
 
+    /** Refuses a key that could not sign its certificate in any state. */
+    public static void requireSuitable(TokenObject key) {
+        var _ = scheme(key, "certificate");
+    }
+
     private static SignatureScheme scheme(TokenObject key, String what) {
         if (!key.is(ObjectClass.PRIVATE_KEY) || !key.attributes().flag(AttributeType.SIGN)) {
             throw new Refusal(ProblemKind.REFUSED, "A " + what + " needs a private key that may sign.");

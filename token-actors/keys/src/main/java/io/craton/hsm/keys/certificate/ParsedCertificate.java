@@ -15,10 +15,13 @@ import java.io.IOException;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.DSAPublicKey;
+import java.security.interfaces.RSAPublicKey;
 import java.security.spec.PSSParameterSpec;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -35,7 +38,12 @@ public record ParsedCertificate(Attributes attributes, X509Certificate x509) {
     private static final String SUBJECT_KEY_IDENTIFIER = "2.5.29.14";
     private static final String AUTHORITY_KEY_IDENTIFIER = "2.5.29.35";
 
-    /** Empty if the bytes are not a certificate. */
+    private static final int MAX_DSA_BITS = 4_096;
+
+    /** That of FIPS 186 for the order of a DSA group and for a public exponent of RSA. */
+    private static final int MAX_EXPONENT_BITS = 256;
+
+    /** Empty if the bytes are not a certificate, or if its key is too large to verify with. */
     public static Optional<ParsedCertificate> parse(Octets encoded) {
         try {
             X509Certificate x509 = (X509Certificate) CertificateFactory.getInstance("X.509")
@@ -44,10 +52,19 @@ public record ParsedCertificate(Attributes attributes, X509Certificate x509) {
                     .put(AttributeType.START_DATE, date(x509.getNotBefore()))
                     .put(AttributeType.END_DATE, date(x509.getNotAfter()))
                     .build();
-            return Optional.of(new ParsedCertificate(attributes, x509));
+            return Optional.of(new ParsedCertificate(attributes, x509)).filter(_ -> isBounded(x509.getPublicKey()));
         } catch (CertificateException | Der.MalformedException e) {
             return Optional.empty();
         }
+    }
+
+    /** Java verifies with a DSA key of any size. One of a few kilobytes takes minutes, and nothing can interrupt that. */
+    private static boolean isBounded(PublicKey key) {
+        if (key instanceof DSAPublicKey dsa && dsa.getParams() != null) {
+            return dsa.getParams().getP().bitLength() <= MAX_DSA_BITS
+                    && dsa.getParams().getQ().bitLength() <= MAX_EXPONENT_BITS;
+        }
+        return !(key instanceof RSAPublicKey rsa) || rsa.getPublicExponent().bitLength() <= MAX_EXPONENT_BITS;
     }
 
     /** Empty if the object does not contain a certificate. */

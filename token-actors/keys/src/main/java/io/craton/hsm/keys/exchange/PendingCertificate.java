@@ -74,16 +74,17 @@ public record PendingCertificate(KeyService keys, Key key) {
     /**
      * Opens a request for a new version, or for the latest one if that has this size and still waits or is to be kept.
      *
-     * @param edits of that version, with its content type
+     * @param edits of that version, with its content type. A version that is kept also keeps its permitted operations.
      */
     public Key open(KeySpec spec, boolean keepsKey, List<KeyEdit> edits) {
+        CertificateSigner.requireSuitable(keys.object(version().handle()));
         boolean fits = KeySpec.describe(keys.details(version()).attributes()).equals(spec.toString());
         if (!fits || !(versionWaits() || (keepsKey && !isStaged()))) {
             return keys.namedKeys().stage(key, edits, spec.parameters());
         }
         KeyEdit renewal = new KeyEdit.SetAzureNote(AzureNote.RENEWED_CERTIFICATE, thumbprint());
-        return keys.editVersion(
-                key, Stream.concat(edits.stream(), Stream.of(renewal)).toList());
+        Stream<KeyEdit> others = edits.stream().filter(it -> !(it instanceof KeyEdit.PermittedOperations));
+        return keys.editVersion(key, Stream.concat(others, Stream.of(renewal)).toList());
     }
 
     /** In DER. It is not stored, so it is signed again. Empty if none is open, or the caller cannot sign with the version. */

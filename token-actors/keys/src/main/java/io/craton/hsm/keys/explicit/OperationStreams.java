@@ -27,6 +27,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
@@ -44,6 +45,9 @@ public final class OperationStreams {
 
     /** After this time without a part, a stream has ended, and a new one can replace it in the token. */
     public static final Duration MAX_IDLE = Duration.ofMinutes(1);
+
+    /** Of the plaintext that waits for its tag. No response is longer, and no budget counts the copies of the result. */
+    private static final int MAX_HELD_BYTES = 2 << 20;
 
     private static final int ID_BYTES = 16;
 
@@ -65,7 +69,8 @@ public final class OperationStreams {
             long number,
             int tagBytes,
             @Nullable SignatureFormat format,
-            AtomicReference<Octets> tag) {}
+            AtomicReference<Octets> tag,
+            AtomicLong inputBytes) {}
 
     private final LongSupplier nanoTime;
 
@@ -148,7 +153,15 @@ public final class OperationStreams {
         long number = reserve(
                 id,
                 scope,
-                free -> new Open(scope, key, operation, free, tagBytes, format, new AtomicReference<>(Octets.EMPTY)));
+                free -> new Open(
+                        scope,
+                        key,
+                        operation,
+                        free,
+                        tagBytes,
+                        format,
+                        new AtomicReference<>(Octets.EMPTY),
+                        new AtomicLong()));
         boolean goesOn = false;
         try {
             inToken.accept(number);
@@ -185,6 +198,13 @@ public final class OperationStreams {
             }
             if (!isLast && tag.length() > MAX_EARLY_SIGNATURE_BYTES) {
                 throw Refusal.malformed("Send a signature of this length with the last part.");
+            }
+            boolean holdsBack = operation == Operation.DECRYPT && stream.tagBytes > 0;
+            if (holdsBack && stream.inputBytes.addAndGet(data.length) > MAX_HELD_BYTES) {
+                throw new Refusal(
+                        ProblemKind.TOO_LARGE,
+                        "This cipher returns its plaintext with the last part, so that can have at most "
+                                + MAX_HELD_BYTES + " bytes.");
             }
             Octets known = stream.tag.updateAndGet(it -> tag.isEmpty() ? it : tag);
             Slice input = Slice.of(isLast && !verifies ? CipherChoice.withTag(data, known, stream.tagBytes) : data);
