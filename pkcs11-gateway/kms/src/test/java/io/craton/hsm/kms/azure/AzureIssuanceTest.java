@@ -245,13 +245,13 @@ class AzureIssuanceTest {
                         dsa(4_096, 256),
                         "belongs",
                         dsa(4_097, 256),
-                        "malformed",
+                        "must consist",
                         dsa(4_096, 257),
-                        "malformed",
+                        "must consist",
                         rsa(256),
                         "belongs",
                         rsa(257),
-                        "malformed")
+                        "must consist")
                 .forEach((publicKey, word) -> client.send(
                                 "POST " + PENDING + "/merge", "{'x5c':['%s']}", unsigned(publicKey.getEncoded()))
                         .isError(400, word));
