@@ -16,6 +16,7 @@ import io.craton.hsm.kms.KmsFixture;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,22 @@ class ValidateTest {
 
         KMIP.call(Operation.REVOKE, stored, Tag.REVOCATION_REASON.of(RevocationReasonCode.CA_COMPROMISE.item()));
         assertThat(validity(leaf, stored)).isEqualTo(ValidityIndicator.INVALID);
+    }
+
+    @Test
+    void refusesAChainWhosePoliciesMultiply(@TempDir Path directory) throws Exception {
+        List<Ttlv> chain = new ArrayList<>();
+        for (int i = 0; i < 6; i++) {
+            TestAuthority.openssl(
+                    directory,
+                    "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=%1$d -keyout %1$d.key -out %1$d.pem"
+                                    .formatted(i)
+                            + " -addext certificatePolicies=" + String.join(",", Collections.nCopies(6, "1.2.3"))
+                            + (i == 0 ? "" : " -CA %1$d.pem -CAkey %1$d.key".formatted(i - 1)));
+            chain.add(certificate(directory.resolve(i + ".pem")));
+            assertThat(validity(chain.toArray(Ttlv[]::new)))
+                    .isEqualTo(i < 5 ? ValidityIndicator.UNKNOWN : ValidityIndicator.INVALID);
+        }
     }
 
     private static Ttlv certificate(Path file) throws Exception {

@@ -1,5 +1,6 @@
 package io.craton.hsm.keys.certificate;
 
+import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.keys.KeyService;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
@@ -15,6 +16,10 @@ import java.util.Set;
 
 /** One or more X.509 certificates, each followed by its issuer. The caller decides whether it trusts the last one. */
 public record CertificateChain(List<X509Certificate> chain) {
+    private static final int MAX_POLICY_PATHS = 100_000;
+    private static final String POLICIES = "2.5.29.32";
+    private static final String POLICY_MAPPINGS = "2.5.29.33";
+
     /** Sorts by name, without checking a signature. Certificates that form no chain come in any order, and are then invalid. */
     public static CertificateChain of(List<X509Certificate> all) {
         List<X509Certificate> rest = new ArrayList<>(all);
@@ -40,8 +45,33 @@ public record CertificateChain(List<X509Certificate> chain) {
         return keys.token().computeSlowly(() -> isValidAt(Date.from(time)));
     }
 
+    /** Each policy and each mapping of a certificate can multiply the tree of RFC 5280, section 6.1.2 (RFC 9618). */
+    private double policyPaths() throws Der.MalformedException {
+        double paths = 1;
+        for (X509Certificate certificate : chain) {
+            paths *= 1 + entries(certificate, POLICIES) + entries(certificate, POLICY_MAPPINGS);
+        }
+        return paths;
+    }
+
+    private static int entries(X509Certificate certificate, String extension) throws Der.MalformedException {
+        byte[] value = certificate.getExtensionValue(extension);
+        int count = 0;
+        if (value != null) {
+            for (Der.Reader all = new Der.Reader(value).enter(Der.OCTET_STRING).enter(Der.SEQUENCE);
+                    all.hasMore();
+                    count++) {
+                all.enter(Der.SEQUENCE);
+            }
+        }
+        return count;
+    }
+
     private boolean isValidAt(Date at) {
         try {
+            if (policyPaths() > MAX_POLICY_PATHS) {
+                return false;
+            }
             chain.getLast().checkValidity(at);
             PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(chain.getLast(), null)));
             parameters.setRevocationEnabled(false);
@@ -52,7 +82,7 @@ public record CertificateChain(List<X509Certificate> chain) {
                                     .generateCertPath(chain.subList(0, chain.size() - 1)),
                             parameters);
             return chain.size() == 1 || chain.getLast().getBasicConstraints() >= chain.size() - 2;
-        } catch (GeneralSecurityException _) {
+        } catch (GeneralSecurityException | Der.MalformedException _) {
             return false;
         }
     }
