@@ -8,6 +8,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.exchange.CertifiedKey;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.azure.AzureClient.Reply;
@@ -21,6 +22,7 @@ import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -266,6 +268,21 @@ class AzureCertificatesTest {
 
         client = owner;
         www("www", "").isError(403, "a key of its own");
+    }
+
+    @Test
+    void verifiesManyIssuersWithOneNameAsSlowOperations() throws Exception {
+        List<Long> slow = new ArrayList<>();
+        for (int issuers = 1; issuers <= 9; issuers++) {
+            openssl("x509 -in ca.pem -key ca.key -set_serial " + issuers + " -out renewed.pem");
+            send("www", text("ca-www.key", "ca-www.pem", "renewed.pem"), "").id();
+            Key key = fixture.keys().list("").keys().getFirst();
+            List<String> requests = fixture.requestsOf(() ->
+                    assertThat(new KeyCertificates(fixture.keys()).chain(key)).hasSize(2));
+            slow.add(requests.stream().filter("computeSlowly"::equals).count());
+        }
+
+        assertThat(slow).endsWith(0L, 1L);
     }
 
     @Test

@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,6 +32,9 @@ public record KeyCertificates(KeyService keys) {
             Comparator.comparing(it -> it.x509().getNotAfter().toInstant());
 
     private static final int MAX_CHAIN = 8;
+
+    /** Any further signature of one chain is a slow operation: an application can store many issuers with one name. */
+    private static final int MAX_QUICK_SIGNATURES = MAX_CHAIN;
 
     /** The certificate objects of a version with their values, oldest first. */
     public List<TokenObject> of(Key.Version version) {
@@ -170,7 +175,13 @@ public record KeyCertificates(KeyService keys) {
      * an operator or the creator of the key has stored.
      */
     public List<ParsedCertificate> chain(Key key, ParsedCertificate first) {
-        return chain(first, it -> named(owners(key), it, AttributeType.ISSUER));
+        AtomicInteger verified = new AtomicInteger();
+        return chain(
+                first,
+                it -> named(owners(key), it, AttributeType.ISSUER),
+                (it, issuer) -> verified.incrementAndGet() <= MAX_QUICK_SIGNATURES
+                        ? it.isIssuedBy(issuer)
+                        : keys.token().computeSlowly(() -> it.isIssuedBy(issuer)));
     }
 
     /**
@@ -178,12 +189,14 @@ public record KeyCertificates(KeyService keys) {
      * can verify many signatures with keys that the caller has chosen.
      */
     public List<ParsedCertificate> chain(ParsedCertificate first, List<ParsedCertificate> bundle) {
-        return keys.token().computeSlowly(() -> chain(first, _ -> bundle.stream()));
+        return keys.token().computeSlowly(() -> chain(first, _ -> bundle.stream(), ParsedCertificate::isIssuedBy));
     }
 
     /** @param candidates the possible issuers of a certificate */
     private static List<ParsedCertificate> chain(
-            ParsedCertificate first, Function<ParsedCertificate, Stream<ParsedCertificate>> candidates) {
+            ParsedCertificate first,
+            Function<ParsedCertificate, Stream<ParsedCertificate>> candidates,
+            BiPredicate<ParsedCertificate, ParsedCertificate> isIssuedBy) {
         List<ParsedCertificate> chain = new ArrayList<>(List.of(first));
         while (chain.size() < MAX_CHAIN && !chain.getLast().isIssuedBy(chain.getLast())) {
             ParsedCertificate last = chain.getLast();
@@ -191,7 +204,7 @@ public record KeyCertificates(KeyService keys) {
                     .apply(last)
                     .filter(it ->
                             chain.stream().noneMatch(known -> known.publicKey().equals(it.publicKey())))
-                    .filter(last::isIssuedBy)
+                    .filter(it -> isIssuedBy.test(last, it))
                     .max(BY_EXPIRY);
             if (issuer.isEmpty()) {
                 break;
