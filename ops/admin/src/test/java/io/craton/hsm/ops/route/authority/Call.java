@@ -85,8 +85,10 @@ record Call(AdminOperation operation, String fields) {
             new Call(AdminOperation.API_TOKEN_CREATE, "{}"),
             new Call(AdminOperation.API_TOKEN_CREATE, "{'name':'mine'}"),
             new Call(AdminOperation.JWT_ISSUER_SET, "{'name':'ci'}"),
-            new Call(AdminOperation.KEY_EXPORT, "{'key':'$SECRET'}"),
-            new Call(AdminOperation.KEY_IMPORT, "{'secret':true,'file':'AAAA','key':'$SECRET','newVersion':true}"),
+            new Call(AdminOperation.KEY_EXPORT, "{'key':'secret:$SECRET'}"),
+            new Call(
+                    AdminOperation.KEY_IMPORT,
+                    "{'secret':true,'file':'AAAA','key':'secret:$SECRET','newVersion':true}"),
             new Call(AdminOperation.KEY_TAG, "{'set':'team=mine'}"),
             new Call(AdminOperation.KEY_LIMIT_SET, "{'total':9}"),
             new Call(AdminOperation.KEY_ENABLE, "{'key':'$DISABLED'}"),
