@@ -47,7 +47,7 @@ public final class Validate {
                 Stream.concat(sent, stored.stream()).distinct().toList());
         boolean isRevoked =
                 objects.stream().anyMatch(it -> it.state() == State.DEACTIVATED || it.state() == State.COMPROMISED);
-        if (isRevoked || !path.isValidAt(call.keys(), at)) {
+        if (isRevoked || !path.isValidAt(call.keys(), at) || path.isRevoked(call.keys())) {
             return List.of(ValidityIndicator.INVALID.item());
         }
         return List.of(

@@ -2,6 +2,7 @@ package io.craton.hsm.kmip.crypto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.keys.certificate.CertificateChain;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.kmip.KmipClient;
@@ -56,6 +57,39 @@ class ValidateTest {
 
         KMIP.call(Operation.REVOKE, stored, Tag.REVOCATION_REASON.of(RevocationReasonCode.CA_COMPROMISE.item()));
         assertThat(validity(leaf, stored)).isEqualTo(ValidityIndicator.INVALID);
+    }
+
+    @Test
+    void refusesACertificateThatWasRevokedHereAlsoIfItIsSentByValue(@TempDir Path directory) throws Exception {
+        TestAuthority authority = TestAuthority.create(directory, "issuer");
+        Ttlv root = new CryptoClient(KMIP).register(certificate(authority.certificate()));
+        Ttlv leaf = certificate(authority.issue("revoked").certificate());
+        Ttlv stored = new CryptoClient(KMIP).register(leaf);
+        assertThat(validity(leaf, root)).isEqualTo(ValidityIndicator.VALID);
+
+        KMIP.call(Operation.REVOKE, stored, Tag.REVOCATION_REASON.of(RevocationReasonCode.KEY_COMPROMISE.item()));
+
+        assertThat(validity(leaf, root)).isEqualTo(ValidityIndicator.INVALID);
+        assertThat(validity(certificate(authority.issue("revoked").certificate()), root))
+                .isEqualTo(ValidityIndicator.VALID);
+    }
+
+    @Test
+    void refusesAChainWithRoomForTooManyNames(@TempDir Path directory) throws Exception {
+        List<Ttlv> chain = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+            TestAuthority.openssl(
+                    directory,
+                    "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=%1$d -keyout %1$d.key -out %1$d.pem"
+                                    .formatted(i)
+                            + " -addext subjectAltName="
+                            + String.join(",", Collections.nCopies(CertificateChain.MAX_BYTES / 6, "DNS:a")));
+            chain.add(certificate(directory.resolve(i + ".pem")));
+        }
+
+        assertThat(validity(chain.getFirst())).isEqualTo(ValidityIndicator.UNKNOWN);
+        assertThat(KMIP.refused(Operation.VALIDATE, chain.toArray(Ttlv[]::new)))
+                .isEqualTo(ResultReason.INVALID_FIELD);
     }
 
     @Test

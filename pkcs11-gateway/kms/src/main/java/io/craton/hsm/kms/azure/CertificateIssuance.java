@@ -1,5 +1,8 @@
 package io.craton.hsm.kms.azure;
 
+import io.craton.hsm.keys.token.TokenRefusals;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
@@ -91,9 +94,13 @@ final class CertificateIssuance {
         List<ParsedCertificate> given = AzureCall.require("x5c", request.x5c()).stream()
                 .flatMap(it -> CertificateText.chain(CertificateRoutes.decoded(it)).stream())
                 .toList();
-        Key key = new PendingCertificate(call.keys(), call.live()).merge(given).key();
-        VersionDetails merged = call.details(key.selectedVersion());
         ItemChange change = CertificateRoutes.change(request.attributes(), request.tags(), null);
+        Key present = call.live();
+        if (change.disables() && !call.keys().permits(Right.LIFECYCLE, present)) {
+            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, "disable a certificate", Right.LIFECYCLE.text());
+        }
+        Key key = new PendingCertificate(call.keys(), present).merge(given).key();
+        VersionDetails merged = call.details(key.selectedVersion());
         return KmsResponse.json(201, Json.write(change.apply(call, key, merged)));
     }
 }

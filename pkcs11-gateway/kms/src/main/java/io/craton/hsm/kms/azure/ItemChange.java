@@ -30,6 +30,12 @@ record ItemChange(
         Set<Operation> operations,
         @Nullable String contentType,
         List<KeyEdit> notes) {
+    ItemChange {
+        if (tags != null) {
+            KeyTags.check(tags);
+        }
+    }
+
     ItemChange(
             @Nullable Chosen attributes,
             @Nullable Map<String, String> tags,

@@ -3,6 +3,7 @@ package io.craton.hsm.kms.azure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
@@ -210,11 +211,33 @@ class AzureIssuanceTest {
         create(NAMED + SELF).id();
         client.send("PATCH /keys/www", "{'key_ops':['verify']}");
 
-        create("'key_props':{'reuse_key':true}").isError(403, "operation-not-permitted");
+        create("'key_props':{'reuse_key':true}").isError(403, "cannot sign");
 
         assertThat(stored().current().constraints().permitted()).containsExactly(Operation.VERIFY);
-        client.send("DELETE " + PENDING).id();
         assertThat(client.send("GET " + PENDING).text("/status")).isEqualTo("completed");
+    }
+
+    @Test
+    void mergesNothingIfTheRestOfTheRequestIsRefused() throws Exception {
+        byte[] issued = issued(create(NAMED + UNKNOWN)).getEncoded();
+        String merge = "POST " + PENDING + "/merge";
+
+        client.as("merger", "slot=0 label=www allow=create,destroy,sign")
+                .send(merge, "{'x5c':['%s'],'attributes':{'enabled':false}}", issued)
+                .isError(403, "lifecycle");
+        client.send(merge, "{'x5c':['%s'],'tags':{'a':'" + "b".repeat(KeyTags.MAX_BYTES) + "'}}", issued)
+                .isError(400, "tags");
+
+        assertThat(stored().current().certificates()).isEmpty();
+    }
+
+    @Test
+    void createsNoKeyForAnApplicationThatCannotStoreItsCertificate() {
+        client.as("typed", "slot=0 label=www key-type=ec allow=create,destroy,sign")
+                .send("POST /certificates/www/create", "{'policy':{" + NAMED + SELF + "}}")
+                .isError(403, "create");
+
+        assertThat(fixture.keys().list("").keys()).isEmpty();
     }
 
     @Test
@@ -242,11 +265,15 @@ class AzureIssuanceTest {
     void refusesIssuersWhoseKeysTakeTooLongToVerify() throws Exception {
         create(NAMED + UNKNOWN).id();
         Map.of(
-                        dsa(4_096, 256),
+                        dsa(odd(4_096), odd(256).nextProbablePrime()),
                         "belongs",
-                        dsa(4_097, 256),
+                        dsa(odd(4_097), odd(256).nextProbablePrime()),
                         "must consist",
-                        dsa(4_096, 257),
+                        dsa(odd(4_096), odd(257).nextProbablePrime()),
+                        "must consist",
+                        dsa(odd(4_096), BigInteger.TWO.pow(255)),
+                        "must consist",
+                        dsa(BigInteger.ZERO, odd(256).nextProbablePrime()),
                         "must consist",
                         rsa(256),
                         "belongs",
@@ -257,9 +284,9 @@ class AzureIssuanceTest {
                         .isError(400, word));
     }
 
-    private static PublicKey dsa(int modulusBits, int orderBits) throws Exception {
+    private static PublicKey dsa(BigInteger modulus, BigInteger order) throws Exception {
         return KeyFactory.getInstance("DSA")
-                .generatePublic(new DSAPublicKeySpec(BigInteger.TEN, odd(modulusBits), odd(orderBits), BigInteger.TWO));
+                .generatePublic(new DSAPublicKeySpec(BigInteger.TEN, modulus, order, BigInteger.TWO));
     }
 
     private static PublicKey rsa(int exponentBits) throws Exception {

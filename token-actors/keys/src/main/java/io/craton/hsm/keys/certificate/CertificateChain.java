@@ -1,5 +1,7 @@
 package io.craton.hsm.keys.certificate;
 
+import io.craton.hsm.core.fault.Refusal;
+import java.util.stream.Stream;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.keys.KeyService;
 import java.security.GeneralSecurityException;
@@ -16,6 +18,9 @@ import java.util.Set;
 
 /** One or more X.509 certificates, each followed by its issuer. The caller decides whether it trusts the last one. */
 public record CertificateChain(List<X509Certificate> chain) {
+    /** Of all certificates together. Java compares every name with every name constraint, which takes quadratic time. */
+    public static final int MAX_BYTES = 64 << 10;
+
     private static final int MAX_POLICY_PATHS = 100_000;
     private static final String POLICIES = "2.5.29.32";
     private static final String POLICY_MAPPINGS = "2.5.29.33";
@@ -40,9 +45,23 @@ public record CertificateChain(List<X509Certificate> chain) {
     /**
      * RFC 5280, section 6.1, and the dates and basic constraints of the last certificate. No revocation list is fetched. This
      * is a slow operation, because it verifies signatures with keys that the caller has chosen.
+     *
+     * @throws Refusal if the chain has more than {@link #MAX_BYTES}
      */
     public boolean isValidAt(KeyService keys, Instant time) {
+        if (parsed().mapToLong(it -> it.encoded().length()).sum() > MAX_BYTES) {
+            throw Refusal.malformed("The certificates of a chain can have " + MAX_BYTES + " bytes together.");
+        }
         return keys.token().computeSlowly(() -> isValidAt(Date.from(time)));
+    }
+
+    /** Whether the caller sees a stored copy of one of the certificates that is deactivated or compromised. */
+    public boolean isRevoked(KeyService keys) {
+        return parsed().anyMatch(new KeyCertificates(keys)::isRevoked);
+    }
+
+    private Stream<ParsedCertificate> parsed() {
+        return chain.stream().map(it -> ParsedCertificate.of(it).orElseThrow());
     }
 
     /** Each policy and each mapping of a certificate can multiply the tree of RFC 5280, section 6.1.2 (RFC 9618). */

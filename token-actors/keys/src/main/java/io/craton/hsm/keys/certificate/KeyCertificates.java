@@ -1,5 +1,9 @@
 package io.craton.hsm.keys.certificate;
 
+import io.craton.hsm.core.lifecycle.KeyState;
+import java.security.cert.X509Certificate;
+import java.util.function.Predicate;
+import java.util.Set;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -32,6 +36,7 @@ public record KeyCertificates(KeyService keys) {
             Comparator.comparing(it -> it.x509().getNotAfter().toInstant());
 
     private static final int MAX_CHAIN = 8;
+    private static final Set<KeyState> REVOKED = Set.of(KeyState.DEACTIVATED, KeyState.COMPROMISED);
 
     /** Any further signature of one chain is a slow operation: an application can store many issuers with one name. */
     private static final int MAX_QUICK_SIGNATURES = MAX_CHAIN;
@@ -217,16 +222,27 @@ public record KeyCertificates(KeyService keys) {
     /** The certificates that count for a key with these creators, and whose subject is this name of a certificate. */
     private Stream<ParsedCertificate> named(
             List<Optional<KeyUser>> owners, ParsedCertificate certificate, AttributeType name) {
+        return stored(certificate, name, it -> it.isOfOperator() || owners.contains(it.creator()));
+    }
+
+    /** As in a revocation list, issuer and serial number decide, because anyone can change the bytes of a signature. */
+    boolean isRevoked(ParsedCertificate certificate) {
+        X509Certificate wanted = certificate.x509();
+        return stored(certificate, AttributeType.SUBJECT, it -> REVOKED.contains(it.state()))
+                .map(ParsedCertificate::x509)
+                .anyMatch(it -> it.getSerialNumber().equals(wanted.getSerialNumber())
+                        && it.getIssuerX500Principal().equals(wanted.getIssuerX500Principal()));
+    }
+
+    private Stream<ParsedCertificate> stored(
+            ParsedCertificate certificate, AttributeType name, Predicate<Key.Version> isWanted) {
         Attributes wanted = Attributes.builder()
                 .put(ObjectClass.CERTIFICATE)
                 .put(AttributeType.SUBJECT, certificate.attributes().bytes(name).orElseThrow())
                 .build();
         // One at a time, because there can be a thousand large ones.
         return keys.token().find(wanted).stream()
-                .filter(handle -> {
-                    Key.Version stored = keys.find(handle).selectedVersion();
-                    return stored.isOfOperator() || owners.contains(stored.creator());
-                })
+                .filter(handle -> isWanted.test(keys.find(handle).selectedVersion()))
                 .flatMap(handle -> ParsedCertificate.of(keys.object(handle)).stream());
     }
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.keys.certificate;
 
+import java.math.BigInteger;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.object.AttributeType;
@@ -43,7 +44,9 @@ public record ParsedCertificate(Attributes attributes, X509Certificate x509) {
     /** That of FIPS 186 for the order of a DSA group and for a public exponent of RSA. */
     private static final int MAX_EXPONENT_BITS = 256;
 
-    /** Empty if the bytes are not a certificate, or if its key is too large to verify with. */
+    private static final int PRIME_CERTAINTY = 100;
+
+    /** Empty if the bytes are not a certificate, or if its key is unfit to verify with. */
     public static Optional<ParsedCertificate> parse(Octets encoded) {
         try {
             X509Certificate x509 = (X509Certificate) CertificateFactory.getInstance("X.509")
@@ -52,17 +55,25 @@ public record ParsedCertificate(Attributes attributes, X509Certificate x509) {
                     .put(AttributeType.START_DATE, date(x509.getNotBefore()))
                     .put(AttributeType.END_DATE, date(x509.getNotAfter()))
                     .build();
-            return Optional.of(new ParsedCertificate(attributes, x509)).filter(_ -> isBounded(x509.getPublicKey()));
+            return Optional.of(new ParsedCertificate(attributes, x509)).filter(_ -> isUsable(x509.getPublicKey()));
         } catch (CertificateException | Der.MalformedException e) {
             return Optional.empty();
         }
     }
 
-    /** Java verifies with a DSA key of any size. One of a few kilobytes takes minutes, and nothing can interrupt that. */
-    private static boolean isBounded(PublicKey key) {
+    /**
+     * Java verifies with any numbers as a DSA key. A few kilobytes take minutes, and nothing can interrupt that. A modulus
+     * that is not positive, or an order that is not prime, causes an {@link ArithmeticException}.
+     */
+    private static boolean isUsable(PublicKey key) {
         if (key instanceof DSAPublicKey dsa && dsa.getParams() != null) {
-            return dsa.getParams().getP().bitLength() <= MAX_DSA_BITS
-                    && dsa.getParams().getQ().bitLength() <= MAX_EXPONENT_BITS;
+            BigInteger modulus = dsa.getParams().getP();
+            BigInteger order = dsa.getParams().getQ();
+            return modulus.signum() > 0
+                    && modulus.bitLength() <= MAX_DSA_BITS
+                    && order.signum() > 0
+                    && order.bitLength() <= MAX_EXPONENT_BITS
+                    && order.isProbablePrime(PRIME_CERTAINTY);
         }
         return !(key instanceof RSAPublicKey rsa) || rsa.getPublicExponent().bitLength() <= MAX_EXPONENT_BITS;
     }

@@ -1,5 +1,10 @@
 package io.craton.hsm.keys.exchange;
 
+import io.craton.hsm.keys.token.TokenRefusals;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -42,6 +47,14 @@ public record PendingCertificate(KeyService keys, Key key) {
         for (Right right : List.of(Right.SIGN, Right.DESTROY)) {
             keys.namedKeys().require(right, keys.spelling(name), spec, "create a certificate");
         }
+        Attributes certificate = Attributes.builder()
+                .put(ObjectClass.CERTIFICATE)
+                .put(AttributeType.TOKEN, true)
+                .putText(AttributeType.LABEL, keys.spelling(name))
+                .build();
+        if (!keys.token().permits(Right.CREATE, certificate)) {
+            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, "create a certificate", Right.CREATE.text());
+        }
     }
 
     private Key.Version version() {
@@ -81,6 +94,13 @@ public record PendingCertificate(KeyService keys, Key key) {
         boolean fits = KeySpec.describe(keys.details(version()).attributes()).equals(spec.toString());
         if (!fits || !(versionWaits() || (keepsKey && !isStaged()))) {
             return keys.namedKeys().stage(key, edits, spec.parameters());
+        }
+        Availability availability = keys.availability(version());
+        if (!versionWaits() && availability.refused().contains(LimitedOperation.SIGN)) {
+            throw new Refusal(
+                    ProblemKind.CONFLICT,
+                    Fault.KEY_FUNCTION_NOT_PERMITTED,
+                    "The key cannot sign its next certificate, because it is " + availability.inWords() + ".");
         }
         KeyEdit renewal = new KeyEdit.SetAzureNote(AzureNote.RENEWED_CERTIFICATE, thumbprint());
         Stream<KeyEdit> others = edits.stream().filter(it -> !(it instanceof KeyEdit.PermittedOperations));
