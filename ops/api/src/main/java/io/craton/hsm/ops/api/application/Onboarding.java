@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.api.application;
 
+import io.craton.hsm.core.application.ApplicationInterface;
+import java.util.stream.Stream;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.Credential;
@@ -171,13 +173,24 @@ public final class Onboarding<X extends Exception> {
             throw api.refusal(
                     subject + " exists for another interface or product" + advice,
                     Difference.INTERFACES,
-                    plan.clients().stream().map(ClientKind::text).collect(Collectors.joining(",")));
+                    withPresentClients(application));
         }
         String description = plan.description();
         if (description != null && !description.isEmpty() && !description.equals(application.description())) {
             throw api.refusal(
                     subject + " exists with another description" + advice, Difference.DESCRIPTION, description);
         }
+    }
+
+    /** A change replaces the interfaces, so the advice keeps those that programs may be using. */
+    private String withPresentClients(ApplicationEntry application) {
+        boolean hasKmip = plan.clients().stream().anyMatch(ClientKind::isKmip);
+        Stream<String> present = application.interfaces().stream()
+                .filter(it -> !(hasKmip && it.equals(ApplicationInterface.KMIP.text())))
+                .map(it -> it.equals(ApplicationInterface.KMIP.text()) ? application.profile() : it);
+        return Stream.concat(present, plan.clients().stream().map(ClientKind::text))
+                .distinct()
+                .collect(Collectors.joining(","));
     }
 
     /** A mistyped name must not give a program the keys of an unrelated application. */

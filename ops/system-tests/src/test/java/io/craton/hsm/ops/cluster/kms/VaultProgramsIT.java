@@ -106,6 +106,7 @@ class VaultProgramsIT {
         ProgramHost host = guides.registered("certified", CondaProgram.VAULT.path());
         Guide guide = host.guide("vault-cli.md").with("n1.example.org:7110", "127.0.0.1:" + cluster.kmsPort("n1"));
         guide.follow(SET_UP);
+        assertThat(guide.follow("With a child token")).contains("token_duration", "Success");
         AdminProgram.demo(cluster, host.root())
                 .done(guide.adminCommands("With a client certificate")
                         .getFirst()

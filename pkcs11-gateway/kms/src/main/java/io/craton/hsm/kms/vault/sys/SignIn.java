@@ -146,7 +146,7 @@ public final class SignIn {
         String token = call.token().orElse("");
         Instant expires = call.application().expires();
         Instant now = TimeOfDay.CLOCK.instant();
-        ObjectNode data = described(call.application())
+        ObjectNode data = described(call.application(), token)
                 .put("id", token)
                 .put("type", "service")
                 .put("display_name", name)
@@ -175,7 +175,7 @@ public final class SignIn {
 
     private static Reply auth(String token, Authenticated application, @Nullable Instant expires) {
         String name = application.peer().name();
-        ObjectNode auth = described(application)
+        ObjectNode auth = described(application, token)
                 .put("client_token", token)
                 .put("token_type", "service")
                 .put("lease_duration", secondsUntil(expires))
@@ -185,13 +185,13 @@ public final class SignIn {
         return new Reply(200, Reply.Form.AUTH, auth);
     }
 
-    /** The grants of an application appear as one policy with its name. */
-    private static ObjectNode described(Authenticated application) {
+    /** The grants of an application appear as one policy with its name. A sign-in token ends with its parent. */
+    private static ObjectNode described(Authenticated application, String token) {
         ObjectNode description = Reply.object()
                 .put("accessor", ServerStatus.idOf(application.peer().name()))
                 .put("entity_id", "")
                 .put("renewable", application.isRenewable())
-                .put("orphan", true)
+                .put("orphan", !new Proof.Bearer(token).isSignInToken())
                 .put("num_uses", 0);
         description.putArray("policies").add(application.peer().name());
         return description;
