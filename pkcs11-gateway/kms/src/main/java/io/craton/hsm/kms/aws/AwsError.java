@@ -107,7 +107,7 @@ enum AwsError {
 
     static Raised of(Refusal refusal) {
         if (refusal.is(KeyRule.UNENFORCED_AWS_POLICY)) {
-            return unenforced();
+            return unenforced("");
         }
         if (refusal.is(KeyRefusal.TOO_MANY_AWS_GRANTS)) {
             return LIMIT_EXCEEDED.because(FaultText.of(refusal));
@@ -130,9 +130,10 @@ enum AwsError {
         return refusal.is(Fault.ENCRYPTED_DATA_INVALID) ? undecryptable() : error.because(FaultText.of(refusal));
     }
 
-    static Raised unenforced() {
+    /** @param reason a sentence and a space, or empty */
+    static Raised unenforced(String reason) {
         return UNSUPPORTED_OPERATION.because(
-                "Key policies and AWS's grants are not enforced here, so only a policy that"
+                reason + "Key policies and AWS's grants are not enforced here, so only a policy that"
                         + " delegates to the account is accepted: one statement allows kms:* to its root, and no"
                         + " statement denies anything or names a service or another account." + KeyPolicies.ADVICE + " "
                         + Exemption.UNENFORCED_AWS_POLICIES.advice());

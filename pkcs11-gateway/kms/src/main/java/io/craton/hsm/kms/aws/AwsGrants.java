@@ -120,7 +120,7 @@ final class AwsGrants {
                     .tokenPolicy()
                     .checkStored(KeyEdits.applied(edits, Attributes.NONE))
                     .ifPresent(_ -> {
-                        throw AwsError.unenforced();
+                        throw AwsError.unenforced("");
                     });
         } else {
             call.keys().edit(key.key(), edits);

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that create, describe, disable and delete keys. */
@@ -131,7 +132,7 @@ final class KeyManagement {
                 new KeyEdit.Description(Objects.requireNonNullElse(request.description(), ""))));
         // The key is created with all of them in one change, so a refusal leaves nothing.
         Optional.ofNullable(request.policy()).map(KeyPolicies::edit).ifPresent(texts::add);
-        Key key = request.origin() == AwsKey.Origin.EXTERNAL
+        Supplier<Key> creation = () -> request.origin() == AwsKey.Origin.EXTERNAL
                 ? new DeferredImport(call.keys(), name).announce(spec.spec, usage.purpose, texts)
                 : call.keys()
                         .generate(
@@ -146,6 +147,7 @@ final class KeyManagement {
                                                 StableIdentity.permanentlyNamed(name))
                                         .bound()
                                         .with(texts));
+        Key key = KeyPolicies.storing(request.policy(), creation);
         return described(call, new AwsKey(name, key, spec, List.of(usage)));
     }
 

@@ -1,16 +1,22 @@
 package io.craton.hsm.kms.aws;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.object.AwsPolicy;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.kms.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +65,19 @@ final class KeyPolicies {
     }
 
     static void put(AwsCall call, Put request) {
-        call.keys().edit(keyOf(call, request.keyId(), request.policyName()).key(), List.of(edit(request.policy())));
+        Key key = keyOf(call, request.keyId(), request.policyName()).key();
+        storing(request.policy(), () -> call.keys().edit(key, List.of(edit(request.policy()))));
+    }
+
+    /** Makes a change that stores this policy, if there is one. If the token refuses the policy, the error says why. */
+    static <T> T storing(@Nullable String policy, Supplier<T> change) {
+        try {
+            return change.get();
+        } catch (Refusal refusal) {
+            throw policy != null && refusal.is(KeyRule.UNENFORCED_AWS_POLICY)
+                    ? AwsError.unenforced(objection(statements(policy)).orElse(""))
+                    : refusal;
+        }
     }
 
     private static AwsKey keyOf(AwsCall call, String keyId, @Nullable String policyName) {
@@ -72,41 +90,67 @@ final class KeyPolicies {
 
     /** Reads a policy. The token decides whether it is stored. */
     static KeyEdit edit(String text) {
+        boolean onlyDelegates = objection(statements(text)).isEmpty();
+        return new KeyEdit.SetAwsPolicy(text, onlyDelegates);
+    }
+
+    private static List<JsonNode> statements(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > AwsPolicy.MAX_BYTES) {
             throw AwsError.LIMIT_EXCEEDED.because("A key policy has at most " + AwsPolicy.MAX_BYTES + " bytes.");
         }
-        List<JsonNode> statements = Json.read(bytes)
+        return Json.read(bytes)
                 .filter(it -> hasOnly(OF_POLICY, it))
                 .map(it -> each(it.path("Statement")).toList())
                 .filter(all -> !all.isEmpty() && all.stream().allMatch(it -> it.has("Effect")))
                 .orElseThrow(
                         () -> AwsError.MALFORMED_POLICY.because(
                                 "A policy is a JSON object with a Statement, and perhaps a Version and an Id. Each statement has an Effect."));
-        return new KeyEdit.SetAwsPolicy(text, onlyDelegates(statements));
     }
 
     /**
-     * One statement gives an account everything, and all only allow something to that account or to its users and
-     * roles. Such a policy keeps nobody out whom the account admits, and names nobody outside it.
+     * Empty if one statement gives an account everything, and all only allow something to that account or to its users
+     * and roles. Such a policy keeps nobody out whom the account admits, and names nobody outside it.
      */
-    private static boolean onlyDelegates(List<JsonNode> statements) {
-        Set<String> accounts = statements.stream()
-                .flatMap(KeyPolicies::principals)
-                .filter(it -> !it.equals(ANYONE))
-                .map(it -> IDENTITY.matcher(it).matches() ? IDENTITY.matcher(it).replaceFirst("$1") : "")
-                .collect(Collectors.toSet());
-        return accounts.size() <= 1
-                && !accounts.contains("")
-                && statements.stream().allMatch(KeyPolicies::allowsToIdentities)
-                && statements.stream().anyMatch(KeyPolicies::delegatesEverything);
+    private static Optional<String> objection(List<JsonNode> statements) {
+        List<JsonNode> delegations =
+                statements.stream().filter(KeyPolicies::delegatesEverything).toList();
+        String account = Stream.concat(delegations.stream(), statements.stream())
+                .flatMap(KeyPolicies::accounts)
+                .filter(it -> !it.isEmpty())
+                .findFirst()
+                .orElse(ANYONE);
+        for (int i = 0; i < statements.size(); i++) {
+            String sid = statements.get(i).path("Sid").asText();
+            String name = (i + 1) + (sid.isEmpty() ? "" : " (" + Wording.quote(Printable.shortened(sid)) + ")");
+            Optional<String> objection = objection(statements.get(i), account);
+            if (objection.isPresent()) {
+                return Optional.of("Statement " + name + " " + objection.get() + ". ");
+            }
+        }
+        return Optional.of("No statement allows kms:* on all resources to the account's root without a condition. ")
+                .filter(_ -> delegations.isEmpty());
     }
 
-    private static boolean allowsToIdentities(JsonNode statement) {
+    private static Optional<String> objection(JsonNode statement, String account) {
         JsonNode principal = statement.path("Principal");
-        return hasOnly(OF_ALLOWANCE, statement)
-                && statement.path("Effect").asText().equals("Allow")
-                && (principal.asText().equals(ANYONE) || (principal.has("AWS") && principal.size() == 1));
+        if (!statement.path("Effect").asText().equals("Allow")) {
+            return Optional.of("has another Effect than Allow");
+        }
+        if (!hasOnly(OF_ALLOWANCE, statement)) {
+            return Optional.of("has other elements than Sid, Effect, Principal, Action, Resource and Condition");
+        }
+        boolean namesIdentities = principal.asText().equals(ANYONE) || (principal.has("AWS") && principal.size() == 1);
+        return namesIdentities && accounts(statement).allMatch(account::equals)
+                ? Optional.empty()
+                : Optional.of("names a service, a second account or another principal outside the account");
+    }
+
+    /** An empty text stands for a principal that has no account. */
+    private static Stream<String> accounts(JsonNode statement) {
+        return principals(statement)
+                .filter(it -> !it.equals(ANYONE))
+                .map(it -> IDENTITY.matcher(it).matches() ? IDENTITY.matcher(it).replaceFirst("$1") : "");
     }
 
     private static boolean delegatesEverything(JsonNode statement) {

@@ -19,6 +19,7 @@ import io.craton.hsm.kms.aws.AwsClient.Reply;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AwsPoliciesTest {
@@ -76,6 +77,29 @@ class AwsPoliciesTest {
 
         assertThat(policyOf(key)).isEqualTo(before);
         assertThat(fixture.keys().list("").keys()).hasSize(1);
+    }
+
+    @Test
+    void namesTheStatementForWhichItRefusesAPolicy() {
+        String key = client.create();
+        String service = allow("{'Service':'logs.amazonaws.com'}", "'kms:Encrypt','Sid':'Logs'");
+        Map<String, String> reasons = Map.of(
+                DENYING,
+                "Statement 2 has another Effect",
+                policy(DELEGATION, DELEGATION, service),
+                "Statement 3 (\\\"Logs\\\") names a service",
+                policy(allow(ROLE.replace("1111", "4444"), "'kms:Sign'"), DELEGATION),
+                "Statement 1 names a service, a second account",
+                policy(DELEGATION, DELEGATION.replace("Action", "NotAction")),
+                "Statement 2 has other elements",
+                policy(allow(ROLE, "'kms:*'")),
+                "No statement allows kms:*");
+
+        reasons.forEach((policy, reason) -> {
+            put(client, key, policy).fails("UnsupportedOperation", reason);
+            create("", policy).fails("UnsupportedOperation", reason);
+            create("'Origin':'EXTERNAL',", policy).fails("UnsupportedOperation", reason);
+        });
     }
 
     @Test
