@@ -95,9 +95,10 @@ final class Aliases {
         String target = key.or(() -> uid.flatMap(call::withUid).flatMap(AwsKey::of))
                 .map(AwsKey::id)
                 .orElse(null);
-        // The token does not record when an alias was last changed.
         long created = AwsKey.createdSeconds(object.versions().getFirst());
-        return Optional.of(new Entry(AwsCall.ALIAS + name, call.aliasArn(name), target, created, created));
+        long updated =
+                uid.isEmpty() ? created : call.keys().details(object.current()).updatedSeconds();
+        return Optional.of(new Entry(AwsCall.ALIAS + name, call.aliasArn(name), target, created, updated));
     }
 
     private static Key find(AwsCall call, String aliasName) {

@@ -1,5 +1,7 @@
 package io.craton.hsm.kms.aws;
 
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.craton.hsm.core.fault.Refusal;
@@ -14,6 +16,22 @@ interface AwsMessage {
     /** Whether the request asks only for a check. Those that have this option implement it with a component. */
     default boolean dryRun() {
         return false;
+    }
+
+    /**
+     * AWS ignores the fields that it does not know, and clients rely on that. Only those are refused that ask for a
+     * protection.
+     */
+    @JsonAnySetter
+    default void ignore(String field, JsonNode value) {
+        String advice = switch (field) {
+            case "Recipient" -> "The result would be returned in plain, so leave it out only if that is acceptable.";
+            case "CustomKeyStoreId", "XksKeyId" -> "An operator can keep the keys of a token in a device instead.";
+            default -> "";
+        };
+        if (!advice.isEmpty() && !value.isNull()) {
+            throw Refusal.malformed("The field " + field + " is not supported. " + advice);
+        }
     }
 
     /** A time as the API has it. */

@@ -1,6 +1,5 @@
 package io.craton.hsm.kms.aws;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
@@ -53,7 +52,6 @@ final class Imports {
             @Required Wrapping wrappingAlgorithm,
             @Required AwsKeySpec wrappingKeySpec) implements AwsMessage {}
 
-    @JsonIgnoreProperties("KeyMaterialDescription")
     record Import(
             @Required String keyId,
             @Required byte[] importToken,

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.limit.LimitChange;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class AwsRequestsTest {
@@ -110,6 +112,42 @@ class AwsRequestsTest {
         assertThat(Json.readObject(client.on(key, "GetKeyPolicy").text("Policy").getBytes(UTF_8)))
                 .isPresent();
         assertThat(client.call("ListKeys", "").all("KeyId")).containsExactly(key);
+    }
+
+    /** ExAws adds these two to every request. */
+    @Test
+    void ignoresTheFieldsThatAwsDoesNotKnow() {
+        String key = client.create();
+
+        for (AwsOperation<?> operation : AwsOperation.ALL) {
+            String fields = "'Action':'%s','Version':'2014-11-01','KeyId':'%s'";
+            assertThat(client.call(operation.name(), fields, operation.name(), "missing")
+                            .body())
+                    .doesNotContain("The field Action", "The field Version");
+        }
+        client.call("GenerateDataKey", "'Action':'a','KeyId':'%s','KeySpec':'AES_256','Recipient':null,'New':[{}]", key)
+                .ok();
+        client.call("GenerateRandom", "'NumberOfBytes':1,'CustomKeyStoreId':'a'")
+                .fails("Validation", "device");
+        client.call("CreateKey", "'XksKeyId':'a'").fails("Validation", "XksKeyId");
+    }
+
+    /** SPIRE deletes the keys of other servers whose aliases were not updated for two weeks. */
+    @Test
+    void recordsEachUpdateOfAnAliasAlsoToTheSameKey() {
+        String key = client.create();
+        String assignment = "'AliasName':'alias/SPIRE_SERVER/example_org/a/x509-CA-A','TargetKeyId':'" + key + "'";
+        client.call("CreateAlias", assignment).ok();
+        JsonNode created = client.on(key, "ListAliases").ok().at("/Aliases/0");
+        assertThat(created.get("LastUpdatedDate")).isEqualTo(created.get("CreationDate"));
+
+        Awaitility.await().untilAsserted(() -> {
+            client.call("UpdateAlias", assignment).ok();
+            JsonNode updated = client.on(key, "ListAliases").ok().at("/Aliases/0");
+            assertThat(updated.get("CreationDate")).isEqualTo(created.get("CreationDate"));
+            assertThat(updated.get("LastUpdatedDate").asLong())
+                    .isGreaterThan(created.get("CreationDate").asLong() + 1);
+        });
     }
 
     @Test

@@ -152,12 +152,19 @@ public final class VersionedSecrets {
         return create(name, placeholder, edits);
     }
 
-    /** Needs the rights to create and destroy the placeholder. */
+    /**
+     * Needs the rights to create and destroy the placeholder. A second change records the time, also if the subject
+     * stays the same: SPIRE deletes the keys whose aliases nobody has updated for two weeks.
+     */
     public void setSubject(Key placeholder, String subject) {
         Attributes change = Attributes.builder()
                 .putText(AttributeType.VENDOR_SUBJECT, subject)
                 .build();
         token.inSession(session -> new HsmRequest.SetAttributes(session, placeholder.selected(), Template.of(change)));
+        // The token records the time of an edit only if that changes something.
+        keys.edit(
+                placeholder,
+                List.of(new KeyEdit.Description("Updated at " + keys.time().instant())));
     }
 
     private Key create(String name, Attributes content, List<KeyEdit> edits) {
