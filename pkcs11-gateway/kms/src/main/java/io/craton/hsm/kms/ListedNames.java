@@ -22,8 +22,13 @@ public final class ListedNames {
 
     /** Ignores a duplicate. Throws as {@link KmsRequest#reserveResult}. */
     public void add(String name) {
+        add(name, 0);
+    }
+
+    /** As {@link #add(String)}, for a name that is listed with a description of this length. */
+    public void add(String name, int detailBytes) {
         if (names.add(name)) {
-            bytes += BYTES_PER_NAME + name.length();
+            bytes += BYTES_PER_NAME + name.length() + detailBytes;
             KmsRequest.reserveResult(bytes);
         }
     }

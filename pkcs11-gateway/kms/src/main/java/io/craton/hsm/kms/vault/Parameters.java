@@ -42,6 +42,11 @@ public final class Parameters {
         return Optional.ofNullable(members.get(name)).filter(value -> !value.isNull());
     }
 
+    /** Whether the member is present with the value null. */
+    public boolean isNull(String name) {
+        return members.path(name).isNull();
+    }
+
     public Optional<String> text(String name) {
         return json(name).map(value -> {
             if (value.isContainerNode()) {

@@ -7,6 +7,7 @@ import io.craton.hsm.kms.KmsResponse;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -46,11 +47,23 @@ public record Reply(int status, Form form, @Nullable ObjectNode content) {
         return new Reply(200, Form.DATA_AND_TOP, data);
     }
 
-    /** The answer to a list request. */
-    public static Reply keys(Collection<String> names) {
+    /**
+     * The answer to a list request, or the page of it that OpenBao's parameters {@code after} and {@code limit} select.
+     *
+     * @param details by name; empty for a list that has only names
+     */
+    public static Reply keys(Parameters request, Collection<String> names, Map<String, ObjectNode> details) {
+        int limit = request.number("limit", 0);
+        List<String> page = new TreeSet<>(names)
+                .tailSet(request.text("after").orElse(""), false).stream()
+                        .limit(limit > 0 ? limit : names.size())
+                        .toList();
         ObjectNode data = object();
-        new TreeSet<>(names).forEach(data.putArray("keys")::add);
-        return names.isEmpty() ? notFound() : of(data);
+        page.forEach(data.putArray("keys")::add);
+        if (!details.isEmpty()) {
+            page.forEach(name -> data.withObjectProperty("key_info").set(name, details.get(name)));
+        }
+        return page.isEmpty() ? notFound() : of(data);
     }
 
     public static Reply noContent() {

@@ -63,6 +63,10 @@ public final class Routes {
         return add(Operation.LIST, pattern, handler);
     }
 
+    public Routes scan(String pattern, Handler handler) {
+        return add(Operation.SCAN, pattern, handler);
+    }
+
     public Routes write(String pattern, Handler handler) {
         return add(Operation.WRITE, pattern, handler);
     }

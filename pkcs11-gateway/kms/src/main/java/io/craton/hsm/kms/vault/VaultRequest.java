@@ -29,14 +29,20 @@ public record VaultRequest(KmsRequest http, Operation operation, List<String> pa
     public enum Operation {
         READ,
         LIST,
+        /** OpenBao's list that includes the contents of folders. */
+        SCAN,
         WRITE,
         PATCH,
-        DELETE
+        DELETE;
+
+        public boolean isList() {
+            return this == LIST || this == SCAN;
+        }
     }
 
     /** @throws Refusal if the method, path, query or a header is not acceptable. The body is not read yet. */
     public static VaultRequest of(KmsRequest http) {
-        if (http.header("x-vault-wrap-ttl").filter(ttl -> !ttl.isEmpty()).isPresent()) {
+        if (!http.header("x-vault-wrap-ttl").orElse("").matches("(0+[smh]?)?")) {
             throw Refusal.malformed("Response wrapping is not supported. Remove -wrap-ttl and VAULT_WRAP_TTL.");
         }
         // Any web page can make a browser send a write, whatever its Content-Type, with the browser's certificate.
@@ -47,24 +53,31 @@ public record VaultRequest(KmsRequest http, Operation operation, List<String> pa
         ObjectNode query = Reply.object();
         http.parameters().forEach(query::put);
         Operation operation = switch (http.method()) {
-            case "GET", "HEAD" ->
-                !query.isEmpty() && new Parameters(query).isSet("list") ? Operation.LIST : Operation.READ;
+            case "GET", "HEAD" -> query.isEmpty() ? Operation.READ : ofGet(new Parameters(query));
             case "LIST" -> Operation.LIST;
+            case "SCAN" -> Operation.SCAN;
             case "POST", "PUT" -> Operation.WRITE;
             case "PATCH" -> Operation.PATCH;
             case "DELETE" -> Operation.DELETE;
             default -> throw new Refusal(ProblemKind.METHOD_NOT_ALLOWED, "unsupported operation");
         };
-        query.remove("list");
+        query.remove(List.of("list", "scan"));
         List<String> path = path(http.path().substring(PREFIX.length()));
         boolean isFolder = path.size() > 1 && path.getLast().isEmpty();
         return new VaultRequest(
                 http,
                 operation,
-                isFolder && (operation == Operation.LIST || path.getFirst().equals("sys"))
+                isFolder && (operation.isList() || path.getFirst().equals("sys"))
                         ? path.subList(0, path.size() - 1)
                         : path,
                 query);
+    }
+
+    private static Operation ofGet(Parameters query) {
+        if (query.isSet("list")) {
+            return Operation.LIST;
+        }
+        return query.isSet("scan") ? Operation.SCAN : Operation.READ;
     }
 
     /** The value of X-Vault-Token, or else the bearer token. */

@@ -68,6 +68,10 @@ public record VaultClient(KmsFixture fixture, String token) {
         return send("LIST", path, "");
     }
 
+    public Answer scan(String path) {
+        return send("SCAN", path, "");
+    }
+
     public Answer delete(String path) {
         return send("DELETE", path, "");
     }

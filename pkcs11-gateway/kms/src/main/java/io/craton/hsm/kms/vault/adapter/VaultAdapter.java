@@ -102,7 +102,7 @@ public final class VaultAdapter implements KmsAdapter {
 
     /** For a list, the Vault CLI prints the warnings of a 404, but not its errors. */
     private static KmsResponse unmounted(VaultRequest request, String name) {
-        return request.operation() == VaultRequest.Operation.LIST
+        return request.operation().isList()
                 ? Reply.of(404, Reply.object()).response("", List.of(Mount.missing(name)))
                 : VaultErrors.response(404, "no handler for route. " + Mount.missing(name));
     }
@@ -137,7 +137,7 @@ public final class VaultAdapter implements KmsAdapter {
     public KmsResponse refused(KmsRequest request, Refusal refusal) {
         // As in Vault, a missing key is 404 only for a read. Anything that needs the key is a bad request.
         return refusal.kind() == ProblemKind.NOT_FOUND
-                        && List.of("GET", "HEAD", "LIST").contains(request.method())
+                        && List.of("GET", "HEAD", "LIST", "SCAN").contains(request.method())
                 ? Reply.notFound().response("", List.of())
                 : VaultErrors.response(VaultErrors.status(refusal), VaultErrors.message(refusal));
     }

@@ -9,6 +9,7 @@ import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.keys.secret.SecretVersion;
 import io.craton.hsm.keys.secret.StoredSecret;
+import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.ListedNames;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
@@ -18,6 +19,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,9 +35,9 @@ public final class KvMetadata {
     private KvMetadata() {}
 
     public static void addTo(Routes routes) {
-        routes.list("metadata", call -> list(call, ""))
-                .list("metadata/{path...}", call -> list(call, KvData.path(call) + "/"))
-                .read("metadata/{path...}", KvMetadata::read)
+        addLists(routes, "metadata", false);
+        addLists(routes, "detailed-metadata", true);
+        routes.read("metadata/{path...}", KvMetadata::read)
                 .write("metadata/{path...}", call -> configure(call, false))
                 .patch("metadata/{path...}", KvMetadata::patch)
                 .delete("metadata/{path...}", KvMetadata::remove)
@@ -43,10 +45,19 @@ public final class KvMetadata {
                 .write("config", KvMetadata::configureDefaults);
     }
 
-    /** A folder ends with a slash. */
-    private static Reply list(VaultCall call, String folder) {
+    private static void addLists(Routes routes, String path, boolean isDetailed) {
+        routes.list(path, call -> list(call, "", false, isDetailed))
+                .list(path + "/{path...}", call -> list(call, KvData.path(call) + "/", false, isDetailed))
+                .scan(path, call -> list(call, "", true, isDetailed))
+                .scan(path + "/{path...}", call -> list(call, KvData.path(call) + "/", true, isDetailed));
+    }
+
+    /** A folder ends with a slash, and its details are empty. */
+    private static Reply list(VaultCall call, String folder, boolean isRecursive, boolean isDetailed) {
         boolean excludesDeleted = call.parameters().isSet("exclude_deleted");
+        KeyConstraints defaults = isDetailed ? call.keys().secrets().defaults() : KeyConstraints.NONE;
         ListedNames names = new ListedNames();
+        Map<String, ObjectNode> details = new HashMap<>();
         call.keys().secrets().list(folder, secret -> {
             if (excludesDeleted
                     && KvData.current(Optional.of(secret))
@@ -55,9 +66,17 @@ public final class KvMetadata {
                 return;
             }
             String rest = secret.key().name().substring(folder.length());
-            names.add(rest.contains("/") ? rest.substring(0, rest.indexOf('/') + 1) : rest);
+            boolean isInFolder = !isRecursive && rest.contains("/");
+            String name = isInFolder ? rest.substring(0, rest.indexOf('/') + 1) : rest;
+            if (isDetailed) {
+                ObjectNode detail = isInFolder ? Reply.object() : describe(secret, secret.versions(defaults));
+                names.add(name, Json.write(detail).length);
+                details.put(name, detail);
+            } else {
+                names.add(name);
+            }
         });
-        return Reply.keys(names.sorted());
+        return Reply.keys(call.parameters(), names.sorted(), details);
     }
 
     private static Reply read(VaultCall call) {
@@ -66,6 +85,13 @@ public final class KvMetadata {
             return Reply.notFound();
         }
         List<SecretVersion> versions = secret.versions(call.keys().secrets().defaults());
+        if (!versions.isEmpty()) {
+            call.warnIfRestricted(secret.key());
+        }
+        return Reply.of(describe(secret, versions));
+    }
+
+    private static ObjectNode describe(StoredSecret secret, List<SecretVersion> versions) {
         int oldest = versions.isEmpty() ? 1 : versions.getFirst().number();
         ObjectNode data = describe(secret.key().constraints())
                 .put("current_version", secret.currentVersion())
@@ -80,10 +106,7 @@ public final class KvMetadata {
                     Integer.toString(version.number()),
                     state(version).putNull("deleted_by").set("created_by", author(version)));
         }
-        if (!versions.isEmpty()) {
-            call.warnIfRestricted(secret.key());
-        }
-        return Reply.of(data);
+        return data;
     }
 
     /** The first version may have been destroyed. For a secret of another interface, the oldest one stands in. */
@@ -151,8 +174,24 @@ public final class KvMetadata {
         call.ignore(given, "metadata_cas", "Only writes of data have check-and-set.");
         List<KeyEdit> edits = settings(given);
         given.json("custom_metadata").ifPresent(it -> edits.addAll(tags(it, isPatch)));
+        KvData.secret(call).ifPresent(it -> edits.addAll(resets(given, it.key())));
         call.keys().secrets().withVaultDefaults().configure(KvData.path(call), List.copyOf(edits));
         return Reply.noContent();
+    }
+
+    /** As in Vault, null resets these. Go's client sends it for unset tags, so it needs no right if it changes nothing. */
+    private static List<KeyEdit> resets(Parameters given, Key secret) {
+        List<KeyEdit> edits = new ArrayList<>();
+        if (given.isNull("custom_metadata") && !secret.tags().isEmpty()) {
+            edits.add(new KeyEdit.SetTags(Map.of(), true));
+        }
+        if (given.isNull("max_versions") && secret.constraints().keptVersions() != 0) {
+            edits.add(new KeyEdit.KeptVersions(0));
+        }
+        if (given.isNull("cas_required") && secret.constraints().needsCheckAndSet()) {
+            edits.add(new KeyEdit.CheckAndSet(false));
+        }
+        return edits;
     }
 
     private static Reply configureDefaults(VaultCall call) {

@@ -19,6 +19,7 @@ import io.craton.hsm.kms.vault.VaultCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** The routes of Transit that manage keys. */
 public final class TransitKeys {
@@ -76,7 +77,7 @@ public final class TransitKeys {
         if (!isComplete) {
             call.warn("The token has more keys than one list can show.");
         }
-        return Reply.keys(names.sorted());
+        return Reply.keys(call.parameters(), names.sorted(), Map.of());
     }
 
     private static Reply create(VaultCall call) {

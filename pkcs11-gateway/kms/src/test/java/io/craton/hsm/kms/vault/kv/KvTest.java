@@ -368,6 +368,44 @@ class KvTest {
     }
 
     @Test
+    void listsRecursivelyWithDetailsAndInPagesAsOpenBaoDoes() {
+        List.of("a", "d/b", "d/e/c", "z").forEach(name -> put(name, "{'k':'v'}"));
+        vault.post("secret/metadata/d/b", "{'custom_metadata':{'team':'shop'}}").isEmpty();
+
+        assertThat(vault.scan("secret/metadata").data()).isEqualTo(parse("{'keys':['a','d/b','d/e/c','z']}"));
+        assertThat(vault.get("secret/metadata/d/?scan=true").data()).isEqualTo(parse("{'keys':['b','e/c']}"));
+        assertThat(vault.list("secret/metadata?after=a&limit=1").data()).isEqualTo(parse("{'keys':['d/']}"));
+        assertThat(vault.list("secret/metadata?after=&limit=-1").data().get("keys"))
+                .hasSize(3);
+        vault.list("secret/metadata?after=z").isNotFound();
+
+        JsonNode metadata = vault.get("secret/metadata/d/b").data();
+        assertThat(vault.list("secret/detailed-metadata/d").data().get("key_info"))
+                .containsExactly(metadata, parse("{}"));
+        assertThat(vault.scan("secret/detailed-metadata?after=a&limit=1").data())
+                .isEqualTo(parse("{'keys':['d/b'],'key_info':{'d/b':" + metadata + "}}"));
+    }
+
+    @Test
+    void resetsMetadataThatIsSentAsNull() {
+        put("s", "{}");
+        JsonNode usual = vault.get("secret/metadata/s").data();
+        String nulls = "{'custom_metadata':null,'max_versions':null,'cas_required':null}";
+        VaultClient keeper = vault.as("keeper", "slot=0 keys=all allow=lifecycle");
+
+        for (boolean isPatch : List.of(true, false)) {
+            keeper.post("secret/metadata/s", nulls).isEmpty();
+            vault.post("secret/metadata/s", "{'custom_metadata':{'a':'b'},'max_versions':3,'cas_required':true}")
+                    .isEmpty();
+            keeper.post("secret/metadata/s", nulls).error(403);
+
+            (isPatch ? vault.patch("secret/metadata/s", nulls) : vault.post("secret/metadata/s", nulls)).isEmpty();
+
+            assertThat(vault.get("secret/metadata/s").data()).isEqualTo(usual);
+        }
+    }
+
+    @Test
     void answersTheSameForAHiddenSecretAsForAMissingOne() {
         VaultClient web = vault.as("web", "slot=0 label=web/* allow=export,create,destroy,lifecycle");
         List<Answer> missing = probe(web);
@@ -388,6 +426,7 @@ class KvTest {
                 client.get("secret/subkeys/db/password"),
                 client.get("secret/metadata/db/password"),
                 client.list("secret/metadata/db"),
+                client.scan("secret/detailed-metadata"),
                 client.post("secret/data/db/password", "{'data':{},'options':{'cas':0}}"),
                 client.post("secret/data/db/password", "{'data':{},'options':{'cas':1}}"),
                 client.patch("secret/data/db/password", "{'data':{}}"),
