@@ -1,6 +1,7 @@
 package io.craton.hsm.kms.vault;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.keys.FaultText;
 import io.craton.hsm.kms.Json;
@@ -36,10 +37,11 @@ public final class VaultErrors {
 
     /**
      * Clients search for the words "permission denied". They are part of the one message, because the Vault CLI prints
-     * several messages without anything between them.
+     * several messages without anything between them. Vault Agent and Vault Proxy sign in again only after "invalid
+     * token".
      */
     public static String message(Refusal refusal) {
-        String text = FaultText.of(refusal);
+        String text = (refusal.kind() == ProblemKind.NOT_SIGNED_IN ? "invalid token. " : "") + FaultText.of(refusal);
         return status(refusal) == 403 ? "permission denied: " + text : text;
     }
 

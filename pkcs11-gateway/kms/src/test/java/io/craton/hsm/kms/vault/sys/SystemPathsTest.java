@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SystemPathsTest {
     private final KmsFixture fixture = new KmsFixture();
@@ -29,6 +31,31 @@ class SystemPathsTest {
 
     private static KmsRequest get(String path, Map<String, String> headers) {
         return KmsFixture.request("GET", "/v1/" + path, headers, new byte[0]);
+    }
+
+    /** Vault Agent and Vault Proxy search for these words. */
+    @Test
+    void saysInvalidTokenOnlyIfSigningInAgainCanHelp() {
+        VaultClient child = new VaultClient(
+                fixture,
+                vault.post("auth/token/create", "{}")
+                        .json()
+                        .at("/auth/client_token")
+                        .asText());
+        child.post("auth/token/revoke-self", "").isEmpty();
+
+        assertThat(child.get("secret/data/s").error(403)).startsWith("permission denied: invalid token");
+        assertThat(vault.as("reader", "slot=0 keys=all allow=export")
+                        .post("secret/data/s", "{'data':{}}")
+                        .error(403))
+                .doesNotContain("invalid token");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0", "0s"})
+    void acceptsAWrappingTimeThatAsksForNoWrapping(String ttl) {
+        vault.send(get("sys/mounts", Map.of("x-vault-token", KmsFixture.OWNER, "x-vault-wrap-ttl", ttl)))
+                .data();
     }
 
     @Test
