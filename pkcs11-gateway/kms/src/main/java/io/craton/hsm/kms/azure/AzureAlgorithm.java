@@ -33,6 +33,8 @@ enum AzureAlgorithm {
     ES384(Algorithm.ECDSA, Hash.SHA_384, "EC P-384"),
     ES512(Algorithm.ECDSA, Hash.SHA_512, "EC P-521"),
     ES256K(Algorithm.ECDSA, Hash.SHA_256, "EC secp256k1"),
+    /** From the preview of EC keys. Azure still takes it. */
+    ECDSA256(Algorithm.ECDSA, Hash.SHA_256, "EC secp256k1", "EC P-256"),
     HS256(Algorithm.HMAC, Hash.SHA_256, "Secret"),
     HS384(Algorithm.HMAC, Hash.SHA_384, "Secret"),
     HS512(Algorithm.HMAC, Hash.SHA_512, "Secret"),
@@ -66,13 +68,14 @@ enum AzureAlgorithm {
     private final Algorithm algorithm;
     private final @Nullable Hash hash;
 
-    /** The start of {@link KeySpec#describe}. */
-    private final String keyType;
+    /** Each is the start of {@link KeySpec#describe}. */
+    @SuppressWarnings("ImmutableEnumChecker") // From List.of.
+    private final List<String> keyTypes;
 
-    AzureAlgorithm(Algorithm algorithm, @Nullable Hash hash, String keyType) {
+    AzureAlgorithm(Algorithm algorithm, @Nullable Hash hash, String... keyTypes) {
         this.algorithm = algorithm;
         this.hash = hash;
-        this.keyType = keyType;
+        this.keyTypes = List.of(keyTypes);
     }
 
     /** The key service refuses an algorithm that does not fit the operation. */
@@ -118,11 +121,11 @@ enum AzureAlgorithm {
     /** @throws Refusal if the version has another type, size or curve */
     KeyOperations with(KeyService keys, Key.Version version) {
         String actual = KeySpec.describe(version.main().attributes());
-        if (!actual.startsWith(keyType)) {
+        if (keyTypes.stream().noneMatch(actual::startsWith)) {
             throw Refusal.of(
                     Fault.MECHANISM_INVALID,
-                    "The algorithm " + this + " needs a key of the type " + keyType + ", but this one is " + actual
-                            + ".");
+                    "The algorithm " + this + " needs a key of the type " + String.join(" or ", keyTypes)
+                            + ", but this one is " + actual + ".");
         }
         return keys.operations().using(new MechanismChoice(algorithm, hash));
     }

@@ -111,7 +111,9 @@ record WebKey(
     /** As in Azure, a size for an EC key and a curve for another key have no effect. A secret key that only signs is for HMAC. */
     static KeySpec spec(@Nullable String kty, @Nullable Integer bits, @Nullable String crv, Set<Operation> operations) {
         String type = AzureCall.require("kty", kty);
-        NamedCurve curve = CURVES.get(crv == null || !type.startsWith("EC") ? "P-256" : crv);
+        String name = crv == null || !type.startsWith("EC") ? "P-256" : crv;
+        // Azure still takes the name that this curve had in the preview of EC keys.
+        NamedCurve curve = name.equals("SECP256K1") ? NamedCurve.SECP256K1 : CURVES.get(name);
         if (curve == null) {
             throw Refusal.malformed("The field crv must be one of " + new TreeSet<>(CURVES.keySet()) + ".");
         }

@@ -164,6 +164,19 @@ class AzureOperationsTest {
         assertThat(client.use(key, "sign", "ES256K", DATA).bytes("/value")).hasSize(64);
     }
 
+    @Test
+    void takesTheNamesFromThePreviewOfEcKeys() {
+        String key = client.create("a", "'kty':'EC','crv':'SECP256K1'");
+
+        assertThat(client.send("GET " + key).text("/key/crv")).isEqualTo("P-256K");
+        assertThat(client.use(key, "sign", "ECDSA256", DATA).bytes("/value")).hasSize(64);
+        assertThat(client.use(client.create("b", "'kty':'EC'"), "sign", "ECDSA256", DATA)
+                        .bytes("/value"))
+                .hasSize(64);
+        client.use(client.create("c", "'kty':'EC','crv':'P-384'"), "sign", "ECDSA256", DATA)
+                .isError(400, "P-384");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {128, 192, 256})
     void wrapsAndEncryptsWithAnImportedAesKey(int bits) throws Exception {
