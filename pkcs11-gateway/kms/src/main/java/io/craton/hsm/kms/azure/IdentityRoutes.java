@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class IdentityRoutes {
     private static final String MANAGED = "/" + VaultAddress.TENANT + "/token";
     private static final String OAUTH = "/" + VaultAddress.TENANT + "/oauth2/v2.0/token";
+    private static final String OAUTH_V1 = "/" + VaultAddress.TENANT + "/oauth2/token";
     private static final String DISCOVERY = "/" + VaultAddress.TENANT + "/v2.0/.well-known/openid-configuration";
-    private static final Set<String> PATHS = Set.of(MANAGED, OAUTH, DISCOVERY);
+    private static final Set<String> PATHS = Set.of(MANAGED, OAUTH, OAUTH_V1, DISCOVERY);
 
     /** Room for the longest JWT. */
     private static final int MAX_FORM_BYTES = 32 << 10;
@@ -66,7 +67,7 @@ final class IdentityRoutes {
         String tenant = address.tenantUrl();
         return switch (request.method() + " " + request.path()) {
             case "GET " + MANAGED -> managedIdentity(request);
-            case "POST " + OAUTH -> clientCredentials(request);
+            case "POST " + OAUTH, "POST " + OAUTH_V1 -> clientCredentials(request);
             case "GET " + DISCOVERY ->
                 new Discovery(
                         address.url() + OAUTH,
@@ -91,25 +92,26 @@ final class IdentityRoutes {
         if (!"client_credentials".equals(form.get("grant_type"))) {
             throw Refusal.malformed("The grant_type must be client_credentials.");
         }
+        boolean isV1 = request.path().equals(OAUTH_V1);
         // Some clients add the scopes of OpenID Connect.
-        requireOwn(
-                request,
-                Stream.of(form.getOrDefault("scope", "").split(" ", -1))
-                        .filter(it -> it.contains("/"))
-                        .collect(Collectors.joining(" ")));
+        String resource = Stream.of(
+                        form.getOrDefault(isV1 ? "resource" : "scope", "").split(" ", -1))
+                .filter(it -> it.contains("/"))
+                .collect(Collectors.joining(" "));
+        requireOwn(request, resource);
         SignInToken token =
                 signIn(request, form.get(form.containsKey("client_secret") ? "client_secret" : "client_assertion"));
         if (!token.application().peer().name().equals(form.get("client_id"))) {
             throw new Refusal(ProblemKind.NOT_SIGNED_IN, "The client_id must be the name of the application.");
         }
-        return token(token, null);
+        return token(token, isV1 ? resource : null);
     }
 
     /** A program that also uses other services would otherwise send them a token that is valid here. */
     private static void requireOwn(KmsRequest request, String resource) {
         VaultAddress address = VaultAddress.of(request);
         String wanted = resource.replaceFirst("/(\\.default)?$", "");
-        if (!wanted.equalsIgnoreCase(address.resource()) && !wanted.equalsIgnoreCase(address.url())) {
+        if (Stream.of(address.resource(), address.url(), address.domainUrl()).noneMatch(wanted::equalsIgnoreCase)) {
             throw Refusal.malformed("This address issues tokens only for the resource " + address.resource()
                     + ". Use the same host and port for the token endpoint and the vault.");
         }

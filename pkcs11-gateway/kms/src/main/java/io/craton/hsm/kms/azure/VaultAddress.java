@@ -43,7 +43,12 @@ record VaultAddress(String authority) {
     String resource() {
         return IPV4.matcher(authority).matches()
                 ? "api://" + authority.substring(authority.lastIndexOf('.') + 1)
-                : "https://" + authority.substring(authority.indexOf('.') + 1);
+                : domainUrl();
+    }
+
+    /** The URL without the first label of its host. Azure's JCA provider asks for this resource, also for an address. */
+    String domainUrl() {
+        return "https://" + authority.substring(authority.indexOf('.') + 1);
     }
 
     String challenge() {

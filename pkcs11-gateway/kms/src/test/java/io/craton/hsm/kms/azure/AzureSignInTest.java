@@ -67,6 +67,22 @@ class AzureSignInTest {
         client.send(line, form, "password", "owner", KmsFixture.OWNER, RESOURCE).isError(400, "grant_type");
     }
 
+    /** Azure's JCA provider uses this endpoint, and derives the resource from the URL of the vault. */
+    @ParameterizedTest
+    @CsvSource({"demo.kms.example.org:7110," + RESOURCE, "127.0.0.1:8200,https://0.0.1:8200"})
+    void issuesTokensAtTheFirstVersionOfTheEndpoint(String host, String resource) {
+        AzureClient client = new AzureClient(fixture, "", host);
+        String line = "POST /azure/oauth2/token";
+        String form = "grant_type=client_credentials&client_id=owner&client_secret=%s&resource=%s";
+
+        Reply token = client.send(line, form, KmsFixture.OWNER, resource);
+
+        assertThat(token.text("/resource")).isEqualTo(resource);
+        new AzureClient(fixture, token.text("/access_token"), host).create("a", "'kty':'oct'");
+        client.send(line, form, KmsFixture.OWNER, "https://vault.azure.net").isError(400, "resource");
+        client.send(line, form, "guessed", resource).isError(401, "invalid_client");
+    }
+
     @Test
     void selectsOneOfSeveralTokensByTheHostName() {
         fixture.addUnattendedToken(1, "payroll");
