@@ -82,6 +82,19 @@ class ProductCallsTest {
         assertThat(client.refused(Operation.GET, foreign)).isEqualTo(ResultReason.ITEM_NOT_FOUND);
     }
 
+    @Test
+    void scyllaFetchesAKeyByItsIdentifierWithHyphens() {
+        connect(ClientProfile.KMIP, ProtocolVersion.V1_0);
+        Ttlv id = client.createAes();
+        Ttlv uuid = Tag.UNIQUE_IDENTIFIER.of(id.text().replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-"));
+
+        assertThat(get(uuid)).isEqualTo(get(id));
+        assertThat(state(uuid)).isEqualTo(State.PRE_ACTIVE);
+        assertThat(clientOf(ClientProfile.PYKMIP, ClientProfile.PYKMIP).refused(Operation.GET, uuid))
+                .isEqualTo(ResultReason.OBJECT_NOT_FOUND);
+        client.call(Operation.DESTROY, id);
+    }
+
     /** Rook states 256 bits for its keys of 1,024. */
     @Test
     void rookStoresAndFetchesALongDiskKey() {

@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,6 +48,8 @@ public final class KmipObject {
 
     /** Each failed attempt means that another change of the same object has succeeded. */
     private static final int MAX_ATTEMPTS = 64;
+
+    private static final Pattern UUID_FORM = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
     private static final Set<Tag> FORMS = Set.of(
             Tag.SYMMETRIC_KEY,
@@ -96,9 +99,16 @@ public final class KmipObject {
         if (id.isEmpty()) {
             return Optional.empty();
         }
-        Optional<KmipObject> found = lookUp(call, id, it -> it.hasId(id))
-                .sorted(Comparator.comparing(it -> !it.stored.uniqueId().equals(id)))
-                .findFirst();
+        // ScyllaDB stores the 32 digits of the token's identifiers as a UUID, and sends them back with hyphens.
+        Optional<KmipObject> found = Optional.of(id)
+                .filter(it -> UUID_FORM.matcher(it).matches())
+                .map(it -> it.replace("-", ""))
+                .flatMap(digits -> lookUp(
+                                call, digits, it -> it.stored.uniqueId().equals(digits))
+                        .findFirst())
+                .or(() -> lookUp(call, id, it -> it.hasId(id))
+                        .sorted(Comparator.comparing(it -> !it.stored.uniqueId().equals(id)))
+                        .findFirst());
         RequestTrace.noteKey(found.map(it -> it.stored.key().name()).orElse(id), found.isPresent());
         return found;
     }
