@@ -2,9 +2,9 @@ package io.craton.hsm.kmip.crypto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.keys.certificate.CertificateChain;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.keys.certificate.CertificateChain;
 import io.craton.hsm.kmip.KmipClient;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
@@ -88,8 +88,7 @@ class ValidateTest {
         }
 
         assertThat(validity(chain.getFirst())).isEqualTo(ValidityIndicator.UNKNOWN);
-        assertThat(KMIP.refused(Operation.VALIDATE, chain.toArray(Ttlv[]::new)))
-                .isEqualTo(ResultReason.INVALID_FIELD);
+        assertThat(KMIP.refused(Operation.VALIDATE, chain.toArray(Ttlv[]::new))).isEqualTo(ResultReason.INVALID_FIELD);
     }
 
     @Test

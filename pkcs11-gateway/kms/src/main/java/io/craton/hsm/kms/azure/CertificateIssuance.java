@@ -1,6 +1,5 @@
 package io.craton.hsm.kms.azure;
 
-import io.craton.hsm.keys.token.TokenRefusals;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
@@ -10,6 +9,7 @@ import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.certificate.CertificateText;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.exchange.PendingCertificate;
+import io.craton.hsm.keys.token.TokenRefusals;
 import io.craton.hsm.keys.use.VersionDetails;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsResponse;

@@ -3,13 +3,13 @@ package io.craton.hsm.kms.azure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AzureNote;
+import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.x509.CertificateWriter;

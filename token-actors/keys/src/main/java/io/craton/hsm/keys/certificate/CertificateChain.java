@@ -1,7 +1,6 @@
 package io.craton.hsm.keys.certificate;
 
 import io.craton.hsm.core.fault.Refusal;
-import java.util.stream.Stream;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.keys.KeyService;
 import java.security.GeneralSecurityException;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** One or more X.509 certificates, each followed by its issuer. The caller decides whether it trusts the last one. */
 public record CertificateChain(List<X509Certificate> chain) {

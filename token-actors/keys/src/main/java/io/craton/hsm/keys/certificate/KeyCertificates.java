@@ -1,9 +1,5 @@
 package io.craton.hsm.keys.certificate;
 
-import io.craton.hsm.core.lifecycle.KeyState;
-import java.security.cert.X509Certificate;
-import java.util.function.Predicate;
-import java.util.Set;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -12,6 +8,7 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -20,13 +17,16 @@ import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenObject;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 

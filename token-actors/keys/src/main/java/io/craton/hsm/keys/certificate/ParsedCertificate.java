@@ -1,6 +1,5 @@
 package io.craton.hsm.keys.certificate;
 
-import java.math.BigInteger;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.object.AttributeType;
@@ -13,6 +12,7 @@ import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

@@ -424,7 +424,8 @@ public final class VersionedSecrets {
     /** @throws Refusal unless a secret can have this many bytes */
     public static void checkSize(int bytes) {
         if (bytes > MAX_BYTES) {
-            throw Refusal.malformed("A secret can have at most " + MAX_BYTES + " bytes (" + (MAX_BYTES >> 10) + " KiB).");
+            throw Refusal.malformed(
+                    "A secret can have at most " + MAX_BYTES + " bytes (" + (MAX_BYTES >> 10) + " KiB).");
         }
     }
 

@@ -170,7 +170,8 @@ final class ClientSettingsReader {
             hints.add("With several tokens, a KMIP client must send the label of one as its user name.");
         }
         if (tokens.isEmpty()) {
-            hints.add("No token is granted yet, or none has answered. If a setting has the word \"label\", put the token's label there.");
+            hints.add(
+                    "No token is granted yet, or none has answered. If a setting has the word \"label\", put the token's label there.");
         }
         if (tokens.size() > 1) {
             hints.add("With several tokens, each Azure vault URL needs a DNS name, which must be in the certificate.");

@@ -1,8 +1,7 @@
 package io.craton.hsm.ops.api.application;
 
-import io.craton.hsm.core.application.ApplicationInterface;
-import java.util.stream.Stream;
 import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.ops.api.Empty;
@@ -19,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
