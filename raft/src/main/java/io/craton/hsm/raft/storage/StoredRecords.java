@@ -48,23 +48,45 @@ public abstract sealed class StoredRecords implements RecordSource {
         return Keys.record(id, key.toByteArray());
     }
 
-    /** A generation that the replica has reached, for as long as it is the latest. Holds no resources. */
+    /** A generation that the replica has reached, for as long as it is the latest or is {@linkplain #hold held}. */
     static final class Latest extends StoredRecords {
         private final long generation;
+        private volatile @Nullable Pinned held;
 
         Latest(JournalStore store, String id, long generation) {
             super(store, id);
             this.generation = generation;
         }
 
-        /** Generations only grow, so a check after the read covers all of it. */
         @Override
         <T> T read(JournalStore.Reading<T> reading) {
+            Pinned pinned = held;
+            if (pinned != null) {
+                return pinned.read(reading);
+            }
             T found = store.read(reading);
+            requireLatest();
+            return found;
+        }
+
+        @Override
+        public Runnable hold() {
+            Pinned pinned = store.pin(id);
+            try {
+                requireLatest();
+            } catch (RuntimeException e) {
+                pinned.close();
+                throw e;
+            }
+            held = pinned;
+            return pinned::close;
+        }
+
+        /** Generations only grow, so a check after a read covers all of it. */
+        private void requireLatest() {
             if (store.generation(id) != generation) {
                 throw new StaleRecordsException(id);
             }
-            return found;
         }
     }
 

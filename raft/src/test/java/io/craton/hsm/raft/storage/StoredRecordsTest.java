@@ -88,6 +88,20 @@ class StoredRecordsTest {
     }
 
     @Test
+    void keepsAHeldGenerationReadableUntilItIsReleased() {
+        RecordSource held = store.records(ID, 1);
+        Runnable release = held.hold();
+        snapshot(2, List.of(), Map.of(B, NEW)).forEach(this::apply);
+
+        assertThat(all(held)).containsExactly(OLD, OLD, OLD);
+        assertThatThrownBy(store.records(ID, 1)::hold).isInstanceOf(StaleRecordsException.class);
+
+        release.run();
+        assertThatThrownBy(() -> held.get(A)).isInstanceOf(StaleRecordsException.class);
+        assertThat(store.pins()).isEmpty();
+    }
+
+    @Test
     void keepsTheSnapshotOfRecordsThatPekkoTakesForFailed() {
         apply(JournalOp.DeleteSnapshots.all(ID));
         assertThat(store.history(ID, StoredSnapshot::sequenceNr).snapshot()).contains(1L);

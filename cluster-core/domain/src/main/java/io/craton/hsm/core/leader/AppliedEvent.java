@@ -7,7 +7,7 @@ import io.craton.hsm.core.token.TokenState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An event that is not written yet, with its effect. The checks before a write share it, because applying is costly. */
+/** An event with its effect. The checks before a write, and the write itself, share it, because applying is costly. */
 public record AppliedEvent(TokenState before, TokenEvent event, TokenState after) {
     /** The events of a decision in their order; none unless it is accepted. */
     static List<AppliedEvent> of(TokenState state, Decision<TokenEvent> decision) {

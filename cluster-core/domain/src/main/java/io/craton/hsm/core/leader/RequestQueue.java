@@ -26,7 +26,7 @@ public final class RequestQueue {
      * What the queue knows about a request.
      *
      * @param sender requests with equal senders have one share
-     * @param isRead reads take turns by sender; all other requests keep the order of their arrival
+     * @param isRead reads take turns by sender, also during a write; all other requests keep the order of their arrival
      */
     public record Request(Object sender, long bytes, boolean isRead) {}
 
@@ -116,14 +116,22 @@ public final class RequestQueue {
         }
     }
 
-    /** Runs one step, of which there must be one. Reads come last, because the other steps are short. */
-    void runNext() {
-        Runnable step = ordered.isEmpty() ? reads.next() : ordered.remove();
-        step.run();
+    boolean hasReads() {
+        return !reads.isEmpty();
     }
 
-    boolean hasSteps() {
-        return !ordered.isEmpty() || !reads.isEmpty();
+    /** Runs one step of a read, of which there must be one. */
+    void runRead() {
+        reads.next().run();
+    }
+
+    boolean hasOrdered() {
+        return !ordered.isEmpty();
+    }
+
+    /** Runs the oldest of the other steps, of which there must be one. */
+    void runOrdered() {
+        ordered.remove().run();
     }
 
     int admitted() {

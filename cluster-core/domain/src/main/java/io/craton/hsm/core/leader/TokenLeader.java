@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the requests of one token in one term. A request is a chain of <em>steps</em>, each of which gets the committed
- * state. No step runs during a write. Changes that are waiting are decided together and committed as one write, and
- * their next steps follow the commit.
+ * state. Changes that are waiting are decided together and committed as one write, and their next steps follow the
+ * commit. During a write, only reads go on. Nobody has been told of that write yet, so they may ignore it, and a lease
+ * that they grant is revoked after the commit like any other.
  *
  * <p>Not thread-safe: the host calls every method on one thread. Methods that take a step only queue it, and may be
  * called at any time, also during a write.
@@ -35,8 +36,8 @@ public final class TokenLeader {
     /** {@link #work} begins nothing new after this time, so that the host can admit or refuse what has arrived. */
     private static final long SLICE_NANOS = Duration.ofMillis(1).toNanos();
 
-    /** Steps may delay a write by this much, or by as long as the previous write took. */
-    static final long MIN_DELAY_NANOS = Duration.ofMillis(5).toNanos();
+    /** A write waits at most this long for the steps of other changes, so that they can join it. */
+    static final long MAX_DELAY_NANOS = Duration.ofMillis(5).toNanos();
 
     private static final Duration CHECK_AGAIN = Duration.ofMillis(500);
 
@@ -61,7 +62,7 @@ public final class TokenLeader {
                 Decision<TokenEvent> decision, List<AppliedEvent> applied, Consumer<Optional<Fault>> again);
 
         /** Commits the events, and then calls {@link #written}. If that fails, the host stops the leader. */
-        void write(List<TokenEvent> events);
+        void write(List<AppliedEvent> events);
     }
 
     /** A change waiting to be decided, and the step to run after its commit. */
@@ -72,12 +73,11 @@ public final class TokenLeader {
 
     /** The changes of one write. */
     private static final class Batch {
-        private final List<TokenEvent> events = new ArrayList<>();
+        private final List<AppliedEvent> events = new ArrayList<>();
         private final List<Runnable> continuations = new ArrayList<>();
         private final RevokedAccess revoked = new RevokedAccess();
         private TokenState folded;
         private long bytes;
-        private long writtenFromNanos;
 
         Batch(TokenState state) {
             this.folded = state;
@@ -94,7 +94,6 @@ public final class TokenLeader {
 
     private @Nullable Batch writing;
     private boolean isWoken;
-    private long lastWriteNanos;
     private long refusedRequests;
 
     /** How long steps have delayed the waiting changes. */
@@ -226,11 +225,13 @@ public final class TokenLeader {
     public void work() {
         long startNanos = host.nanoTime();
         for (long nowNanos = startNanos; hasWork() && nowNanos - startNanos < SLICE_NANOS; nowNanos = host.nanoTime()) {
-            if (!queue.hasSteps() || delayNanos >= Math.max(MIN_DELAY_NANOS, lastWriteNanos)) {
-                flush();
-            } else {
-                queue.runNext();
+            if (!mayPrepareWrite()) {
+                queue.runRead();
+            } else if (queue.hasOrdered() && delayNanos < MAX_DELAY_NANOS) {
+                queue.runOrdered();
                 delayNanos += changes.isEmpty() ? 0 : host.nanoTime() - nowNanos;
+            } else {
+                flush();
             }
         }
         isWoken = false;
@@ -238,7 +239,12 @@ public final class TokenLeader {
     }
 
     private boolean hasWork() {
-        return state != null && writing == null && (queue.hasSteps() || !changes.isEmpty());
+        return state != null && (mayPrepareWrite() || queue.hasReads());
+    }
+
+    /** This comes before reads, because they can go on while the write is committed. */
+    private boolean mayPrepareWrite() {
+        return writing == null && (queue.hasOrdered() || !changes.isEmpty());
     }
 
     private void wake() {
@@ -257,7 +263,6 @@ public final class TokenLeader {
         }
         if (!batch.events.isEmpty()) {
             writing = batch;
-            batch.writtenFromNanos = host.nanoTime();
             host.write(batch.events);
         } else if (!batch.continuations.isEmpty()) {
             continueOnceLeading(batch);
@@ -280,7 +285,7 @@ public final class TokenLeader {
         boolean revoked = false;
         if (admitted.get() instanceof Decision.Accepted<TokenEvent>) {
             for (AppliedEvent it : applied) {
-                batch.events.add(it.event());
+                batch.events.add(it);
                 batch.bytes += WrittenObjects.bytesOf(it.event());
                 batch.folded = it.after();
                 revoked |= batch.revoked.add(it.before(), it.event(), it.after());
@@ -307,7 +312,6 @@ public final class TokenLeader {
         Batch batch = Objects.requireNonNull(writing);
         state = now;
         writing = null;
-        lastWriteNanos = host.nanoTime() - batch.writtenFromNanos;
         batch.revoked.taken().ifPresent(taken -> revocations.announce(taken, batch.revoked.marks()));
         batch.continuations.forEach(Runnable::run);
         wake();
@@ -320,7 +324,7 @@ public final class TokenLeader {
 
     /** Whether no request is admitted, and no work is waiting. */
     public boolean isIdle() {
-        return queue.admitted() == 0 && writing == null && !queue.hasSteps() && changes.isEmpty();
+        return queue.admitted() == 0 && writing == null && !mayPrepareWrite() && !queue.hasReads();
     }
 
     private TokenState state() {

@@ -56,7 +56,11 @@ public final class SearchLedger {
     /** Starts at the current nanosecond time, which is above the versions of any earlier ledger in the same term. */
     private long versions;
 
-    private boolean isWriting;
+    /** The topics of the changes that may be committed already, although the owner's state does not have them. */
+    private final Set<Long> writing = new HashSet<>();
+
+    /** Further such changes. Their topics are computed only if a search arrives during the write. */
+    private final List<Supplier<Set<Long>>> writingUnread = new ArrayList<>();
 
     /**
      * @param sinceNanos the time since which only this ledger's owner has granted leases
@@ -67,27 +71,32 @@ public final class SearchLedger {
         this.term = term;
         this.quietUntilNanos = sinceNanos + GRANTED_NANOS;
         this.versions = sinceNanos;
-        this.isWriting = isRestart;
         this.send = send;
+        if (isRestart) {
+            writing.add(SearchTopics.EVERYTHING);
+        }
     }
 
     /**
-     * Whether the owner knows the result of every write of its term. If not, a later leader may already show a change
-     * that the owner does not know. Its answers then need a leadership check, and come without a grant.
+     * Whether no unfinished write of this term affects a search with these topics. Otherwise, a later leader may already
+     * show that write. The answer then needs a leadership check, and comes without a grant.
      */
-    public boolean mayGrant() {
-        return !isWriting;
+    public boolean mayGrant(List<Long> topics) {
+        writingUnread.forEach(change -> writing.addAll(change.get()));
+        writingUnread.clear();
+        return !SearchTopics.overlap(writing, topics);
     }
 
     /**
-     * Records an answer that was read from the owner's current state.
+     * Records an answer that was read from the owner's current state, for a search that {@linkplain #mayGrant may get a
+     * grant}.
      *
      * @param isConfirmed whether the owner has confirmed its leadership since the request, which renews the lease
      * @param topics the topics of the search; empty if the answer is not to be cached
      */
     public SearchGrant grant(String node, boolean isConfirmed, List<Long> topics, long nowNanos) {
-        if (!mayGrant()) {
-            throw new IllegalStateException("a write is in progress");
+        if (!mayGrant(topics)) {
+            throw new IllegalStateException("a write in progress affects the search");
         }
         Holder holder = holders.computeIfAbsent(node, _ -> new Holder(++versions, nowNanos));
         uncachedUntilNanos.values().removeIf(until -> nowNanos - until >= 0);
@@ -107,7 +116,7 @@ public final class SearchLedger {
     /**
      * Whether a change may be written now. If so, the owner must write it and then call {@link #written}.
      *
-     * @param change computes the topics of the change; not called while no node caches a search
+     * @param change computes the topics of the change, at the latest during its write; not called if nobody searches
      * @param again if the change may not be written, this runs when it should be decided again
      */
     public boolean admits(Supplier<Set<Long>> change, Runnable again, long nowNanos) {
@@ -120,8 +129,10 @@ public final class SearchLedger {
                 held.add(new Held(topics, again));
                 return false;
             }
+            writing.addAll(topics);
+        } else {
+            writingUnread.add(change);
         }
-        isWriting = true;
         return true;
     }
 
@@ -138,7 +149,8 @@ public final class SearchLedger {
 
     /** The owner's state includes all changes that were admitted. */
     public void written() {
-        isWriting = false;
+        writing.clear();
+        writingUnread.clear();
     }
 
     /** Records that the node has applied all invalidations up to {@code version}. Call {@link #release} afterwards. */

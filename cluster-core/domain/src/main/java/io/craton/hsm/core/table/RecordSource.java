@@ -24,6 +24,11 @@ public interface RecordSource {
      */
     List<Map.Entry<Octets, Octets>> scan(Octets from, Octets to, int limit);
 
+    /** Keeps these records readable while a snapshot replaces them, until the result is run. */
+    default Runnable hold() {
+        return () -> {};
+    }
+
     /** Called before a read fails because the value under this key cannot be decoded. */
     default void reportUnreadable(Octets key) {}
 }

@@ -134,17 +134,34 @@ class TokenLeaderTest {
     }
 
     @Test
-    void letsReadsDelayAWriteOnlyAsLongAsTheLastWriteTook() {
+    void beginsAWriteBeforeWaitingReadsAndAnswersThemDuringIt() {
         leader.recovered(STATE);
         IntStream.range(0, 100).forEach(_ -> read("reader", MILLI));
-        changes("writer", TokenLeader.MAX_BATCH + 1);
+        change("writer", 0);
+
+        mailbox.remove().run();
+        assertThat(writes).hasSize(1);
         run();
-        nowNanos += 20 * MILLI;
+        assertThat(done).hasSize(100).containsOnly("reader");
 
         commit();
+        assertThat(done).endsWith("writer");
+    }
 
-        assertThat(writes).hasSize(2);
-        assertThat(done).filteredOn("reader"::equals).hasSize(20);
+    @Test
+    void letsOtherStepsDelayAWriteOnlyBriefly() {
+        leader.recovered(STATE);
+        leader.change(_ -> WRITES, (_, _) -> {});
+        IntStream.range(0, 100)
+                .forEach(_ -> leader.execute(_ -> {
+                    nowNanos += MILLI;
+                    done.add("own");
+                }));
+
+        run();
+
+        assertThat(writes).hasSize(1);
+        assertThat(done).hasSize((int) (TokenLeader.MAX_DELAY_NANOS / MILLI));
     }
 
     @Test
@@ -229,7 +246,7 @@ class TokenLeaderTest {
         }
 
         @Override
-        public void write(List<TokenEvent> events) {
+        public void write(List<AppliedEvent> events) {
             writes.add(events.size());
         }
 

@@ -140,9 +140,21 @@ class SearchLeaseTest {
     void grantsNothingAfterARestartUntilAWriteHasSucceeded() {
         SearchLedger restarted = new SearchLedger(TERM, NOW, true, (_, it) -> sent.add(it));
 
-        assertThat(restarted.mayGrant()).isFalse();
+        assertThat(restarted.mayGrant(List.of(TOPIC))).isFalse();
         restarted.written();
-        assertThat(restarted.mayGrant()).isTrue();
+        assertThat(restarted.mayGrant(List.of(TOPIC))).isTrue();
+    }
+
+    @Test
+    void grantsDuringAWriteOnlyForSearchesThatItCannotAffect() {
+        assertThat(ledger.admits(() -> Set.of(TOPIC), () -> resumed++, NOW)).isTrue();
+
+        assertThat(ledger.mayGrant(List.of(TOPIC))).isFalse();
+        ask(OTHER_TOPIC, NOW);
+        assertThat(isCached(OTHER_TOPIC, NOW)).isTrue();
+
+        ledger.written();
+        assertThat(ledger.mayGrant(List.of(TOPIC))).isTrue();
     }
 
     @Test

@@ -40,6 +40,7 @@ final class ClusterSimulationTest {
         assertThat(total.turnedAway).isGreaterThan(SEEDS);
         assertThat(total.lostReplies).isGreaterThan(SEEDS);
         assertThat(total.batches).isGreaterThan(SEEDS);
+        assertThat(total.readsDuringWrites).isGreaterThan(SEEDS);
     }
 
     @Test

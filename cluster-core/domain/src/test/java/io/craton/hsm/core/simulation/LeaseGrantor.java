@@ -66,6 +66,10 @@ final class LeaseGrantor implements Revocations.Holders {
 
     private void grant(Message.Renew it, long stamp) {
         long held = world.deviates(Deviation.GRANT_COUNTS_AS_CONFIRMATION) ? stamp : it.heldStamp();
+        if (host.isWriting() && world.deviates(Deviation.GRANT_DURING_A_WRITE_OVERLOOKED)) {
+            host.reply(it.node(), new Message.Grant(it.ask(), host.term(), stamp, 0));
+            return;
+        }
         long number = revocations.granted(name(it.node()), held, stamp);
         latestGrants.put(name(it.node()), number);
         host.reply(it.node(), new Message.Grant(it.ask(), host.term(), stamp, number));

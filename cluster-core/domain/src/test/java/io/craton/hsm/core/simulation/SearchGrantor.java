@@ -40,7 +40,7 @@ final class SearchGrantor {
     }
 
     void search(TokenState state, Message.LeaseSearch it) {
-        if (!it.needsLease() && ledger.mayGrant()) {
+        if (!it.needsLease() && ledger.mayGrant(topicsOf(it.search()))) {
             answer(state, it, false);
         } else if (world.deviates(Deviation.SEARCH_LEASE_WITHOUT_CONFIRMATION)) {
             answer(state, it, true);
@@ -49,12 +49,14 @@ final class SearchGrantor {
         }
     }
 
+    private static List<Long> topicsOf(Message.Search search) {
+        return SearchTopics.ofSearch(search.application(), SearchModel.template(search.label()));
+    }
+
     private void answer(TokenState state, Message.LeaseSearch it, boolean isConfirmed) {
         Message.Search search = it.search();
-        List<Long> topics = it.wantsToCache()
-                ? SearchTopics.ofSearch(search.application(), SearchModel.template(search.label()))
-                : List.of();
-        Optional<SearchGrant> grant = ledger.mayGrant()
+        List<Long> topics = it.wantsToCache() ? topicsOf(search) : List.of();
+        Optional<SearchGrant> grant = ledger.mayGrant(topicsOf(search))
                 ? Optional.of(ledger.grant(
                         Integer.toString(it.node()),
                         isConfirmed,

@@ -28,6 +28,7 @@ final class Tally {
     long turnedAway;
     long lostReplies;
     long batches;
+    long readsDuringWrites;
 
     void add(Tally other) {
         steps += other.steps;
@@ -56,6 +57,7 @@ final class Tally {
         turnedAway += other.turnedAway;
         lostReplies += other.lostReplies;
         batches += other.batches;
+        readsDuringWrites += other.readsDuringWrites;
     }
 
     @Override
@@ -70,6 +72,6 @@ final class Tally {
                 + ", rotations " + rotations + ", rotations that came second " + lateRotations
                 + ", uses of limited keys " + limitedUses + ", uses that reached a limit " + limitsReached
                 + ", requests turned away " + turnedAway + ", lost replies " + lostReplies
-                + ", writes of several events " + batches;
+                + ", writes of several events " + batches + ", reads during writes " + readsDuringWrites;
     }
 }

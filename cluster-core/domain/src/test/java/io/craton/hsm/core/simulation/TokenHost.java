@@ -101,9 +101,6 @@ final class TokenHost implements TokenLeader.Host {
             case Message.Fetch it -> offer(it.application(), true, _ -> leases.fetch(it));
             case Message.GiveBack it -> offer(it.getClass(), false, _ -> leases.givenBack(it));
             case Message.Confirm it -> leases.confirmed(it);
-            case Message.LeaseSearch it
-            when isWriting && world.deviates(Deviation.SEARCH_LEASE_DURING_A_WRITE) ->
-                searches.search(committed.state(), it);
             case Message.LeaseSearch it -> offer(it.search().application(), true, now -> searches.search(now, it));
             case Message.ConfirmInvalidation it -> searches.confirmed(it);
             case Message.Reserve it -> offer(it.getClass(), false, _ -> changes.reserve(it));
@@ -144,6 +141,7 @@ final class TokenHost implements TokenLeader.Host {
         boolean isAdmitted = leader.offer(new RequestQueue.Request(sender, 1, isRead), now -> {
             notBegun--;
             idleWatches = 0;
+            world.invariants().tally().readsDuringWrites += isWriting ? 1 : 0;
             first.accept(now);
         });
         notBegun += isAdmitted ? 1 : 0;
@@ -232,10 +230,11 @@ final class TokenHost implements TokenLeader.Host {
     }
 
     @Override
-    public void write(List<TokenEvent> events) {
+    public void write(List<AppliedEvent> events) {
         isWriting = true;
         world.invariants().tally().batches += events.size() > 1 ? 1 : 0;
-        List<byte[]> encoded = events.stream().map(TokenEventCodec::encode).toList();
+        List<byte[]> encoded =
+                events.stream().map(it -> TokenEventCodec.encode(it.event())).toList();
         node.raft()
                 .write(
                         new LogEntry.Write(slot, Optional.empty(), writer, term, head + 1, encoded),
@@ -265,6 +264,10 @@ final class TokenHost implements TokenLeader.Host {
 
     TokenLeader leader() {
         return leader;
+    }
+
+    boolean isWriting() {
+        return isWriting;
     }
 
     TokenHistory committed() {

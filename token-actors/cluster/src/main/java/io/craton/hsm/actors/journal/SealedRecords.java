@@ -115,14 +115,10 @@ public final class SealedRecords {
         return new RecordSnapshot(generation + 1, seal(head, headContext(generation + 1)), changes);
     }
 
-    /**
-     * Call when the {@link #snapshot} is saved. Its tables stay readable until the next one, because their changes hide
-     * exactly the records that differ now.
-     */
+    /** Call when the {@link #snapshot} is saved, and continue with the new {@link #source}. */
     public void saved() {
         generation++;
-        source.sealed = generations.apply(id, generation);
-        source = new Opened(source.sealed);
+        source = new Opened(generations.apply(id, generation));
     }
 
     /**
@@ -189,7 +185,7 @@ public final class SealedRecords {
         /** By the hash of the key. A race only loses an entry. */
         private final @Nullable Read[] recent = new Read[RECENT];
 
-        private volatile RecordSource sealed;
+        private final RecordSource sealed;
 
         Opened(RecordSource sealed) {
             this.sealed = sealed;
@@ -223,6 +219,11 @@ public final class SealedRecords {
                 reportUnreadable(key);
                 throw e;
             }
+        }
+
+        @Override
+        public Runnable hold() {
+            return sealed.hold();
         }
 
         @Override

@@ -193,9 +193,9 @@ final class ObjectVault implements AutoCloseable {
         return StoredAttributes.of(slot, object, attributes, keeper(object.isPrivate()));
     }
 
-    /** The data key of a token that is attended again must not wait for the next read. */
-    void happened(List<TokenEvent> events, TokenState state) {
-        if (events.stream().anyMatch(TokenEvent.UnattendedChanged.class::isInstance)) {
+    /** Call after each write, so that a data key which is no longer needed does not stay until the next read. */
+    void committed(TokenState state) {
+        if (!state.hasDataKey()) {
             follow(state);
         }
     }

@@ -180,7 +180,7 @@ final class ReadHandler {
     private void search(TokenState state, TokenMessage.LeaseSearch it) {
         TokenMessage.FindObjects first = new TokenMessage.FindObjects(
                 it.application(), it.session(), it.wanted(), FoundObjects.START, it.limit(), it.replyTo());
-        if (it.needsLease() || !searches.mayGrant() || !state.hasSession(it.application(), it.session())) {
+        if (it.needsLease() || !searches.mayGrant(it) || !state.hasSession(it.application(), it.session())) {
             read(it.application(), now -> reader.find(now, first), (now, reply) -> searched(now, it, reply, true));
             return;
         }
@@ -214,7 +214,7 @@ final class ReadHandler {
     }
 
     private void searched(TokenState state, TokenMessage.LeaseSearch it, TokenReply reply, boolean isConfirmed) {
-        if (reply instanceof TokenReply.Found(List<ObjectHandle> objects) && searches.mayGrant()) {
+        if (reply instanceof TokenReply.Found(List<ObjectHandle> objects) && searches.mayGrant(it)) {
             it.replyTo().tell(searches.grant(it, objects, isConfirmed, () -> reader.expires(state, objects)));
         } else {
             it.replyTo().tell(reply);

@@ -49,8 +49,8 @@ final class SearchLeases {
     }
 
     /** See {@link SearchLedger#mayGrant}. */
-    boolean mayGrant() {
-        return ledger.mayGrant();
+    boolean mayGrant(TokenMessage.LeaseSearch it) {
+        return ledger.mayGrant(SearchTopics.ofSearch(it.application(), it.wanted()));
     }
 
     /** The reply to a search that found {@code objects} in the current state. Only a complete result that does not expire is cached. */

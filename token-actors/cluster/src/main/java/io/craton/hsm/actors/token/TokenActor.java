@@ -49,6 +49,7 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
     private final Tenure tenure;
     private final long startedNanos = System.nanoTime();
     private final Mailbox mailbox;
+    private final TokenSnapshots snapshots;
     private final ObjectVault vault;
     private final Revocations revocations;
     private final SearchLeases searches;
@@ -90,7 +91,11 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
         ActorRef<TokenMessage> self = context.getSelf();
         ClusterKey key = environment.clusterKey();
         SealedRecords records = new SealedRecords(
-                environment.consensus()::records, key, TokenWriter.persistenceId(environment, slot), unreadable);
+                environment.consensus()::records,
+                key,
+                TokenWriter.persistenceId(environment.consensus(), slot),
+                unreadable);
+        this.snapshots = new TokenSnapshots(records);
         this.vault = new ObjectVault(slot, key, environment.loginSecrets().keysOf(slot));
         this.revocations = new Revocations(
                 tenure.term(), tenure.sinceNanos(), new LeaseHolders(environment, slot, tenure, self), mailbox);
@@ -108,7 +113,7 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
                 self,
                 context.getSystem().ignoreRef());
         this.writer = context.spawn(
-                new TokenWriter(environment, slot, tenure, records, state -> mailbox.execute(() -> recovered(state))),
+                new TokenWriter(environment.consensus(), slot, snapshots, it -> mailbox.execute(() -> recovered(it))),
                 "writer",
                 WatchedMailbox.PROPS);
         context.watch(writer);
@@ -123,7 +128,7 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
                 .build();
     }
 
-    /** Every case returns quickly, and none may read the token's state, because a write may be in progress. */
+    /** Every case returns quickly, and leaves the token's state to the steps of the leader. */
     private Behavior<TokenMessage> on(TokenMessage message) {
         switch (message) {
             case TokenMessage.Question<?> it -> offer(it);
@@ -141,7 +146,13 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
         }
     }
 
-    private void recovered(TokenState state) {
+    private void recovered(TokenWriter.Recovered recovered) {
+        TokenState state = recovered.state();
+        environment.endedSessions().forget(recovered.ended());
+        // The last write of a failed predecessor may still be committed.
+        if (!tenure.isRestart()) {
+            environment.directory().settled(state, tenure.term());
+        }
         memory = new MemoryAdmission(budgets, state, mailbox);
         leader.recovered(state);
         requests.recovered(state);
@@ -181,7 +192,13 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
         leader.later(MAINTENANCE_INTERVAL, this::maintain);
     }
 
-    private void written(List<TokenEvent> events, TokenState now) {
+    private void written(List<AppliedEvent> applied) {
+        TokenState now = snapshots.written(applied.getLast().after());
+        List<TokenEvent> events = applied.stream().map(AppliedEvent::event).toList();
+        environment.directory().settled(now, tenure.term());
+        applied.forEach(
+                it -> environment.endedSessions().forget(EndedSessions.of(it.before(), it.event(), it.after())));
+        vault.committed(now);
         searches.written();
         requests.written(events, now);
         reconciler.committed(now);
@@ -194,6 +211,7 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
         reconciler.close();
         searches.close();
         vault.close();
+        snapshots.close();
         return this;
     }
 
@@ -229,21 +247,19 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
         @Override
         public Optional<Decision<TokenEvent>> admit(
                 Decision<TokenEvent> decision, List<AppliedEvent> applied, Consumer<Optional<Fault>> again) {
-            Optional<Decision<TokenEvent>> admitted = Objects.requireNonNull(memory)
+            return Objects.requireNonNull(memory)
                     .admit(
                             decision,
                             applied,
                             () -> searches.admits(applied, () -> again.accept(Optional.empty())),
                             again);
-            if (!applied.isEmpty() && admitted.orElse(null) instanceof Decision.Accepted<TokenEvent> it) {
-                vault.happened(it.events(), applied.getLast().after());
-            }
-            return admitted;
         }
 
         @Override
-        public void write(List<TokenEvent> events) {
-            writer.tell(new TokenWriter.Write(events, now -> mailbox.execute(() -> written(events, now))));
+        public void write(List<AppliedEvent> events) {
+            environment.directory().writing(slot);
+            writer.tell(new TokenWriter.Write(
+                    events, snapshots.writing(events), () -> mailbox.execute(() -> written(events))));
         }
     }
 }

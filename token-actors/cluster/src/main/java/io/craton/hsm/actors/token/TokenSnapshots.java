@@ -5,24 +5,27 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.catalog.Salt;
 import io.craton.hsm.core.codec.TokenRecords;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.leader.AppliedEvent;
 import io.craton.hsm.core.leader.WrittenObjects;
 import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.memory.TokenFootprint;
 import io.craton.hsm.core.table.RecordSnapshot;
 import io.craton.hsm.core.token.RestoreStep;
 import io.craton.hsm.core.token.TokenEvent;
-import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenPart;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.crypto.random.ModuleRandom;
+import java.util.List;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Moves the changes of a token from the heap to its records (ADR 53). Snapshots are frequent and small, which bounds the
- * heap, the pause of the actor and a new leader's replay. Owned by the token actor; not thread-safe.
+ * heap, the pause between two writes and a new leader's replay. Not thread-safe: the {@link TokenWriter} uses it during
+ * the recovery and a write, and the token actor in between.
  */
-final class TokenSnapshots implements SnapshotAdapter<TokenState> {
+final class TokenSnapshots implements SnapshotAdapter<TokenState>, AutoCloseable {
     /** The work of an event, and of each object that it concerns, besides the bytes of the objects that it contains. */
     static final int UNIT_BYTES = 2 * 1024;
 
@@ -33,7 +36,9 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState> {
     private long workBytes;
     private int writes;
     private int headBytes;
-    private boolean isJustSaved;
+
+    /** Releases the records that reads use while a snapshot replaces them. Null unless one is being written. */
+    private @Nullable Runnable held;
 
     TokenSnapshots(SealedRecords records) {
         this.records = records;
@@ -46,12 +51,31 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState> {
         return TokenState.blank(slot, new Salt(Octets.wrap(salt)));
     }
 
-    /** Call for every event, also during recovery. Pekko lets only an event replace the state that was saved. */
-    TokenState evolve(TokenState state, TokenEvent event) {
-        TokenState before = isJustSaved ? TokenRecords.rebased(state, records.source()) : state;
-        isJustSaved = false;
-        workBytes += work(state, event);
-        return TokenMachine.evolve(before, event);
+    /** Call for every event of the recovery. */
+    void replayed(TokenState before, TokenEvent event) {
+        workBytes += work(before, event);
+    }
+
+    /** Call before each write. Returns whether a snapshot must follow its events. */
+    boolean writing(List<AppliedEvent> events) {
+        writes++;
+        events.forEach(it -> workBytes += work(it.before(), it.event()));
+        boolean isDue = workBytes >= Math.max(writes < WRITES ? TokenFootprint.UNSAVED_BYTES : 0, headBytes)
+                || events.stream().anyMatch(it -> needsSnapshot(it.before(), it.event()));
+        held = isDue ? records.source().hold() : null;
+        return isDue;
+    }
+
+    /** Call after each write with the state that it has led to. Returns the same state, on the latest records. */
+    TokenState written(TokenState state) {
+        if (held == null) {
+            return state;
+        }
+        close();
+        records.saved();
+        workBytes = 0;
+        writes = 0;
+        return TokenRecords.rebased(state, records.source());
     }
 
     private static long work(TokenState state, TokenEvent event) {
@@ -73,30 +97,18 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState> {
         };
     }
 
-    /** Call before each write. */
-    void countWrite() {
-        writes++;
-    }
-
-    /** Whether to take a snapshot after the write that contains this event. Pekko asks before it applies the event. */
-    boolean isDue(TokenState before, TokenEvent event) {
-        return workBytes + work(before, event)
-                        >= Math.max(writes < WRITES ? TokenFootprint.UNSAVED_BYTES : 0, headBytes)
-                || dropsKeys(before, event)
-                || (event instanceof TokenEvent.Resealed it && it.isEmpty());
-    }
-
     /**
-     * Whether the event discards keys. A snapshot must then delete their records now: the token may stay idle
-     * afterwards, and every later backup would still contain them.
+     * An event that discards keys needs a snapshot that deletes their records now: the token may stay idle afterwards,
+     * and every later backup would still contain them. An empty resealing exists only to cause a snapshot.
      */
-    private static boolean dropsKeys(TokenState before, TokenEvent event) {
+    private static boolean needsSnapshot(TokenState before, TokenEvent event) {
         return switch (event) {
             case TokenEvent.TokenInitialized _,
                     TokenEvent.TokenBlanked _,
                     TokenEvent.Restoring(var _, RestoreStep.Cancel _) ->
                 !before.objects().isEmpty();
             case TokenEvent.UnattendedChanged it -> it.change() instanceof UnattendedChange.Disabled;
+            case TokenEvent.Resealed it -> it.isEmpty();
             case TokenEvent _ -> false;
         };
     }
@@ -117,10 +129,12 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState> {
         return state;
     }
 
-    void saved() {
-        records.saved();
-        workBytes = 0;
-        writes = 0;
-        isJustSaved = true;
+    /** The token actor may call this at any time. */
+    @Override
+    public void close() {
+        if (held != null) {
+            held.run();
+            held = null;
+        }
     }
 }

@@ -1,11 +1,12 @@
 package io.craton.hsm.actors.token;
 
-import io.craton.hsm.actors.journal.SealedRecords;
 import io.craton.hsm.actors.journal.TokenJournal;
-import io.craton.hsm.actors.shard.Tenure;
+import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.leader.AppliedEvent;
 import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,53 +14,46 @@ import java.util.function.Consumer;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
-import org.apache.pekko.persistence.typed.SnapshotCompleted;
 import org.apache.pekko.persistence.typed.SnapshotFailed;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recovers a token and writes its events and snapshots, as the child of a {@link TokenActor}. Pekko holds back the
- * messages of such an actor during a write, and drops them if there are too many, so this one gets one at a time. Parent
- * and child share the token's records: the parent uses them only between an answer and the next write. The journal
- * rejects a deposed leader's writes, which stops both.
+ * messages of such an actor during a write, and drops them if there are too many, so this one gets one at a time. The
+ * journal rejects a deposed leader's writes, which stops both.
  */
 final class TokenWriter extends EventSourcedBehavior<TokenWriter.Write, TokenEvent, TokenState> {
-    /** @param written gets the state on the writer's thread, after the commit and any snapshot */
-    record Write(List<TokenEvent> events, Consumer<TokenState> written) {}
+    /** @param done runs on the writer's thread, after the commit and any snapshot */
+    record Write(List<AppliedEvent> events, boolean withSnapshot, Runnable done) {}
 
-    private final TokenEnvironment environment;
+    /** @param ended the sessions that the replayed events have ended; the previous leader may not have cleaned them up */
+    record Recovered(TokenState state, List<SessionHandle> ended) {}
+
+    private final Consensus consensus;
     private final SlotId slot;
-    private final Tenure tenure;
     private final TokenSnapshots snapshots;
-    private final Consumer<TokenState> whenRecovered;
-
-    /**
-     * Sessions ended by events being persisted, or by replayed events that the previous leader may not have cleaned up.
-     */
+    private final Consumer<Recovered> whenRecovered;
     private final List<SessionHandle> ended = new ArrayList<>();
 
-    /** @param whenRecovered gets the state on the writer's thread */
-    TokenWriter(
-            TokenEnvironment environment,
-            SlotId slot,
-            Tenure tenure,
-            SealedRecords records,
-            Consumer<TokenState> whenRecovered) {
-        super(PersistenceId.ofUniqueId(persistenceId(environment, slot)));
-        this.environment = environment;
+    /** The latest write; null during the recovery. */
+    private @Nullable Write write;
+
+    /** @param whenRecovered runs on the writer's thread */
+    TokenWriter(Consensus consensus, SlotId slot, TokenSnapshots snapshots, Consumer<Recovered> whenRecovered) {
+        super(PersistenceId.ofUniqueId(persistenceId(consensus, slot)));
+        this.consensus = consensus;
         this.slot = slot;
-        this.tenure = tenure;
-        this.snapshots = new TokenSnapshots(records);
+        this.snapshots = snapshots;
         this.whenRecovered = whenRecovered;
     }
 
-    static String persistenceId(TokenEnvironment environment, SlotId slot) {
-        return TokenJournal.persistenceId(
-                environment.consensus(), slot, environment.consensus().groupOf(slot));
+    static String persistenceId(Consensus consensus, SlotId slot) {
+        return TokenJournal.persistenceId(consensus, slot, consensus.groupOf(slot));
     }
 
     @Override
@@ -69,34 +63,36 @@ final class TokenWriter extends EventSourcedBehavior<TokenWriter.Write, TokenEve
 
     @Override
     public CommandHandler<Write, TokenEvent, TokenState> commandHandler() {
-        return (_, write) -> {
-            environment.directory().writing(slot);
-            snapshots.countWrite();
-            return Effect().persist(write.events()).thenRun(now -> {
-                environment.directory().settled(now, tenure.term());
-                forgetEnded();
-                write.written().accept(now);
-            });
+        return (_, next) -> {
+            write = next;
+            return Effect()
+                    .persist(next.events().stream().map(AppliedEvent::event).toList())
+                    .thenRun(() -> next.done().run());
         };
     }
 
+    /** The parent has applied new events already. Pekko needs only the state after the last one, for a snapshot. */
     @Override
     public EventHandler<TokenState, TokenEvent> eventHandler() {
-        return (state, event) -> {
-            TokenState after = snapshots.evolve(state, event);
-            ended.addAll(EndedSessions.of(state, event, after));
-            return after;
-        };
+        return (state, event) ->
+                write == null ? replay(state, event) : write.events().getLast().after();
+    }
+
+    private TokenState replay(TokenState state, TokenEvent event) {
+        TokenState after = TokenMachine.evolve(state, event);
+        snapshots.replayed(state, event);
+        ended.addAll(EndedSessions.of(state, event, after));
+        return after;
     }
 
     @Override
     public String journalPluginId() {
-        return environment.consensus().journalPluginId();
+        return consensus.journalPluginId();
     }
 
     @Override
     public String snapshotPluginId() {
-        return environment.consensus().snapshotPluginId();
+        return consensus.snapshotPluginId();
     }
 
     @Override
@@ -106,32 +102,17 @@ final class TokenWriter extends EventSourcedBehavior<TokenWriter.Write, TokenEve
 
     @Override
     public boolean shouldSnapshot(TokenState state, TokenEvent event, long sequenceNumber) {
-        return snapshots.isDue(state, event);
+        return write != null && write.withSnapshot();
     }
 
     @Override
     public SignalHandler<TokenState> signalHandler() {
         return newSignalHandlerBuilder()
-                .onSignal(RecoveryCompleted.instance(), this::recovered)
-                .onSignal(SnapshotCompleted.class, (_, _) -> snapshots.saved())
+                .onSignal(RecoveryCompleted.instance(), state -> whenRecovered.accept(new Recovered(state, ended)))
                 .onSignal(SnapshotFailed.class, (_, it) -> {
                     // It may still take effect, so only a recovery shows which records are stored.
                     throw new IllegalStateException("a snapshot of slot " + slot.value() + " failed", it.failure());
                 })
                 .build();
-    }
-
-    private void recovered(TokenState state) {
-        forgetEnded();
-        // The last write of a failed predecessor may still be committed.
-        if (!tenure.isRestart()) {
-            environment.directory().settled(state, tenure.term());
-        }
-        whenRecovered.accept(state);
-    }
-
-    private void forgetEnded() {
-        environment.endedSessions().forget(ended);
-        ended.clear();
     }
 }

@@ -39,6 +39,7 @@ public final class FakeConsensus {
     private final Map<String, Map<String, List<byte[]>>> replicas = new HashMap<>();
 
     private final Map<String, ActorSystem> systems = new HashMap<>();
+    private CompletableFuture<Void> checks = CompletableFuture.completedFuture(null);
     private final Set<String> deluded = new HashSet<>();
     private volatile Optional<String> leader = Optional.empty();
     private long term;
@@ -103,6 +104,12 @@ public final class FakeConsensus {
     /** Makes the next leadership checks time out, although the leader stays. */
     synchronized void failChecks(int count) {
         checksToFail = count;
+    }
+
+    /** Successful leadership checks wait from here on, until the result is completed. */
+    synchronized CompletableFuture<Void> holdChecks() {
+        checks = new CompletableFuture<>();
+        return checks;
     }
 
     /** The nodes whose links the others believe to be broken. Changing the set drops no message. */
@@ -219,7 +226,7 @@ public final class FakeConsensus {
                     return CompletableFuture.failedStage(new TimeoutException());
                 }
                 return leads(node) && asked == term
-                        ? CompletableFuture.completedStage(null)
+                        ? checks.minimalCompletionStage()
                         : CompletableFuture.failedStage(new IllegalStateException("deposed"));
             }
         }

@@ -46,6 +46,7 @@ class OverloadedTokenTest {
     private final AtomicInteger answered = new AtomicInteger();
     private final ActorRef<ShardMessage> guardian;
     private final ActorRef<Object> counter;
+    private CompletableFuture<Void> checks = CompletableFuture.completedFuture(null);
 
     OverloadedTokenTest(FakeCluster cluster) {
         this.cluster = cluster;
@@ -61,11 +62,12 @@ class OverloadedTokenTest {
     }
 
     @AfterEach
-    void releaseTheJournal() {
+    void release() {
+        checks.complete(null);
         cluster.log().release();
     }
 
-    /** Returns once the token is writing, which it does until the journal is released. */
+    /** Returns once the token is writing, which it does until the release. Its reads wait for the voters meanwhile. */
     private void holdACommit() {
         String journal = TokenJournal.persistenceId(cluster.consensus().viewOf("n1"), slot, 1);
         cluster.log().hold();
@@ -74,6 +76,7 @@ class OverloadedTokenTest {
                 _ -> new TokenMessage.ReserveEncryptions(
                         Octets.wrap(new byte[16]), cluster.system("n1").system().ignoreRef()));
         await().atMost(PATIENCE).until(() -> cluster.log().isWaiting(journal));
+        checks = cluster.consensus().holdChecks();
     }
 
     private void send(int times, Function<ActorRef<TokenReply>, TokenMessage> message) {
@@ -96,7 +99,7 @@ class OverloadedTokenTest {
         CompletableFuture<ObjectHandle> turnedAway =
                 CompletableFuture.supplyAsync(() -> greedy.create(session, data("first", true, false)), Background.NOW);
         assertThat(answered).hasValue(0);
-        cluster.log().release();
+        release();
 
         await().atMost(PATIENCE).until(() -> busy.get() + answered.get() == FLOOD + 10);
         assertThat(answered.get()).isBetween(share / 2, share + 10);
@@ -127,7 +130,7 @@ class OverloadedTokenTest {
         send(5, replyTo -> new TokenMessage.View(Optional.of(other), replyTo));
         send(1, replyTo -> new TokenMessage.View(Optional.of(greedy.id()), replyTo));
         await().atMost(PATIENCE).until(() -> busy.get() == 13);
-        cluster.log().release();
+        release();
 
         await().atMost(PATIENCE).until(() -> answered.get() == 8 + 5);
         assertThat(busy).hasValue(13);

@@ -41,6 +41,7 @@ public final class MemoryLog {
     private CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
     private Optional<String> last = Optional.empty();
     private final Map<String, CompletableFuture<Void>> held = new HashMap<>();
+    private final Map<String, CompletableFuture<Void>> snapshotAnswers = new HashMap<>();
     private long refused;
 
     /** @param leads whether a node is really the leader, regardless of what it believes */
@@ -168,6 +169,15 @@ public final class MemoryLog {
         unconfirmed.add(id);
     }
 
+    /** The answers to the snapshots of this id wait until the result is completed. They take effect at once. */
+    public synchronized CompletableFuture<Void> holdAnswersToSnapshots(String id) {
+        return snapshotAnswers.computeIfAbsent(id, _ -> new CompletableFuture<>());
+    }
+
+    synchronized CompletableFuture<Void> answerToSnapshot(String id) {
+        return snapshotAnswers.getOrDefault(id, CompletableFuture.completedFuture(null));
+    }
+
     synchronized void save(String node, SnapshotMetadata metadata, RecordSnapshot next) {
         String id = metadata.persistenceId();
         if (!leads.test(node)) {
@@ -194,14 +204,22 @@ public final class MemoryLog {
 
     public RecordSource records(String id, long generation) {
         return new RecordSource() {
+            private volatile Optional<MemoryRecords> held = Optional.empty();
+
             @Override
             public Optional<Octets> get(Octets key) {
-                return latest(id, generation).get(key);
+                return held.orElseGet(() -> latest(id, generation)).get(key);
             }
 
             @Override
             public List<Map.Entry<Octets, Octets>> scan(Octets from, Octets to, int limit) {
-                return latest(id, generation).scan(from, to, limit);
+                return held.orElseGet(() -> latest(id, generation)).scan(from, to, limit);
+            }
+
+            @Override
+            public Runnable hold() {
+                held = Optional.of(latest(id, generation));
+                return () -> held = Optional.empty();
             }
         };
     }

@@ -50,7 +50,7 @@ public final class SharedSnapshotStore extends SnapshotStore {
                                     .serialize(new Snapshot(snapshot))
                                     .get())));
         }
-        return done();
+        return FutureConverters.asScala(place.log().answerToSnapshot(metadata.persistenceId()));
     }
 
     @Override

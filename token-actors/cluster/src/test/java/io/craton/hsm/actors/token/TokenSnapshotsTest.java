@@ -8,6 +8,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.leader.AppliedEvent;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.StateRecord;
@@ -55,14 +56,15 @@ class TokenSnapshotsTest {
         TokenSnapshots snapshots = new TokenSnapshots(records("token"));
         TokenState state = tokenWith(KeyStates.EMPTY);
         TokenEvent event = new TokenEvent.PartsDestroyed(List.of(KEY));
-        for (int write = 1; write <= TokenSnapshots.WRITES; write++) {
-            assertThat(snapshots.isDue(state, event)).isFalse();
-            snapshots.countWrite();
+        List<AppliedEvent> events = List.of(new AppliedEvent(state, event, state));
+        for (int write = 1; write < TokenSnapshots.WRITES; write++) {
+            assertThat(snapshots.writing(events)).isFalse();
+            assertThat(snapshots.written(state)).isSameAs(state);
         }
 
-        assertThat(snapshots.isDue(state, event)).isTrue();
-        snapshots.saved();
-        assertThat(snapshots.isDue(state, event)).isFalse();
+        assertThat(snapshots.writing(events)).isTrue();
+        assertThat(snapshots.written(state)).isNotSameAs(state);
+        assertThat(snapshots.writing(events)).isFalse();
     }
 
     private KeyStates recover(RecordSnapshot snapshot) {
