@@ -46,6 +46,7 @@ import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import io.craton.hsm.keys.token.TokenObject;
+import io.craton.hsm.keys.token.TokenRefusals;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.keys.use.PublicKeyVersion;
 import io.craton.hsm.keys.use.VersionDetails;
@@ -156,6 +157,17 @@ public final class KeyService {
     /** Whether the caller's grants have the right on the current version. The token checks every request itself. */
     public boolean permits(Right right, Key key) {
         return token.permits(right, key.main().attributes());
+    }
+
+    /**
+     * Refuses unless the caller has the right, so that a request with several changes is not refused halfway.
+     *
+     * @param purpose for example "disable a certificate"
+     */
+    public void require(Right right, Key key, String purpose) {
+        if (!permits(right, key)) {
+            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, purpose, right.text());
+        }
     }
 
     public ClusterTime time() {

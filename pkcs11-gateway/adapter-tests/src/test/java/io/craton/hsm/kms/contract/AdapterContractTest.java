@@ -196,10 +196,10 @@ class AdapterContractTest {
     @ParameterizedTest
     @EnumSource
     void refusesAnUnsupportedOptionByName(Protocol protocol) {
-        ProtocolClient.Unsupported nonce = ownerOf(KeyKind.AES, protocol).encryptWithNonce(name);
+        ProtocolClient.Unsupported sent = ownerOf(KeyKind.AES, protocol).encryptWithUnsupportedOption(name);
 
-        assertRefused(nonce.answer());
-        assertThat(nonce.answer().wire()).contains(nonce.option());
+        assertRefused(sent.answer());
+        assertThat(sent.answer().wire()).contains(sent.option());
     }
 
     @ParameterizedTest

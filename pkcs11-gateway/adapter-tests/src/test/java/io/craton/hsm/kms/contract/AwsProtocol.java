@@ -146,9 +146,10 @@ record AwsProtocol(AwsClient client) implements ProtocolClient {
     }
 
     @Override
-    public Unsupported encryptWithNonce(String name) {
+    public Unsupported encryptWithUnsupportedOption(String name) {
         return new Unsupported(
-                "Nonce", answer(client.call("Encrypt", "'KeyId':'%s','Plaintext':'AAAA','Nonce':'AAAA'", name), BLOB));
+                "Recipient",
+                answer(client.call("GenerateDataKey", "'KeyId':'%s','KeySpec':'AES_256','Recipient':{}", name), BLOB));
     }
 
     private static String context(byte[] data) {

@@ -200,7 +200,7 @@ record AzureProtocol(AzureClient client) implements ProtocolClient {
     }
 
     @Override
-    public Unsupported encryptWithNonce(String name) {
+    public Unsupported encryptWithUnsupportedOption(String name) {
         return new Unsupported(
                 "field iv",
                 answer(

@@ -189,7 +189,7 @@ record NativeProtocol(NativeClient client) implements ProtocolClient {
     }
 
     @Override
-    public Unsupported encryptWithNonce(String name) {
+    public Unsupported encryptWithUnsupportedOption(String name) {
         if (client.encoding() == Encoding.REST) {
             return new Unsupported(
                     "nonce", answer(client.call("Encrypt", "'name':'%s','plaintext':'','nonce':'AAAA'", name), ""));

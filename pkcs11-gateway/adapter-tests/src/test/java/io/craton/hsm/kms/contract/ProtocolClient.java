@@ -128,6 +128,6 @@ public interface ProtocolClient {
     /** @param option as the refusal must name it */
     record Unsupported(String option, Answer answer) {}
 
-    /** Asks to encrypt with a nonce of the caller's choice. */
-    Unsupported encryptWithNonce(String name);
+    /** Asks to encrypt with an option that must not be ignored, such as a nonce of the caller's choice. */
+    Unsupported encryptWithUnsupportedOption(String name);
 }

@@ -160,7 +160,7 @@ record VaultProtocol(KmsFixture fixture, String credential, String token) implem
     }
 
     @Override
-    public Unsupported encryptWithNonce(String name) {
+    public Unsupported encryptWithUnsupportedOption(String name) {
         return new Unsupported("nonce", post("encrypt/" + name, "", "'plaintext':'','nonce':'AAAAAAAAAAAAAAAA'"));
     }
 }

@@ -1,7 +1,6 @@
 package io.craton.hsm.kms.azure;
 
 import io.craton.hsm.core.access.Right;
-import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
@@ -9,7 +8,6 @@ import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.certificate.CertificateText;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.exchange.PendingCertificate;
-import io.craton.hsm.keys.token.TokenRefusals;
 import io.craton.hsm.keys.use.VersionDetails;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsResponse;
@@ -96,8 +94,8 @@ final class CertificateIssuance {
                 .toList();
         ItemChange change = CertificateRoutes.change(request.attributes(), request.tags(), null);
         Key present = call.live();
-        if (change.disables() && !call.keys().permits(Right.LIFECYCLE, present)) {
-            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, "disable a certificate", Right.LIFECYCLE.text());
+        if (change.disables()) {
+            call.keys().require(Right.LIFECYCLE, present, "disable a certificate");
         }
         Key key = new PendingCertificate(call.keys(), present).merge(given).key();
         VersionDetails merged = call.details(key.selectedVersion());

@@ -135,7 +135,7 @@ class OnboardingIT {
         String elsewhere = command.replace("/taken", "/elsewhere");
         assertThat(admin.run(elsewhere).err()).contains("already has another credential");
         assertThat(admin.run(elsewhere.replace("vault", "pkcs11")).err())
-                .contains("exists for another interface", "--for vault,pkcs11");
+                .contains("exists for another interface", "--for 'vault,pkcs11'");
         assertThat(admin.run(command.replace(PREFIX, PREFIX + "not-")).err()).contains("api.token does not belong");
         assertThat(admin.json("application show " + PREFIX + "taken").path("credentials"))
                 .hasSize(1);

@@ -140,6 +140,7 @@ class VaultProgramsIT {
         String address = ". etc/craton-hsm/kms.env; ";
         assertThat(host.run(address + """
                 vault token create -field=token >revoked.token
+                VAULT_TOKEN=$(cat revoked.token) vault token lookup | grep '^orphan  *false'
                 vault token create -field=token -ttl=10m >renewed.token
                 VAULT_TOKEN=$(cat revoked.token) vault token revoke -self
                 VAULT_TOKEN=$(cat renewed.token) vault token renew -increment=5h

@@ -221,7 +221,6 @@ class SystemPathsTest {
                         + "'renewable':false,'type':'service','entity_alias':'','policies':['default','owner'],'meta':{'a':'b'}}";
         JsonNode answer = vault.post("auth/token/create", usual).json();
         assertThat(answer.at("/auth/lease_duration").asInt()).isBetween(1_100, 1_200);
-        assertThat(answer.at("/auth/orphan").asBoolean()).isFalse();
         assertThat(answer.get("warnings").isNull()).isTrue();
         assertThat(vault.post("auth/token/create-orphan", "{}").warning()).contains("no orphan");
 
