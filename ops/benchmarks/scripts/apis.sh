@@ -1,13 +1,9 @@
-# Benchmarks the Transit API of a temporary cluster against Vault. Sourced by bin/bench; uses its $work, $rounds, $seconds,
-# $warm_up, $via and functions.
+# Measures the HTTP APIs of a temporary cluster, and Vault. Sourced by bin/bench; uses its $work and functions.
 
-# The targets apply to encrypt and sign with this many connections.
 api_connections=16
-api_efficiency_ratio_min=3
 # The nodes are warm when less of their processor time is for compiling, four times in a row.
 api_warm_compiling_percent=5
 
-declare -rA api_titles=([encrypt]="AES-256-GCM encrypt" [sign]="P-256 sign" [create]="create a P-256 key")
 # By product: craton or vault.
 declare -A api_urls=() api_tokens=() api_authorities=() api_pids=()
 
@@ -85,61 +81,4 @@ warm_up_apis() { # SECONDS_MAX OPERATION...
     done
     [ -n "${api_pids[vault]:-}" ] || return 0
     for operation in "${@:2}"; do measure_api vault "$operation" $api_connections 2 >/dev/null; done
-}
-
-# Adds two rows to $work/results, and one to $work/ratios. The products take turns, so that both see the same machine.
-compare_apis() { # OPERATION CONNECTIONS
-    local ours theirs
-    progress "Measuring $1, connections: $2"
-    : >"$work/rows"
-    for _ in $(seq "$rounds"); do
-        ours=$(measure_api craton "$1" "$2" "$seconds")
-        theirs=$(measure_api vault "$1" "$2" "$seconds")
-        echo "$ours $theirs" | awk '{ print $0, $2 / $7, $4 / $9 }' >>"$work/rows"
-    done
-    printf '| %s | %s | %s | %.0f | %.0f | %.2f | %.2f | %.0f %% |\n' \
-        "${api_titles[$1]}" "$2" "Craton HSM" "$(column 1)" "$(column 2)" "$(column 3)" "$(column 4)" "$(column 5)" >>"$work/results"
-    printf '| | | Vault | %.0f | %.0f | %.2f | %.2f | |\n' "$(column 6)" "$(column 7)" "$(column 8)" "$(column 9)" >>"$work/results"
-    sort -g -k 11 "$work/rows" | awk -v title="${api_titles[$1]}" -v connections="$2" -v efficiency="$(column 11)" -v p99="$(column 12)" \
-        -v target="$([[ $1 = create || $2 != "$api_connections" ]] || echo $api_efficiency_ratio_min)" '
-        NR == 1 { lowest = $11 }
-        { highest = $11 }
-        END {
-            printf "| %s | %s | %.2f | %.2f to %.2f | %.2f | ", title, connections, efficiency, lowest, highest, p99
-            if (target == "") print "| |"
-            else printf "≥ %s and < 1 | %s |\n", target, (efficiency >= target && p99 < 1 ? "yes" : "no")
-        }' >>"$work/ratios"
-    progress "$(tail -n 2 "$work/results" && tail -n 1 "$work/ratios")"
-}
-
-apis() {
-    local operation
-    require_whole_seconds 1
-    start_api_vault
-    start_api_nodes
-    connect_apis "$via"
-    create_bench_keys craton
-    create_bench_keys vault
-    warm_up_apis "$warm_up" encrypt sign
-    connect_apis "$via"
-    for operation in encrypt sign; do
-        compare_apis $operation $api_connections
-        compare_apis $operation 1
-    done
-    connect_apis leader
-    # The leader has had no request yet, and its first one can take longer than a round.
-    create_api_key craton bench-first ecdsa-p256
-    warm_up_apis $((warm_up / 3)) create
-    compare_apis create $api_connections
-    compare_apis create 1
-    printf '| operation | connections | server | requests/s | per CPU second | p50 ms | p99 ms | CPU time for compiling |\n'
-    printf '|---|---|---|---|---|---|---|---|\n%s\n\n' "$(<"$work/results")"
-    printf '| operation | connections | ratio of requests per CPU second | range of the rounds | ratio of p99 | target | reached |\n'
-    printf '|---|---|---|---|---|---|---|\n%s\n\n' "$(<"$work/ratios")"
-    printf 'Medians of %s rounds of %s s without errors. Ratios are Craton HSM to Vault %s.\n' \
-        "$rounds" "$seconds" "${conda_versions[vault]}"
-    printf 'Keys were used through a %s, and created through the leader. Vault was called on its active server.\n\n' "$via"
-    stop_vault
-    unset 'api_pids[vault]'
-    warm_up=$((warm_up / 2)) compare_clouds
 }

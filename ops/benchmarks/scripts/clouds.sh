@@ -113,13 +113,16 @@ measure_xks_failover() { # meta|token
     start_xks_clients "$victim" 1
     await_xks_clients
     ((answers > 0 && errors == 0)) || die "XKS had not resumed by the end of the round"
-    "$craton" start "$victim" >"$work/up.log" 2>&1 || die "$victim did not start: $(tail -n 1 "$work/up.log")"
+    start_again "$victim"
 }
 
-compare_clouds() {
+clouds() {
+    require_whole_seconds 1
+    start_api_nodes
+    connect_apis "$via"
+    create_bench_keys craton
     "$craton" env --for aws >/dev/null
     echo "Authorization: Bearer ${api_tokens[craton]}" >"$work/authorization"
-    connect_apis "$via"
     warm_up_apis "$warm_up" "${cloud_operations[@]}"
     compare_cloud_costs
     printf '| killed leader | its groups | XKS answers | errors | slowest before, ms | slowest, ms | ≤ %s ms |\n' $xks_answer_ms_max
@@ -130,12 +133,4 @@ compare_clouds() {
     done
     printf '\nEach surviving node had one client, with %s ms between its requests.\n' $xks_pause_ms
     print_load
-}
-
-clouds() {
-    require_whole_seconds 1
-    start_api_nodes
-    connect_apis "$via"
-    create_bench_keys craton
-    compare_clouds
 }

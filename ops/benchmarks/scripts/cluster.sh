@@ -59,6 +59,10 @@ connect_via() { # leader|follower TOKEN
     CRATON_HSM_CONFIG=$work/client.conf
 }
 
+start_again() { # NODE
+    "$craton" start "$1" >"$work/up.log" 2>&1 || die "$1 did not start: $(tail -n 1 "$work/up.log")"
+}
+
 node_pids() { cut -d' ' -f2 "$work/status"; }
 
 # Prints the time, the processor seconds of the processes, and the part of these that JIT compilers have used.

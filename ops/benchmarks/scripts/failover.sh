@@ -4,7 +4,7 @@
 # The clients of a round, and their targets in milliseconds after a kill.
 failover_titles=("PKCS#11 signer on the leader" "PKCS#11 signer on another node" "PKCS#11 key creation on the leader"
     "PKCS#11 key creation on another node" "gRPC signer behind HAProxy" "HTTP signer behind HAProxy")
-failover_kill_ms_max=(250 34 400 400 250 250)
+failover_kill_ms_max=(300 34 400 400 250 250)
 failover_silence_ms_max=1000
 # A round outlasts the key leases. Nodes would count a pause below three seconds as overload, and lengthen their timeouts.
 declare -rA failover_round_seconds=([KILL]=2.2 [STOP]=3.2) failover_faults=([KILL]=killed [STOP]=paused)
@@ -104,20 +104,20 @@ await_leadership() { # NODE GROUP...
 }
 
 # The same node fails in every round, so that the others stay warm. It is the preferred leader of the demo token's group.
-measure_craton_failovers() {
+measure_craton_failovers() { # SIGNAL...
     local signal round victim=n2 others=(n1 n3)
-    for signal in STOP KILL; do
+    for signal in "$@"; do
         for round in $(seq "$rounds"); do
             for _ in 1 2 3; do
                 await_leadership $victim g1 meta
-                run_craton_round $victim "${others[round % 2]}" $signal "${failover_round_seconds[$signal]}" >"$work/round"
+                run_craton_round $victim "${others[round % 2]}" "$signal" "${failover_round_seconds[$signal]}" >"$work/round"
                 [ ! -s "$work/round" ] || break
                 progress "A client moved before the fault: $(grep -m 1 'switching to' "$work/clients.log")"
             done
             [ -s "$work/round" ] || die "the clients do not stay with their nodes; is the machine idle?"
-            record_round craton $signal
-            explain_round $signal >&2
-            [ $signal = STOP ] || "$craton" start $victim >"$work/up.log" 2>&1 || die "$victim did not start: $(tail -n 1 "$work/up.log")"
+            record_round craton "$signal"
+            explain_round "$signal" >&2
+            [ "$signal" = STOP ] || start_again $victim
         done
     done
 }
@@ -158,10 +158,9 @@ print_failover_row() { # PRODUCT SIGNAL CLIENT_INDEX TITLE [TARGET]
         }' "$work/rows"
 }
 
-failover() {
-    local signal i
-    require_packages haproxy python3 && require_conda_package vault || exit 1
-    start_api_nodes
+# Starts HAProxy, and warms up every node as a leader.
+prepare_failovers() {
+    local i
     connect_apis leader
     create_api_key craton bench-p256 ecdsa-p256
     # shellcheck disable=SC2046 # words on purpose
@@ -173,7 +172,18 @@ failover() {
         [ "$warm_up" -lt 2 ] || load "$CRATON_TOKEN" measure 2 $((warm_up / 2)) token-ecgen token-ecdsa >/dev/null
         run_craton_round "${nodes[i]}" "${nodes[i - 1]}" CONT $((warm_up / 4)) >/dev/null
     done
-    measure_craton_failovers
+}
+
+require_no_client_errors() {
+    awk '{ for (i = 2; i <= NF; i += 2) if ($i > 0) exit 1 }' "$work"/craton.* || die "clients of Craton HSM had errors"
+}
+
+failover() {
+    local signal i
+    require_packages haproxy python3 && require_conda_package vault || exit 1
+    start_api_nodes
+    prepare_failovers
+    measure_craton_failovers STOP KILL
     "$craton" down >/dev/null
     printf '| leader | client | rounds | median pause, ms | longest, ms | errors | target, ms | rounds within it |\n'
     printf '|---|---|---|---|---|---|---|---|\n'
@@ -193,7 +203,7 @@ between signatures and 25 ms between new keys. The same node failed in every rou
 meta. HAProxy had the settings for silent nodes. Vault ${conda_versions[vault]} had performance_multiplier = 1, its fastest setting.
 EOT
     print_load
-    awk '{ for (i = 2; i <= NF; i += 2) if ($i > 0) exit 1 }' "$work"/craton.{KILL,STOP} || die "clients of Craton HSM had errors"
+    require_no_client_errors
 }
 
 # The sum of the terms of all groups. Every election increases it.

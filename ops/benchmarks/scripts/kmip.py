@@ -1,6 +1,7 @@
 """Compares the KMIP latencies of Craton HSM and of PyKMIP's server. Run by bin/bench.
 
-Usage: kmip.py DIRECTORY SMALL_PORT LARGE_PORT KEYS ROUNDS SECONDS WARM_UP
+Usage: kmip.py sizes DIRECTORY SMALL_PORT LARGE_PORT KEYS ROUNDS SECONDS WARM_UP
+       kmip.py targets DIRECTORY LEADER_PORT FOLLOWER_PORT THIRD_PORT ROUNDS WARM_UP
 
 Both servers get the same bytes. PyKMIP's own client would take longer than the servers.
 """
@@ -26,6 +27,7 @@ TIMEOUT_SECONDS = 60
 # PyKMIP reads every object for a Locate.
 SLOW_LOCATE_SECONDS = 15
 MIN_RATIO = 10
+UNCACHED_GETS = 200
 
 STRUCTURE, INTEGER, ENUMERATION, BOOLEAN, TEXT = 1, 2, 5, 6, 7
 CREATE, LOCATE, GET, DESTROY = 1, 8, 10, 20
@@ -197,12 +199,11 @@ def report(results, sizes):
     print("\nMedian latencies on one TLS connection, for random AES keys. PyKMIP has one server and no audit log.")
 
 
-def main(work, small_port, large_port, keys, rounds, seconds, warm_up):
+def compare_sizes(work, small_port, large_port, keys, rounds, seconds, warm_up):
     keys, rounds, seconds = int(keys), int(rounds), float(seconds)
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     with contextlib.ExitStack() as cleanup:
         print(f"Creating {keys} keys", file=sys.stderr)
-        ours = [craton(f"{work}/small", int(small_port), FEW), craton(f"{work}/large", int(large_port), keys)]
+        ours = [craton(f"{work}/kmip-small", int(small_port), FEW), craton(f"{work}/kmip-large", int(large_port), keys)]
         small, large = pykmip(f"{work}/pykmip-small", FEW, cleanup), pykmip(f"{work}/pykmip-large", keys, cleanup)
         print("Warming up", file=sys.stderr)
         for operation in (FIRST_GET, GET, LOCATE) * 5:
@@ -228,5 +229,34 @@ def main(work, small_port, large_port, keys, rounds, seconds, warm_up):
     print(f"Appending a record to a file and syncing it takes {sync_millis(work):.3f} ms here. Every Get does that once.")
 
 
+def uncached_get(server, creator):
+    """The median latency of Get for keys that another node has created, so that this one has never seen them."""
+    numbers = [next(creator.unused_numbers) for _ in range(UNCACHED_GETS)]
+    creator.fill(numbers, FETCHED)
+    with Connection(server) as connection:
+        return median(connection.call(GET, item("UniqueIdentifier", TEXT, creator.identifiers[number]))[1]
+                      for number in numbers)
+
+
+def compare_targets(work, leader_port, follower_port, third_port, rounds, warm_up):
+    """Prints a line for each round: Create, and the first Get, here and at PyKMIP; then Get through a follower and the leader."""
+    leader, follower, third = (craton(f"{work}/kmip-targets", int(port), 0) for port in (leader_port, follower_port, third_port))
+    third.unused_numbers = itertools.count()
+    with contextlib.ExitStack() as cleanup:
+        peer = pykmip(f"{work}/pykmip", FEW, cleanup)
+
+        def one_round():
+            return [*(server.measure(operation, 1) for operation in (CREATE, FIRST_GET) for server in (follower, peer)),
+                    *(uncached_get(server, third) for server in (follower, leader))]
+
+        end = time.monotonic() + int(warm_up) / 2
+        while time.monotonic() < end:
+            follower.measure(FIRST_GET, 5)
+            uncached_get(leader, third)
+        for _ in range(int(rounds)):
+            print(*one_round())
+
+
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+    dict(sizes=compare_sizes, targets=compare_targets)[sys.argv[1]](*sys.argv[2:])

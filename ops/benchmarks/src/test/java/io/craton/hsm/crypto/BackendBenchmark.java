@@ -47,9 +47,24 @@ final class BackendBenchmark {
         modules.put("libcrypto", Modules.libcrypto());
     }
 
+    /** The arguments are the rounds, the milliseconds of each, and optionally the name of the only operation. */
     public static void main(String[] arguments) {
-        int rounds = Integer.parseInt(arguments[0]);
-        new BackendBenchmark(rounds, Long.parseLong(arguments[1])).run();
+        BackendBenchmark benchmark = new BackendBenchmark(Integer.parseInt(arguments[0]), Long.parseLong(arguments[1]));
+        if (arguments.length > 2) {
+            benchmark.printMicroseconds(arguments[2]);
+        } else {
+            benchmark.run();
+        }
+    }
+
+    /** Prints the time of one operation on the backend that a node chooses for it. */
+    @SuppressWarnings("SystemOut")
+    private void printMicroseconds(String name) {
+        BenchedOperation operation = BenchedOperations.all(Modules.all()).stream()
+                .filter(it -> it.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        System.out.println(1e6 / perSecond(operation.reused().apply(Modules.all())));
     }
 
     @SuppressWarnings("SystemOut")
