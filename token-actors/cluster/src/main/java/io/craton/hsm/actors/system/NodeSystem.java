@@ -33,9 +33,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.cluster.Cluster;
-import org.apache.pekko.cluster.Member;
-import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.io.Tcp;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import org.slf4j.Logger;
@@ -58,10 +55,7 @@ public final class NodeSystem implements AutoCloseable {
      */
     private static final Duration CONNECTIONS_END = Duration.ofSeconds(1);
 
-    /** A member that does not answer a stopping node within this time counts as gone. */
-    private static final Duration ROLL_CALL = Duration.ofMillis(500);
-
-    /** Until a failed node counts as unreachable, some of the gossip about joining and leaving nodes is sent to it. */
+    /** Until a failed node counts as unreachable, some of the gossip about joining nodes is sent to it. */
     private static final long MAX_HEARTBEAT_SECONDS = 10;
 
     /** The missed heartbeats after which a node counts as unreachable. With fewer, Pekko warns of each heartbeat. */
@@ -216,18 +210,15 @@ public final class NodeSystem implements AutoCloseable {
     }
 
     /**
-     * Leaves the cluster and stops, within ten seconds. Leaving needs the consent of all members, so it is skipped if
-     * one of them is gone, and also if there is no other. Idempotent.
+     * Stops within ten seconds. Idempotent. It does not leave the actor cluster first, because the members would take
+     * seconds to agree on that. They treat the node as crashed, and replace it when it joins again.
      */
     @Override
     public void close() {
         try {
-            canLeave()
-                    .thenCompose(canLeave -> shutdown.run(
+            shutdown.run(
                             CoordinatedShutdown.actorSystemTerminateReason(),
-                            canLeave
-                                    ? Optional.empty()
-                                    : Optional.of(CoordinatedShutdown.PhaseBeforeActorSystemTerminate())))
+                            Optional.of(CoordinatedShutdown.PhaseBeforeActorSystemTerminate()))
                     .thenCompose(_ -> ended)
                     .toCompletableFuture()
                     .get(STOP_DEADLINE.toMillis(), TimeUnit.MILLISECONDS);
@@ -238,23 +229,6 @@ public final class NodeSystem implements AutoCloseable {
             LOG.warn("the actor system did not stop gracefully: {}", oneLine(e));
             abandon();
         }
-    }
-
-    private CompletionStage<Boolean> canLeave() {
-        if (isEnding() || ended.toCompletableFuture().isDone()) {
-            return CompletableFuture.completedStage(false);
-        }
-        List<CompletableFuture<?>> answers = new ArrayList<>();
-        for (Member member : Cluster.get(system).state().getMembers()) {
-            if (!member.status().equals(MemberStatus.exiting())
-                    && !member.status().equals(MemberStatus.down())) {
-                answers.add(system.actorSelection(member.address() + "/user")
-                        .resolveOne(ROLL_CALL)
-                        .toCompletableFuture());
-            }
-        }
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-                .handle((_, failure) -> failure == null && answers.size() > 1);
     }
 
     /** Terminates without notifying the other nodes, as far as a running process can. */

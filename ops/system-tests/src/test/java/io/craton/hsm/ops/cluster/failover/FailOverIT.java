@@ -2,9 +2,12 @@ package io.craton.hsm.ops.cluster.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.cluster.AdminProgram;
 import io.craton.hsm.ops.cluster.LoopClient;
 import io.craton.hsm.ops.cluster.LoopClient.Operation;
 import io.craton.hsm.ops.cluster.TestCluster;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +15,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes are killed while applications work. Short by default; {@code -Dcraton.long=true} kills twenty times. */
 @Tag("faults")
@@ -51,6 +55,21 @@ class FailOverIT {
             gaps.add(killWhileWorking(cluster.aFollower(), "follower" + kill));
         }
         print("kill -9 of a follower with clients", gaps);
+    }
+
+    /** A node reports its counts only every ten seconds, and when it stops. */
+    @Test
+    @Tag("full")
+    void aNodeThatGetsSigtermHandsItsCountsToTheLeader(@TempDir Path directory) {
+        String follower = cluster.aFollower();
+        LoopClient signer = cluster.loop(cluster.preferring(follower), "sign", "counted", 1);
+        int signatures = signer.operations().size();
+        cluster.craton("down", follower);
+        cluster.craton("start", follower);
+
+        JsonNode key = AdminProgram.demo(cluster, directory)
+                .json("key show counted --token " + cluster.token() + " --pin-file " + cluster.pinFile());
+        assertThat(key.at("/recentUsers/0/uses").asInt()).isPositive().isEqualTo(signatures);
     }
 
     private static Gaps killWhileWorking(String victim, String name) {
