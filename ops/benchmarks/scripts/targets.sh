@@ -158,7 +158,8 @@ target_failover() {
             $1 <= target ? "yes" : "**no**" }' | add_target_row
 }
 
-# Makes every fsync of the nodes take this much longer; see fault_shim.c.
+# Makes every sync of the replicated logs take this much longer; see fault_shim.c. The audit log keeps its speed, because
+# it holds signers back on purpose when its queue is full.
 delay_syncs() { # MILLISECONDS
     /usr/bin/python3 -c 'import struct, sys; sys.stdout.buffer.write(struct.pack("6q", 0, 0, 0, 0, int(sys.argv[1]), 0))' "$1" \
         1<>"$work/faults"
@@ -179,7 +180,7 @@ target_slow-commits() {
     gcc -O2 -shared -fPIC -o "$work/fault_shim.so" "$repo/ops/system-tests/src/test/native/fault_shim.c" -ldl
     delay_syncs 0
     "$craton" down >/dev/null
-    LD_PRELOAD=$work/fault_shim.so FAULT_SHIM=$work/faults "$craton" up >"$work/up.log" 2>&1 ||
+    LD_PRELOAD=$work/fault_shim.so FAULT_SHIM=$work/faults FAULT_SHIM_SLOW=/data/raft/ "$craton" up >"$work/up.log" 2>&1 ||
         die "the cluster did not start: $(tail -n 1 "$work/up.log")"
     for operation in token-ecdsa find:10 "find-label:$target_keys"; do
         read_status

@@ -6,7 +6,7 @@
  *   1  1: writes to files under the directory FAULT_SHIM_DATA fail with ENOSPC
  *   2  nanoseconds added to the wall clock
  *   3  unless 0, the MiB that are reported as free, on a file system of 100 GiB
- *   4  milliseconds that fsync and fdatasync take in addition
+ *   4  milliseconds that fsync and fdatasync take in addition; with FAULT_SHIM_SLOW, only if the path contains that
  *   5  1: writes and syncs under FAULT_SHIM_DATA block until the word is 0 again
  *
  * Words that the file lacks are 0. Without the file, the library has no effect.
@@ -29,6 +29,7 @@
 
 static volatile int64_t *words;
 static const char *data;
+static const char *slow;
 
 __attribute__((constructor)) static void open_words(void) {
     const char *path = getenv("FAULT_SHIM");
@@ -39,15 +40,13 @@ __attribute__((constructor)) static void open_words(void) {
     void *mapped = mmap(NULL, 6 * sizeof(int64_t), PROT_READ, MAP_SHARED, file, 0);
     close(file);
     data = getenv("FAULT_SHIM_DATA");
+    slow = getenv("FAULT_SHIM_SLOW");
     words = mapped == MAP_FAILED ? NULL : mapped;
 }
 
 static int64_t word(int i) { return words ? words[i] : 0; }
 
-static int is_data(int file) {
-    if (!data) {
-        return 0;
-    }
+static int path_contains(int file, const char *part) {
     char link[64];
     char target[PATH_MAX];
     snprintf(link, sizeof link, "/proc/self/fd/%d", file);
@@ -56,8 +55,10 @@ static int is_data(int file) {
         return 0;
     }
     target[length] = 0;
-    return strncmp(target, data, strlen(data)) == 0;
+    return strstr(target, part) != NULL;
 }
+
+static int is_data(int file) { return data && path_contains(file, data); }
 
 static void wait_for_disk(int file) {
     if (word(5) && is_data(file)) {
@@ -77,7 +78,7 @@ static int write_fails(int file) {
 static void slow_down(int file) {
     wait_for_disk(file);
     int64_t millis = word(4);
-    if (millis) {
+    if (millis && (!slow || path_contains(file, slow))) {
         nanosleep(&(struct timespec){.tv_sec = millis / 1000, .tv_nsec = millis % 1000 * 1000000}, NULL);
     }
 }
