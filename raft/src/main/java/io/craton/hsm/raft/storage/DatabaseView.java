@@ -38,7 +38,10 @@ record DatabaseView(RocksDB database, @Nullable Snapshot instant) {
      */
     void visit(byte[] from, byte[] to, BiPredicate<byte[], byte[]> visitor) throws RocksDBException {
         try (Slice end = new Slice(to);
-                ReadOptions at = new ReadOptions().setSnapshot(instant).setIterateUpperBound(end);
+                ReadOptions at = new ReadOptions()
+                        .setSnapshot(instant)
+                        .setIterateUpperBound(end)
+                        .setTotalOrderSeek(!DatabaseOptions.havePrefixInCommon(from, to));
                 RocksIterator entries = database.newIterator(at)) {
             entries.seek(from);
             while (entries.isValid() && visitor.test(entries.key(), entries.value())) {
@@ -59,7 +62,10 @@ record DatabaseView(RocksDB database, @Nullable Snapshot instant) {
 
     /** Visits the whole database, without displacing what is cached. */
     void visitAll(JournalStore.RecordVisitor visitor) throws RocksDBException {
-        try (ReadOptions once = new ReadOptions().setSnapshot(instant).setFillCache(false);
+        try (ReadOptions once = new ReadOptions()
+                        .setSnapshot(instant)
+                        .setFillCache(false)
+                        .setTotalOrderSeek(true);
                 RocksIterator entries = database.newIterator(once)) {
             for (entries.seekToFirst(); entries.isValid(); entries.next()) {
                 Keys.visit(entries.key(), entries::value, visitor);

@@ -14,9 +14,11 @@ import io.craton.hsm.raft.PersistenceIds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -64,6 +66,40 @@ class StoredRecordsTest {
         assertThat(store.scan(Keys.snapshots(ID))).hasSize(1);
         assertThat(store.scan(Keys.events(ID))).hasSize(1);
         assertThat(store.get(Keys.pending(ID, 0))).isNull();
+    }
+
+    @Test
+    void scansWithinAndAcrossTheFilteredPrefixesOfKeysInFilesAndInMemory() throws IOException {
+        Random random = new Random(1);
+        TreeMap<Octets, Octets> stored = new TreeMap<>(Map.of(A, OLD, B, OLD, OTHER_TABLE, OLD));
+        for (int generation = 2; generation <= 4; generation++) {
+            Map<Octets, Octets> changes = new TreeMap<>();
+            for (int i = 0; i < 200; i++) {
+                changes.put(similarKey(random), random.nextInt(4) == 0 ? Octets.EMPTY : NEW);
+            }
+            store.checkpoint(directory.resolve("flushed" + generation));
+            snapshot(generation, List.of(), changes).forEach(this::apply);
+            stored.putAll(changes);
+        }
+        stored.values().removeIf(Octets::isEmpty);
+
+        for (int i = 0; i < 5_000; i++) {
+            Octets from = similarKey(random);
+            byte[] end = Arrays.copyOf(from.toByteArray(), 1 + random.nextInt(from.length()));
+            end[end.length - 1] += 2;
+            Octets to = Octets.wrap(end);
+            assertThat(store.records(ID, 4).scan(from, to, 1_000))
+                    .containsExactlyElementsOf(stored.subMap(from, to).entrySet());
+        }
+    }
+
+    /** Often shares a long prefix with others. Some end before the filtered prefix does. */
+    private static Octets similarKey(Random random) {
+        byte[] key = new byte[9 + random.nextInt(10)];
+        for (int i = 3; i < key.length; i++) {
+            key[i] = (byte) random.nextInt(2);
+        }
+        return Octets.wrap(key);
     }
 
     @Test

@@ -42,6 +42,8 @@ public enum Right {
 
     private static final String USE_TEXT = "use";
 
+    private final String text = name().toLowerCase(Locale.ROOT);
+
     /** The right for an operation with an existing key, or for generating one. */
     public static Right of(Operation operation) {
         return switch (operation) {
@@ -58,7 +60,7 @@ public enum Right {
 
     /** The name in the text of a grant. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return text;
     }
 
     /** The names of these rights in a fixed order, with {@code use} in place of the seven that it stands for. */

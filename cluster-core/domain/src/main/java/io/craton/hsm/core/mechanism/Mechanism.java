@@ -2,9 +2,13 @@ package io.craton.hsm.core.mechanism;
 
 import io.craton.hsm.core.mechanism.MechanismParameters.Kind;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The mechanism catalogue. Each mechanism is an {@link Algorithm} or a variant of one. The names are those of PKCS#11 3.2
@@ -197,6 +201,9 @@ public enum Mechanism {
     /** FIPS 197, section 3.1. */
     public static final int AES_BLOCK_BYTES = 16;
 
+    private static final Map<Integer, Mechanism> BY_ID =
+            Stream.of(values()).collect(Collectors.toUnmodifiableMap(Mechanism::id, Function.identity()));
+
     private final int id;
     private final Algorithm algorithm;
     private final Definition definition;
@@ -227,12 +234,7 @@ public enum Mechanism {
     }
 
     public static Optional<Mechanism> withId(int id) {
-        for (Mechanism mechanism : values()) {
-            if (mechanism.id == id) {
-                return Optional.of(mechanism);
-            }
-        }
-        return Optional.empty();
+        return Optional.ofNullable(BY_ID.get(id));
     }
 
     public Algorithm algorithm() {

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.token;
 
+import io.craton.hsm.core.FifoCache;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
@@ -17,6 +18,9 @@ import java.util.Optional;
  * @param session empty for an operator or a node that acts without a PIN
  */
 public record Requester(KeyUser user, List<String> grants, Optional<InSession> session) {
+    /** An application sends the same grants with every request. */
+    private static final FifoCache<List<String>, AccessPolicy> PARSED = new FifoCache<>(32);
+
     /** @param cause makes a change happen once, however often it is sent */
     public record InSession(SessionHandle handle, TokenEvent.Cause cause) {
         public ApplicationId application() {
@@ -34,6 +38,15 @@ public record Requester(KeyUser user, List<String> grants, Optional<InSession> s
 
     /** The policy with these grants. It permits nothing if one is malformed. */
     public static AccessPolicy policyOf(List<String> grants) {
+        AccessPolicy policy = PARSED.get(grants);
+        if (policy == null) {
+            policy = parse(grants);
+            PARSED.put(List.copyOf(grants), policy);
+        }
+        return policy;
+    }
+
+    private static AccessPolicy parse(List<String> grants) {
         try {
             return new AccessPolicy(grants.stream().map(Grant::parse).toList(), Rates.UNLIMITED);
         } catch (IllegalArgumentException e) {

@@ -182,8 +182,13 @@ public final class SealedRecords {
 
         private record Read(Octets key, Optional<Octets> value) {}
 
+        private record Range(Octets from, Octets to) {}
+
         /** By the hash of the key. A race only loses an entry. */
         private final @Nullable Read[] recent = new Read[RECENT];
+
+        /** Ranges without records, likewise. A new key looks for its name and its ID several times. */
+        private final @Nullable Range[] empty = new Range[RECENT];
 
         private final RecordSource sealed;
 
@@ -207,7 +212,16 @@ public final class SealedRecords {
 
         @Override
         public List<Map.Entry<Octets, Octets>> scan(Octets from, Octets to, int limit) {
-            return sealed.scan(from, to, limit).stream()
+            Range range = new Range(from, to);
+            int place = Math.floorMod(from.hashCode(), RECENT);
+            if (range.equals(empty[place])) {
+                return List.of();
+            }
+            List<Map.Entry<Octets, Octets>> found = sealed.scan(from, to, limit);
+            if (found.isEmpty()) {
+                empty[place] = range;
+            }
+            return found.stream()
                     .map(it -> Map.entry(it.getKey(), opened(it.getKey(), it.getValue())))
                     .toList();
         }
