@@ -188,7 +188,8 @@ class CredentialMatrixTest {
 
         KmsResponse response = node.send(client, "GET", "/kms/v1/tokens/demo/keys", Map.of(), new byte[0]);
 
-        String reason = "the application web is not registered for the interface native";
+        String reason = "the application web is not registered for the interface native; an operator can change that"
+                + " with craton-admin application set --for";
         assertThat(response.status()).isEqualTo(403);
         assertThat(new String(response.body(), UTF_8)).contains(reason);
         assertThat(node.failures).containsExactly(reason);
