@@ -84,7 +84,7 @@ public record RegisteredApplication(
     public Optional<String> whyNot(Credential credential, ApplicationInterface used) {
         if (!interfaces.contains(used)) {
             return Optional.of("the application " + name + " is not registered for the interface " + used.text()
-                    + "; an operator can change that with craton-admin application set --for");
+                    + "; an operator can change that with craton-admin application set");
         }
         if (credential.isCertificate()
                 && used != ApplicationInterface.PKCS11

@@ -189,7 +189,7 @@ class CredentialMatrixTest {
         KmsResponse response = node.send(client, "GET", "/kms/v1/tokens/demo/keys", Map.of(), new byte[0]);
 
         String reason = "the application web is not registered for the interface native; an operator can change that"
-                + " with craton-admin application set --for";
+                + " with craton-admin application set";
         assertThat(response.status()).isEqualTo(403);
         assertThat(new String(response.body(), UTF_8)).contains(reason);
         assertThat(node.failures).containsExactly(reason);
