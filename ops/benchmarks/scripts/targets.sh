@@ -119,7 +119,7 @@ target_searches() {
     done >/dev/null
     in_turns "search_via follower 1" "search_via leader 1"
     select_columns 2 5
-    ratio_row "uncached search through a follower" "%.0f µs" "through the leader" ≤ 1.2
+    ratio_row "search for a key that is not cached, through a follower" "%.0f µs" "through the leader" ≤ 1.2
 }
 
 target_kmip() {
@@ -134,7 +134,7 @@ target_kmip() {
     select_columns 3 4
     ratio_row "KMIP: time for the first Get of a key" "%.1f ms" PyKMIP ≤ 1
     select_columns 5 6
-    ratio_row "KMIP: uncached Get through a follower" "%.2f ms" "through the leader" ≤ 1.2
+    ratio_row "KMIP: Get of a key that is not cached, through a follower" "%.2f ms" "through the leader" ≤ 1.2
 }
 
 target_restart() {
@@ -178,7 +178,7 @@ phases_of() { # TIMELINE
 # One client signs or searches through a follower. Halfway, the disks become slow, and another client begins to create keys.
 target_slow-commits() {
     local operation reader
-    local -A titles=([token-ecdsa]=signature [find:10]="cached search" [find-label:$target_keys]="uncached search")
+    local -A titles=([token-ecdsa]=signature [find:10]="repeated search" [find-label:$target_keys]="search for different keys")
     end_vault
     fill_tokens $target_keys
     gcc -O2 -shared -fPIC -o "$work/fault_shim.so" "$repo/ops/system-tests/src/test/native/fault_shim.c" -ldl
@@ -197,7 +197,7 @@ target_slow-commits() {
         load "search-$target_keys" paced 0 durable < <(sleep $slow_phase_seconds && delay_syncs 0) >/dev/null
         wait $reader
         phases_of "$work/timeline" >"$work/rows"
-        ratio_row "${titles[$operation]} while each commit takes a second" "%.0f µs" usually ≤ 1.5
+        ratio_row "${titles[$operation]} while each commit takes a second" "%.0f µs" "with fast disks" ≤ 1.5
     done
 }
 
@@ -217,8 +217,11 @@ targets() { # GROUP...
             "target_$group"
         fi
     done
-    printf '| what | Craton HSM | peer | ratio | target | reached |\n|---|---|---|---|---|---|\n%s\n\n' "$(<"$work/targets")"
+    printf '| what | Craton HSM | compared with | ratio | target | reached |\n|---|---|---|---|---|---|\n%s\n\n' "$(<"$work/targets")"
     printf 'Medians of %s rounds of %s s. Keys were used through a %s. Vault is version %s, on three servers.\n' \
         "$rounds" "$seconds" "$via" "${conda_versions[vault]}"
+    if is_selected restart "$@"; then
+        echo "The target for a restart is half of the time that it once took on two virtual cores, and means little elsewhere."
+    fi
     print_load
 }

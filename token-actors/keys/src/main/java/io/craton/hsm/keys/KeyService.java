@@ -193,11 +193,6 @@ public final class KeyService {
         return access.find(part);
     }
 
-    /** As {@link #find(ObjectHandle)}, but faster. Only for an object that the same request has created. */
-    public Key findCreated(ObjectHandle part) {
-        return access.findCreated(part);
-    }
-
     /** As {@link #find}, but empty if there is no such key. */
     public Optional<Key> lookUp(KeySelector selector) {
         return access.lookUp(selector);

@@ -56,6 +56,9 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
 
         /** The same request with this {@link #creation}. It shares the secrets of this one. */
         HsmRequest<R> asKey(KeyCreation given);
+
+        /** The secret or private key among the objects of a result, or else the first of them. */
+        ObjectHandle mainPart(R result);
     }
 
     /** Admits the requests of {@link KeyRequest}, which are declared in their own file. */
@@ -152,6 +155,11 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         }
 
         @Override
+        public ObjectHandle mainPart(ObjectHandle result) {
+            return result;
+        }
+
+        @Override
         public void close() {
             template.close();
         }
@@ -174,6 +182,11 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         @Override
         public CreateObjects asKey(KeyCreation given) {
             return new CreateObjects(session, templates, Optional.of(given));
+        }
+
+        @Override
+        public ObjectHandle mainPart(List<ObjectHandle> result) {
+            return result.getFirst();
         }
 
         @Override
@@ -259,6 +272,11 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         }
 
         @Override
+        public ObjectHandle mainPart(ObjectHandle result) {
+            return result;
+        }
+
+        @Override
         public void close() {
             template.close();
         }
@@ -296,6 +314,11 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         }
 
         @Override
+        public ObjectHandle mainPart(KeyPairHandles result) {
+            return result.privateKey();
+        }
+
+        @Override
         public void close() {
             publicTemplate.close();
             privateTemplate.close();
@@ -322,6 +345,11 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         }
 
         @Override
+        public ObjectHandle mainPart(ObjectHandle result) {
+            return result;
+        }
+
+        @Override
         public void close() {
             template.close();
         }
@@ -340,6 +368,11 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         @Override
         public DeriveKey asKey(KeyCreation given) {
             return new DeriveKey(session, use, template, Optional.of(given));
+        }
+
+        @Override
+        public ObjectHandle mainPart(ObjectHandle result) {
+            return result;
         }
 
         @Override

@@ -185,6 +185,11 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
         }
 
         @Override
+        public ObjectHandle mainPart(List<ObjectHandle> result) {
+            return result.getFirst();
+        }
+
+        @Override
         public KeyScope scope() {
             return KeyScope.of(session);
         }
@@ -207,6 +212,11 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
         @Override
         public Adopt asKey(KeyCreation given) {
             return new Adopt(session, label, id, changes, Optional.of(given));
+        }
+
+        @Override
+        public ObjectHandle mainPart(List<ObjectHandle> result) {
+            return result.getFirst();
         }
 
         @Override

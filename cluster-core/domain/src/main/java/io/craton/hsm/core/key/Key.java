@@ -173,12 +173,9 @@ public record Key(
 
         /** The first label of its parts. Java gives only the certificate a label. */
         public String label() {
-            for (Part part : parts) {
-                if (!part.label().isEmpty()) {
-                    return new String(part.label().toByteArray(), StandardCharsets.UTF_8);
-                }
-            }
-            return "";
+            return firstOf(parts, part -> !part.label().isEmpty())
+                    .map(part -> new String(part.label().toByteArray(), StandardCharsets.UTF_8))
+                    .orElse("");
         }
 
         /** The CKA_ID of the main part. */

@@ -154,14 +154,6 @@ public final class SegmentFiles {
             super(out, 64 * 1024);
             def.setLevel(Deflater.BEST_SPEED);
         }
-
-        /** Lets requests go first. The scheduler would keep them waiting for several milliseconds. */
-        @Override
-        @SuppressWarnings("ThreadPriorityCheck")
-        protected void deflate() throws IOException {
-            super.deflate();
-            Thread.yield();
-        }
     }
 
     /** Deletes the temporary files of an interrupted compression. */

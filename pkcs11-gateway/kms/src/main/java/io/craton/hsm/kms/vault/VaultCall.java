@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The context of one Vault route: its parameters, the application, the mount and the warnings. Not thread-safe. */
 public final class VaultCall {
+    private static final Pattern ROOT_NAMESPACE = Pattern.compile("/*(root/*)?");
+
     private final VaultRequest request;
     private final Parameters parameters;
     private final @Nullable Authenticated application;
@@ -99,7 +102,7 @@ public final class VaultCall {
         }
         String namespace = request().header("x-vault-namespace").orElse("");
         // A warning would turn the status 204 into 200, which some clients take for a failure.
-        if (reply.content() != null && !namespace.isEmpty() && !namespace.matches("/*(root/*)?")) {
+        if (reply.content() != null && !ROOT_NAMESPACE.matcher(namespace).matches()) {
             warn("The namespace was ignored. Only mounts and grants separate keys and secrets.");
         }
         return warnings;

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -18,6 +19,8 @@ import java.util.stream.IntStream;
  * @param path the decoded segments after {@code /v1/}; only the last one can be empty
  */
 public record VaultRequest(KmsRequest http, Operation operation, List<String> path, ObjectNode query) {
+    private static final Pattern NO_WRAPPING = Pattern.compile("(0+[smh]?)?");
+
     public static final String PREFIX = "/v1/";
 
     private static final String MERGE_PATCH = "application/merge-patch+json";
@@ -43,7 +46,7 @@ public record VaultRequest(KmsRequest http, Operation operation, List<String> pa
     /** @throws Refusal if the method, path, query or a header is not acceptable. The body is not read yet. */
     public static VaultRequest of(KmsRequest http) {
         String wrapping = http.header("x-vault-wrap-ttl").orElse("");
-        if (!wrapping.isEmpty() && !wrapping.matches("0+[smh]?")) {
+        if (!NO_WRAPPING.matcher(wrapping).matches()) {
             throw Refusal.malformed("Response wrapping is not supported. Remove -wrap-ttl and VAULT_WRAP_TTL.");
         }
         // Any web page can make a browser send a write, whatever its Content-Type, with the browser's certificate.

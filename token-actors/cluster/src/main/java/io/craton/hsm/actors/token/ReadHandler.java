@@ -120,11 +120,18 @@ final class ReadHandler {
 
     /** What exists is sent immediately, for the same reason. */
     private void lookUp(TokenState state, TokenMessage.LookUp it, Requester.InSession session) {
-        Optional<TokenReader.Read> found = reader.lookUp(state, it, session);
-        if (found.isEmpty()) {
-            keys(it.plain());
-        } else if (!defers(session.application(), found.get(), later -> answer(later, it))) {
-            it.replyTo().tell(found.get().reply());
+        reader.lookUp(state, it, session)
+                .ifPresentOrElse(found -> tellNow(session, found, it, it.replyTo()), () -> keys(it.plain()));
+    }
+
+    /** Answers without a leadership check. */
+    private void tellNow(
+            Requester.InSession session,
+            TokenReader.Read found,
+            TokenMessage.Read<?> question,
+            ActorRef<TokenReply> replyTo) {
+        if (!defers(session.application(), found, later -> answer(later, question))) {
+            replyTo.tell(found.reply());
         }
     }
 
@@ -134,12 +141,10 @@ final class ReadHandler {
      */
     private void created(TokenState state, TokenMessage.AskAboutKeys it) {
         TokenReader.Read found = reader.keys(state, it);
-        Optional<ApplicationId> creator = it.by().session().map(Requester.InSession::application);
-        if (creator.isEmpty() || !(found.reply() instanceof TokenReply.KeysRead(KeyQuestion.Found _))) {
-            keys(it);
-        } else if (!defers(creator.get(), found, later -> answer(later, it))) {
-            it.replyTo().tell(found.reply());
-        }
+        it.by()
+                .session()
+                .filter(_ -> found.reply() instanceof TokenReply.KeysRead(KeyQuestion.Found _))
+                .ifPresentOrElse(session -> tellNow(session, found, it, it.replyTo()), () -> keys(it));
     }
 
     private void keys(TokenMessage.AskAboutKeys it) {

@@ -85,7 +85,7 @@ final class ImportedKey {
                 : Stream.concat(keys.stream(), stored.stream()).toList();
         if (!parts.isEmpty()) {
             boolean isNew = known.isEmpty() && needsFreeName;
-            add(isNew ? objects.createKey(label, parts) : objects.create(parts), parts, created);
+            add(isNew ? objects.createParts(label, parts) : objects.create(parts), parts, created);
         }
         adopted.stream()
                 .filter(part -> certificates.isEmpty() || !part.is(ObjectClass.CERTIFICATE))

@@ -110,13 +110,12 @@ public record ExplicitEstablishment(KeyService keys, ManagedObject object) {
         KeyOperations.checkLength("wrapped key", wrapped, ObjectLimits.MAX_OBJECT_BYTES);
         boolean mayLeave = target.properties().exposure() != KeyProperties.Exposure.NONE;
         Attributes wanted = attributes(target, mayLeave ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.NONE);
-        ObjectHandle created = inUse(Operation.UNWRAP, cipher.mechanism())
+        return inUse(Operation.UNWRAP, cipher.mechanism())
                 .create(
                         target.name(),
                         target.properties().creation(),
                         cipher.parameters(),
                         (session, use) -> new HsmRequest.UnwrapKey(session, use, wrapped, Template.of(wanted)));
-        return keys.findCreated(created);
     }
 
     /** Derives a secret key that never leaves the token. */
@@ -138,13 +137,12 @@ public record ExplicitEstablishment(KeyService keys, ManagedObject object) {
             throw Refusal.of(
                     Fault.MECHANISM_INVALID, "This derivation needs another type of key, or one that you can read.");
         }
-        ObjectHandle created = inUse(Operation.DERIVE, how.choice())
+        return inUse(Operation.DERIVE, how.choice())
                 .create(
                         target.name(),
                         target.properties().creation(),
                         how.parameters(),
                         (session, use) -> new HsmRequest.DeriveKey(session, use, Template.of(wanted)));
-        return keys.findCreated(created);
     }
 
     public byte[] deriveValue(Kdf how, int bytes) {

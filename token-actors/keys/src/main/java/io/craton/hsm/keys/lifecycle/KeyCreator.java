@@ -1,7 +1,6 @@
 package io.craton.hsm.keys.lifecycle;
 
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyProperties;
@@ -22,22 +21,20 @@ public record KeyCreator(TokenKeyAccess access) {
         NameRules.check(name);
         TokenAccess token = access.token();
         Function<ObjectClass, Template> part = it -> Template.of(spec.template(name, properties, it));
-        ObjectHandle key = spec.type().isSecret()
-                ? token.create(
+        return spec.type().isSecret()
+                ? token.createKey(
                         name,
                         properties.creation(),
                         session -> new HsmRequest.GenerateKey(
                                 session, spec.mechanism(), part.apply(ObjectClass.SECRET_KEY)))
-                : token.create(
-                                name,
-                                properties.creation(),
-                                session -> new HsmRequest.GenerateKeyPair(
-                                        session,
-                                        spec.mechanism(),
-                                        part.apply(ObjectClass.PUBLIC_KEY),
-                                        part.apply(ObjectClass.PRIVATE_KEY)))
-                        .privateKey();
-        return access.findCreated(key);
+                : token.createKey(
+                        name,
+                        properties.creation(),
+                        session -> new HsmRequest.GenerateKeyPair(
+                                session,
+                                spec.mechanism(),
+                                part.apply(ObjectClass.PUBLIC_KEY),
+                                part.apply(ObjectClass.PRIVATE_KEY)));
     }
 
     /** @param version the number of its first version */
@@ -45,10 +42,6 @@ public record KeyCreator(TokenKeyAccess access) {
         NameRules.check(name);
         TokenAccess token = access.token();
         List<Template> parts = material.parts(token, it -> properties.attributes(name, it, material.type()));
-        List<ObjectHandle> created = token.create(
-                name,
-                new KeyCreation(version, properties.edits()),
-                session -> new HsmRequest.CreateObjects(session, new ObjectCreator(token).copies(parts)));
-        return access.findCreated(created.getFirst());
+        return new ObjectCreator(token).createKey(name, new KeyCreation(version, properties.edits()), parts);
     }
 }

@@ -139,7 +139,7 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
         if (isAllowed) {
             marker.ifPresent(it -> keys.destroy(it, true));
         } else if (marker.isEmpty()) {
-            new ObjectCreator(keys.token()).createKey(NameRules.NO_UPSERT, List.of(Template.of(NO_UPSERT)));
+            new ObjectCreator(keys.token()).createParts(NameRules.NO_UPSERT, List.of(Template.of(NO_UPSERT)));
         }
     }
 
@@ -258,8 +258,7 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
                 || !KeySpec.describe(objects.check(part)).equals(spec.toString())) {
             throw Refusal.malformed("The public key is not of the type " + spec + ".");
         }
-        return keys.find(
-                objects.createKey(name, properties.creation(), List.of(part)).getFirst());
+        return objects.createKey(name, properties.creation(), List.of(part));
     }
 
     /** Destroys the versions before {@code oldest}, which must all be below both minimum versions. */

@@ -82,12 +82,12 @@ public record WrappedImport(NamedKeys named, Supplier<ObjectHandle> wrappingKey)
         NameRules.check(key.name());
         KeyCreation creation = NamedKeys.scheduled(key.properties(), period).creation();
         OperationSpec use = wrapped.use(wrappingKey.get());
-        List<ObjectHandle> created = explained(
+        return explained(
                 kind,
                 () -> named.keys()
                         .token()
-                        .create(key.name(), creation, session -> key.unwrapped(session, use, wrapped.value(), kind)));
-        return named.keys().findCreated(created.getFirst());
+                        .createKey(
+                                key.name(), creation, session -> key.unwrapped(session, use, wrapped.value(), kind)));
     }
 
     /** Adds the version after the current one, unless that has the same public key. */

@@ -259,9 +259,7 @@ public record ManagedObjects(KeyService keys) {
                 .orElseGet(() -> properties.ofPart(part));
         Template whole =
                 Template.of(value.attributes().toBuilder().putAll(chosen).build(), value.keyMaterial());
-        return keys.findCreated(new ObjectCreator(token())
-                .createKey(label, properties.creation(), List.of(whole))
-                .getFirst());
+        return new ObjectCreator(token()).createKey(label, properties.creation(), List.of(whole));
     }
 
     /**

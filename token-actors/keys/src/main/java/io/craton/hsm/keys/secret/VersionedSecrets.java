@@ -170,12 +170,11 @@ public final class VersionedSecrets {
     private Key create(String name, Attributes content, List<KeyEdit> edits) {
         Template first = template(spelling.apply(name), KeyEdits.applied(edits, content));
         try {
-            ObjectHandle created = token.create(
+            return token.createKey(
                     name,
                     KeyCreation.DEFAULT.with(
                             Stream.concat(ofNewSecret.stream(), edits.stream()).toList()),
                     session -> new HsmRequest.CreateObject(session, first));
-            return keys.findCreated(created);
         } catch (Refusal refusal) {
             throw refusal.is(KeyRefusal.NAME_TAKEN) && !Placeholder.standsForKey(content)
                     ? new Refusal(

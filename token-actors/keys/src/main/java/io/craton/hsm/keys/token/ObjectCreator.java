@@ -50,12 +50,13 @@ public record ObjectCreator(TokenAccess token) {
     }
 
     /** Creates all parts of a key or none, unless its name or ID is taken. */
-    public List<ObjectHandle> createKey(String name, List<Template> parts) {
-        return createKey(name, KeyCreation.DEFAULT, parts);
+    public List<ObjectHandle> createParts(String name, List<Template> parts) {
+        return token.create(name, KeyCreation.DEFAULT, session -> new HsmRequest.CreateObjects(session, copies(parts)));
     }
 
-    public List<ObjectHandle> createKey(String name, KeyCreation creation, List<Template> parts) {
-        return token.create(name, creation, session -> new HsmRequest.CreateObjects(session, copies(parts)));
+    /** As {@link #createParts}, but returns the new key. */
+    public Key createKey(String name, KeyCreation creation, List<Template> parts) {
+        return token.createKey(name, creation, session -> new HsmRequest.CreateObjects(session, copies(parts)));
     }
 
     /** A request wipes its templates. */

@@ -16,6 +16,7 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.TokenView;
@@ -184,21 +185,33 @@ public final class TokenAccess {
 
     /** Sends a request that creates a key. The token refuses it if another key has the name or the ID. */
     public <R> R create(String name, KeyCreation creation, Function<SessionHandle, HsmRequest.Creating<R>> request) {
-        return create(name, creation, request, this::explained);
+        return send(name, creation, request.apply(session()), this::explained);
+    }
+
+    /** As {@link #create}, but returns the new key. */
+    public <R> Key createKey(
+            String name, KeyCreation creation, Function<SessionHandle, HsmRequest.Creating<R>> request) {
+        return createKey(name, creation, request, this::explained);
     }
 
     /** The same for a caller that explains a refusal itself. */
-    public <R> R create(
+    public <R> Key createKey(
             String name,
             KeyCreation creation,
             Function<SessionHandle, HsmRequest.Creating<R>> request,
             Explanation explanation) {
-        SessionHandle session = session();
+        HsmRequest.Creating<R> creating = request.apply(session());
+        KeySelector created =
+                new KeySelector.WithHandle(creating.mainPart(send(name, creation, creating, explanation)));
+        Key key = ask(new KeyRequest.Find(scope(), created, KeyRequest.Freshness.SINCE_CREATION));
+        noted(created, Optional.of(key));
+        return key;
+    }
+
+    private <R> R send(String name, KeyCreation creation, HsmRequest.Creating<R> request, Explanation explanation) {
         try {
-            return caller.call(call -> valueOf(
-                    hsm.ask(call, request.apply(session).asKey(creation.ignoringCase(ignoresCase))),
-                    call,
-                    explanation));
+            return caller.call(call ->
+                    valueOf(hsm.ask(call, request.asKey(creation.ignoringCase(ignoresCase))), call, explanation));
         } catch (Refusal refusal) {
             if (refusal.reason().orElse(null) instanceof Owner owner) {
                 throw taken("with the name " + Wording.quote(name) + " or its ID", owner);

@@ -43,15 +43,7 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
     private static final int MAX_NAMED = 5;
 
     public Key find(KeySelector selector) {
-        return find(selector, Freshness.LATEST);
-    }
-
-    public Key findCreated(ObjectHandle part) {
-        return find(new KeySelector.WithHandle(part), Freshness.SINCE_CREATION);
-    }
-
-    private Key find(KeySelector selector, Freshness freshness) {
-        return askFor(selector, freshness)
+        return lookUp(selector)
                 .orElseThrow(() -> Refusal.of(
                         Fault.OBJECT_HANDLE_INVALID,
                         "Token " + token.name() + " has no " + KeyWording.noun(selector) + " "

@@ -120,12 +120,11 @@ public final class KeyEstablishment {
         KeyOperations.checkLength("wrapped key", wrapped, MAX_INPUT_BYTES);
         VersionOperation key =
                 operations.inUse(name, operations.version(name, version), Operation.UNWRAP, Purpose.WRAPPING);
-        List<ObjectHandle> created = key.create(
+        return key.create(
                 target.name(),
                 target.properties().creation(),
                 wrapping(key),
                 (session, use) -> target.unwrapped(session, use, Octets.copyOf(wrapped), ""));
-        return keys.findCreated(created.getFirst());
     }
 
     /**
@@ -210,7 +209,7 @@ public final class KeyEstablishment {
                 target.spec().template(target.name(), target.properties(), ObjectClass.SECRET_KEY).toBuilder()
                         .put(type)
                         .build();
-        ObjectHandle created = operations.withChosen(name, version -> {
+        return operations.withChosen(name, version -> {
             VersionOperation key = operations.inUse(name, version, Operation.DERIVE, Purpose.DERIVATION);
             return key.create(
                     target.name(),
@@ -218,7 +217,6 @@ public final class KeyEstablishment {
                     deriving(key, how),
                     (session, use) -> new HsmRequest.DeriveKey(session, use, Template.of(wanted)));
         });
-        return keys.findCreated(created);
     }
 
     private static MechanismParameters deriving(VersionOperation key, Derivation how) {

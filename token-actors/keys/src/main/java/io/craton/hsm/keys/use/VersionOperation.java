@@ -167,14 +167,14 @@ public final class VersionOperation {
     }
 
     /** The same for a request that creates a key, whose name must be free. */
-    public <R> R create(
+    public <R> Key create(
             String newName,
             KeyCreation creation,
             MechanismParameters parameters,
             BiFunction<SessionHandle, OperationSpec, HsmRequest.Creating<R>> request) {
         NameRules.check(newName);
         OperationSpec use = new OperationSpec(scheme.mechanism(), parameters, part());
-        return token.create(newName, creation, session -> request.apply(session, use), this::explained);
+        return token.createKey(newName, creation, session -> request.apply(session, use), this::explained);
     }
 
     private ObjectHandle part() {
