@@ -33,7 +33,11 @@
         !{List<String> approvers = approval.approvedBy().stream().map(vote -> Format.operator(vote.operator())).toList();}
         <tr>
           !{String progress = due == null || approval.failure() != null ? approval.words() : "Approved. Complete it to make the change.";}
-          <th scope="row">${change} <span class="sub">${progress} Request ${id}.</span></th>
+          <th scope="row">${change} <span class="sub">${progress} Request ${id}.</span>
+            @if(approval.access() != null)
+              <details><summary>Details</summary>@template.approval-access(access = approval.access())</details>
+            @endif
+          </th>
           <td data-label="Requested by">
             ${Format.operator(approval.operator())} <span class="sub">@template.ui.time(frame = frame, at = approval.askedAt())</span>
           </td>
@@ -57,13 +61,18 @@
                       <p>Requested by ${Format.operator(approval.operator())}.
                         ${approvers.size() + 1 < approval.needed() ? "More approvals are needed after yours."
                               : "Yours is the last approval that this change needs."}</p>
-                      <details><summary>API request</summary><code class="details">${approval.request()}</code></details>
+                      @if(approval.access() == null)
+                        <details><summary>API request</summary><code class="details">${approval.request()}</code></details>
+                      @else
+                        @template.approval-access(access = approval.access())
+                      @endif
                     `)
                   @endif
-                  @template.ui.dialog(frame = frame, label = "Deny", about = "request " + id, action = "/approvals/" + id + "/deny",
+                  @template.ui.dialog(frame = frame, label = state == ApprovalEntry.State.ACTIVE ? "End" : "Deny", about = "request " + id, action = "/approvals/" + id + "/deny",
                       cli = "craton-admin approval deny " + id, content = @`
                     <p><strong>${change}</strong></p>
-                    <p>The request is closed, even if others have approved it.</p>
+                    <p>${state == ApprovalEntry.State.ACTIVE ? "The application loses this right at once."
+                        : "The request is closed, even if others have approved it."}</p>
                   `)
                 @endif
               </div>

@@ -1,4 +1,4 @@
-<%-- The constraints that applications have set on a key. --%>
+<%-- The constraints of a key. --%>
 @import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.ops.api.key.KeyDetails
 @import io.craton.hsm.ops.console.key.KeyFormat
@@ -10,7 +10,7 @@
 @param ShownKey shown
 @if(!shown.details().constraints().isEmpty())
   @template.ui.section(id = "constraints", title = "Constraints", content = @`
-    <p class="muted">Applications have set these. They apply to every interface, and to operators.</p>
+    <p class="muted">These apply to every interface, and to operators.</p>
     @template.ui.table(columns = Columns.of("Constraint", "Effect").actions(), content = @`
       @for(KeyDetails.Constraint it : shown.details().constraints())
         <tr>
@@ -28,7 +28,8 @@
                   content = @`
                     <p class="muted">
                       This applies to ${it.allVersions() ? "all versions" : "this version"}.
-                      An application with the right lifecycle can set the constraint again.
+                      ${it.kind().equals("approval") ? "It needs the same approvals as a use of the key."
+                          : "An application with the right lifecycle can set the constraint again."}
                     </p>
                   `)
             @endif

@@ -90,6 +90,7 @@
   @endif
 </dl>
 @template.key-constraints(frame = frame, shown = shown)
+@template.key-approval(frame = frame, shown = shown)
 @if(key.keyType() != null)
   @if(!shown.details().recentUsers().isEmpty())
     @template.ui.chart(frame = frame, chart = KeyFormat.chart(shown.details().days()), figure = Format.count(key.uses()) + " in total")

@@ -156,6 +156,12 @@ static const char *set(struct ch_config *config, const char *key, const char *va
         config->key_cache_ms = (uint32_t)duration;
         return problem;
     }
+    if (strcmp(key, "approval_wait_s") == 0) {
+        unsigned long seconds = 0;
+        const char *problem = number(value, 0, 86400, &seconds);
+        config->approval_wait_s = (uint32_t)seconds;
+        return problem;
+    }
     if (strcmp(key, "replay_limit_bytes") == 0) {
         unsigned long bytes = 0;
         const char *problem = number(value, 0, 64UL << 20, &bytes);

@@ -31,6 +31,7 @@ struct ch_config {
     uint32_t attempt_timeout_ms; /* per node, before another is tried */
     uint32_t spin_limit_us;      /* how long a thread may poll for a reply before it sleeps */
     uint32_t key_cache_ms;       /* how long after a reply about a token the facts of its keys are trusted */
+    uint32_t approval_wait_s;    /* how long a call waits for approvers; 0 to fail at once */
     size_t replay_limit_bytes;
     enum ch_log_target log;
     char log_file[CH_FILE_BYTES];

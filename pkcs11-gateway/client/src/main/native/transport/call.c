@@ -7,6 +7,7 @@
 #include "log.h"
 #include "pool.h"
 #include "presentation.h"
+#include "rule.h"
 #include "this_process.h"
 
 /* Backoff before a retry. It doubles each time, up to the limit. */
@@ -63,24 +64,6 @@ static uint64_t oldest_unanswered(const struct ch_attempt *attempt) {
     return oldest;
 }
 
-/* The name comes from the network, so only a name of the expected form is written to the log. */
-static void log_rule(const struct ch_attempt *attempt, unsigned node) {
-    struct ch_transport *transport = attempt->call->transport;
-    struct ch_reader rest = attempt->call->body;
-    struct ch_bytes sent = ch_get_bytes(&rest, CH_MAX_NAME_BYTES);
-    char name[CH_MAX_NAME_BYTES + 1] = {0};
-    if (sent.size == 0) {
-        return;
-    }
-    memcpy(name, sent.data, sent.size);
-    if (strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-") == sent.size) {
-        static const char access[] = "access-";
-        bool denied = strncmp(name, access, sizeof access - 1) == 0;
-        ch_log(&transport->config, "%s: refused a call with 0x%x: %s %s", ch_gateway_name(transport, node), attempt->header.code,
-               denied ? "access denied:" : "key policy rule", denied ? name + sizeof access - 1 : name);
-    }
-}
-
 CH_THREAD_LOCAL unsigned ch_indicator;
 
 static enum verdict classify_reply(struct ch_attempt *attempt, unsigned node) {
@@ -89,7 +72,7 @@ static enum verdict classify_reply(struct ch_attempt *attempt, unsigned node) {
         ch_indicator |= attempt->header.flags & (CH_FLAG_APPROVED | CH_FLAG_NOT_APPROVED);
         bool by_rule = (attempt->header.flags & CH_FLAG_RULE) != 0;
         if (by_rule) {
-            log_rule(attempt, node);
+            ch_log_rule(attempt, node);
         }
         /* A rule, such as a rate limit, refuses a repeated request without looking for the result of an earlier attempt. */
         attempt->may_miss_receipt &= attempt->header.code == CKR_DEVICE_ERROR || (by_rule && attempt->follows_receipt);
@@ -342,8 +325,13 @@ static CK_RV conclude(struct ch_attempt *attempt, uint32_t slot, CK_RV rv) {
 
 CK_RV ch_call_send(struct ch_call *call, enum ch_effort effort, uint32_t slot) {
     struct ch_attempt attempt;
-    CK_RV rv = prepare(&attempt, call, effort);
-    return rv == CKR_OK ? conclude(&attempt, slot, run(&attempt)) : rv;
+    struct ch_approval_wait wait = {0};
+    CK_RV rv;
+    do {
+        rv = prepare(&attempt, call, effort);
+        rv = rv == CKR_OK ? conclude(&attempt, slot, run(&attempt)) : rv;
+    } while (rv == CKR_KEY_FUNCTION_NOT_PERMITTED && ch_await_approval(&attempt, &wait));
+    return rv;
 }
 
 CK_RV ch_call_start(struct ch_call *call, struct ch_attempt *attempt) {

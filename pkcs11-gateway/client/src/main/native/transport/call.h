@@ -19,7 +19,8 @@ extern CH_THREAD_LOCAL unsigned ch_indicator;
 /*
  * Sends the request until it is answered and returns the reply's code. On CKR_OK, call->body is positioned at the
  * reply's body. The reply's version stamp is recorded for slot. Returns CKR_DEVICE_ERROR on timeout. If a node has no
- * majority and no other node can answer, returns that node's code immediately.
+ * majority and no other node can answer, returns that node's code immediately. A call that needs an approval waits for
+ * up to approval_wait_s.
  */
 CK_RV ch_call_send(struct ch_call *call, enum ch_effort effort, uint32_t slot);
 

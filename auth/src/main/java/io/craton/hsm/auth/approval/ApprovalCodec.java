@@ -24,7 +24,7 @@ import org.pcollections.TreePMap;
  * {@link IllegalArgumentException}. Stateless.
  */
 public final class ApprovalCodec {
-    static final int VERSION = 1;
+    static final int VERSION = 2;
 
     /** Fits into one message between nodes, and exceeds the largest state that {@link ApprovalLimits} allows. */
     static final int MAX_BYTES = 900 * 1024;
@@ -38,6 +38,10 @@ public final class ApprovalCodec {
     private static final int APPROVED = 2;
     private static final int PROGRESSED = 3;
     private static final int FORGOTTEN = 4;
+    private static final int USED = 5;
+    private static final int WITNESSED = 6;
+
+    private static final int MAX_REQUESTS = ApprovalLimits.MAX_REQUESTS + ApprovalLimits.MAX_ACCESS_REQUESTS;
 
     private static final int OPEN = 1;
     private static final int DENIED = 2;
@@ -54,6 +58,7 @@ public final class ApprovalCodec {
                 out.writeUTF(entry.getKey());
                 write(out, entry.getValue());
             }
+            writeRuns(out, state.witnesses());
         });
         requireReadable(() -> decode(bytes));
         return bytes;
@@ -62,14 +67,14 @@ public final class ApprovalCodec {
     public static ChangeRequests decode(byte[] bytes) {
         return read(bytes, in -> {
             int count = in.readUnsignedByte();
-            Check.that(count <= ApprovalLimits.MAX_REQUESTS, WHAT + ": too many requests");
+            Check.that(count <= MAX_REQUESTS, WHAT + ": too many requests");
             PSortedMap<String, ChangeRequest> all = TreePMap.empty();
             for (int i = 0; i < count; i++) {
                 String id = id(in);
                 Check.that(all.isEmpty() || all.lastKey().compareTo(id) < 0, WHAT + ": ids out of order");
                 all = all.plus(id, request(in));
             }
-            return new ChangeRequests(all);
+            return new ChangeRequests(all, runs(in));
         });
     }
 
@@ -92,6 +97,14 @@ public final class ApprovalCodec {
                     out.writeUTF(id);
                     write(out, to);
                 }
+                case ApprovalEvent.Used(String id) -> {
+                    out.writeByte(USED);
+                    out.writeUTF(id);
+                }
+                case ApprovalEvent.Witnessed(List<Long> runs) -> {
+                    out.writeByte(WITNESSED);
+                    writeRuns(out, runs);
+                }
                 case ApprovalEvent.Forgotten(List<String> ids) -> {
                     out.writeByte(FORGOTTEN);
                     out.writeByte(ids.size());
@@ -110,9 +123,11 @@ public final class ApprovalCodec {
             case ASKED -> new ApprovalEvent.ApprovalRequested(id(in), request(in));
             case APPROVED -> new ApprovalEvent.Approved(id(in), operator(in), time(in));
             case PROGRESSED -> new ApprovalEvent.Progressed(id(in), progress(in));
+            case USED -> new ApprovalEvent.Used(id(in));
+            case WITNESSED -> new ApprovalEvent.Witnessed(runs(in));
             case FORGOTTEN -> {
                 int count = in.readUnsignedByte();
-                Check.that(count <= ApprovalLimits.MAX_REQUESTS, WHAT + ": too many ids");
+                Check.that(count <= MAX_REQUESTS, WHAT + ": too many ids");
                 List<String> ids = new ArrayList<>();
                 for (int i = 0; i < count; i++) {
                     ids.add(id(in));
@@ -127,9 +142,15 @@ public final class ApprovalCodec {
         write(out, request.requester());
         out.writeUTF(request.operation());
         out.writeUTF(request.text());
-        out.write(request.whole().salt().toByteArray());
-        out.writeInt(request.whole().iterations());
-        out.write(request.whole().hash().toByteArray());
+        out.writeBoolean(request.access().isPresent());
+        switch (request.subject()) {
+            case ChangeRequest.Access access -> AccessCodec.write(out, access);
+            case ChangeRequest.Change(PasswordVerifier whole) -> {
+                out.write(whole.salt().toByteArray());
+                out.writeInt(whole.iterations());
+                out.write(whole.hash().toByteArray());
+            }
+        }
         out.writeByte(request.needed());
         out.writeLong(request.askedMillis());
         out.writeByte(request.approvals().size());
@@ -146,7 +167,9 @@ public final class ApprovalCodec {
         Check.that(OPERATION.matcher(operation).matches(), WHAT + ": invalid operation name");
         String text = in.readUTF();
         Check.that(text.length() <= ApprovalLimits.MAX_TEXT_CHARS, WHAT + ": text too long");
-        PasswordVerifier whole = verifier(in);
+        ChangeRequest.Subject subject = Check.within(0, 1, in.readUnsignedByte(), WHAT + ": kind") == 1
+                ? AccessCodec.read(in)
+                : new ChangeRequest.Change(verifier(in));
         int needed =
                 (int) Check.within(1, ApprovalLimits.MAX_APPROVERS, in.readUnsignedByte(), WHAT + ": needed approvals");
         long asked = time(in);
@@ -160,7 +183,7 @@ public final class ApprovalCodec {
                     WHAT + ": approvers out of order");
             approvals = approvals.plus(approver, time(in));
         }
-        return new ChangeRequest(requester, operation, text, whole, needed, asked, approvals, progress(in));
+        return new ChangeRequest(requester, operation, text, subject, needed, asked, approvals, progress(in));
     }
 
     private static void write(DataOutputStream out, Progress progress) throws IOException {
@@ -215,6 +238,22 @@ public final class ApprovalCodec {
         byte[] hash = new byte[PasswordVerifier.HASH_BYTES];
         in.readFully(hash);
         return new PasswordVerifier(Octets.wrap(salt), iterations, Octets.wrap(hash));
+    }
+
+    private static void writeRuns(DataOutputStream out, List<Long> runs) throws IOException {
+        out.writeByte(runs.size());
+        for (long run : runs) {
+            out.writeLong(run);
+        }
+    }
+
+    private static List<Long> runs(DataInputStream in) throws IOException {
+        long count = Check.within(0, ApprovalLimits.MAX_WITNESSES, in.readUnsignedByte(), WHAT + ": witnesses");
+        List<Long> runs = new ArrayList<>();
+        while (runs.size() < count) {
+            runs.add(in.readLong());
+        }
+        return List.copyOf(runs);
     }
 
     private static String id(DataInputStream in) throws IOException {

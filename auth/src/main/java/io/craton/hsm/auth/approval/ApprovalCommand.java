@@ -2,6 +2,7 @@ package io.craton.hsm.auth.approval;
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.id.SlotId;
+import java.util.List;
 
 /**
  * A command for the replicated approval state. The caller supplies the time ({@code atMillis}, since the epoch) and the
@@ -25,6 +26,19 @@ public sealed interface ApprovalCommand {
     /** @param done false if the change was refused and had no effect; the approvals then remain valid */
     record Finish(long atMillis, String id, String run, boolean done) implements ApprovalCommand {}
 
+    /**
+     * Takes one use from a temporary right. It is never given back.
+     *
+     * @param run of the node that asks
+     */
+    record Use(long atMillis, String id, long run) implements ApprovalCommand {}
+
+    /**
+     * Makes these runs of nodes the {@linkplain ChangeRequests#witnesses witnesses}. All rights end unless one of them was
+     * a witness before.
+     */
+    record Witness(List<Long> running) implements ApprovalCommand {}
+
     /** A token is deleted. Its requests then concern the whole cluster, so the next team in its slot does not see them. */
     record Disown(SlotId token) implements ApprovalCommand {}
 
@@ -41,9 +55,11 @@ public sealed interface ApprovalCommand {
         OWN_REQUEST,
         /** The request does not have enough approvals. */
         NOT_APPROVED,
-        /** The id was used before. */
+        /** The node has started since the witnesses were recorded. */
+        NO_WITNESS,
+        /** The id was used before, or {@linkplain ChangeRequests#insteadOf another request} takes the place of this one. */
         DUPLICATE,
-        /** The operator or the cluster has reached the limit of open requests. */
+        /** The operator, the application or the cluster has reached the limit of open requests. */
         FULL
     }
 }

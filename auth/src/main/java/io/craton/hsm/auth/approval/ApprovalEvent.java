@@ -12,6 +12,14 @@ public sealed interface ApprovalEvent {
 
     record Progressed(String id, Progress to) implements ApprovalEvent {}
 
+    record Used(String id) implements ApprovalEvent {}
+
+    record Witnessed(List<Long> runs) implements ApprovalEvent {
+        public Witnessed {
+            runs = List.copyOf(runs);
+        }
+    }
+
     record Forgotten(List<String> ids) implements ApprovalEvent {
         public Forgotten {
             ids = List.copyOf(ids);

@@ -3,13 +3,16 @@ package io.craton.hsm.auth.approval;
 import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.approval.ApprovalCommand.Fault;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
+import io.craton.hsm.core.access.AccessRequest;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.pcollections.PSortedMap;
 
@@ -32,9 +35,11 @@ public final class ApprovalMachine {
                         state,
                         it.id(),
                         it.atMillis(),
-                        request -> request.isApproved()
+                        request -> request.isApproved() && request.access().isEmpty()
                                 ? to(it.id(), new Progress.Begun(it.run(), it.atMillis()))
                                 : CommandResult.refused(Fault.NOT_APPROVED));
+            case ApprovalCommand.Use it -> open(state, it.id(), it.atMillis(), request -> use(state, request, it));
+            case ApprovalCommand.Witness it -> witness(state, it.running());
             case ApprovalCommand.Finish it -> finish(state, it);
             case ApprovalCommand.Disown it -> disown(state, it.token());
             case ApprovalCommand.Sweep it -> sweep(state, it.atMillis());
@@ -45,17 +50,19 @@ public final class ApprovalMachine {
     public static ChangeRequests evolve(ChangeRequests state, ApprovalEvent event) {
         PSortedMap<String, ChangeRequest> all = state.all();
         return switch (event) {
-            case ApprovalEvent.ApprovalRequested it -> new ChangeRequests(all.plus(it.id(), it.request()));
+            case ApprovalEvent.ApprovalRequested it -> state.with(all.plus(it.id(), it.request()));
             case ApprovalEvent.Approved it -> changed(state, it.id(), was -> was.approvedBy(it.by(), it.atMillis()));
             case ApprovalEvent.Progressed it -> changed(state, it.id(), was -> was.with(it.to()));
-            case ApprovalEvent.Forgotten it -> new ChangeRequests(all.minusAll(it.ids()));
+            case ApprovalEvent.Forgotten it -> state.with(all.minusAll(it.ids()));
+            case ApprovalEvent.Used it -> changed(state, it.id(), ChangeRequest::usedOnce);
+            case ApprovalEvent.Witnessed it -> new ChangeRequests(all, it.runs());
         };
     }
 
     private static ChangeRequests changed(
             ChangeRequests state, String id, Function<ChangeRequest, ChangeRequest> change) {
         return state.find(id)
-                .map(request -> new ChangeRequests(state.all().plus(id, change.apply(request))))
+                .map(request -> state.with(state.all().plus(id, change.apply(request))))
                 .orElse(state);
     }
 
@@ -76,29 +83,75 @@ public final class ApprovalMachine {
     }
 
     private static CommandResult<ApprovalEvent, Fault> ask(ChangeRequests state, ApprovalCommand.Ask it) {
-        if (state.find(it.id()).isPresent()) {
+        ChangeRequest wanted = it.request();
+        Optional<AccessRequest> access = wanted.access().map(ChangeRequest.Access::request);
+        if (state.find(it.id()).isPresent()
+                || access.flatMap(use -> state.insteadOf(use, wanted.needed(), wanted.askedMillis()))
+                        .isPresent()) {
             return CommandResult.refused(Fault.DUPLICATE);
         }
-        long own = state.all().values().stream()
-                .filter(request -> request.requester().equals(it.request().requester())
-                        && request.isOpen(it.request().askedMillis()))
+        Map<String, ChangeRequest> ofKind = new TreeMap<>(state.all());
+        ofKind.values().removeIf(request -> request.access().isPresent() != access.isPresent());
+        long own = ofKind.values().stream()
+                .filter(request ->
+                        countedFor(request).equals(countedFor(wanted)) && request.isOpen(wanted.askedMillis()))
                 .count();
-        if (own >= ApprovalLimits.MAX_OPEN_PER_OPERATOR) {
+        if (own
+                >= (access.isPresent()
+                        ? ApprovalLimits.MAX_OPEN_PER_APPLICATION
+                        : ApprovalLimits.MAX_OPEN_PER_OPERATOR)) {
             return CommandResult.refused(Fault.FULL);
         }
-        ApprovalEvent asked = new ApprovalEvent.ApprovalRequested(it.id(), it.request());
-        if (state.all().size() < ApprovalLimits.MAX_REQUESTS) {
+        ApprovalEvent asked = new ApprovalEvent.ApprovalRequested(it.id(), wanted);
+        if (ofKind.size() < (access.isPresent() ? ApprovalLimits.MAX_ACCESS_REQUESTS : ApprovalLimits.MAX_REQUESTS)) {
             return CommandResult.accepted(asked);
         }
-        return oldestEnded(state)
+        return oldestEnded(ofKind)
                 .<CommandResult<ApprovalEvent, Fault>>map(
                         ended -> CommandResult.accepted(new ApprovalEvent.Forgotten(List.of(ended)), asked))
                 .orElseGet(() -> CommandResult.refused(Fault.FULL));
     }
 
+    /** The application or operator whose limit a request counts against. */
+    private static String countedFor(ChangeRequest request) {
+        return request.access()
+                .map(it -> it.request().application())
+                .orElse(request.requester().toString());
+    }
+
+    private static CommandResult<ApprovalEvent, Fault> use(
+            ChangeRequests state, ChangeRequest request, ApprovalCommand.Use it) {
+        if (!request.isRight(it.atMillis())) {
+            return CommandResult.refused(Fault.NOT_APPROVED);
+        }
+        if (!state.witnesses().contains(it.run())) {
+            return CommandResult.refused(Fault.NO_WITNESS);
+        }
+        ApprovalEvent used = new ApprovalEvent.Used(it.id());
+        return request.access().orElseThrow().usesLeft() > 1
+                ? CommandResult.accepted(used)
+                : CommandResult.accepted(
+                        used, new ApprovalEvent.Progressed(it.id(), new Progress.CarriedOut(it.id(), it.atMillis())));
+    }
+
+    private static CommandResult<ApprovalEvent, Fault> witness(ChangeRequests state, List<Long> running) {
+        List<ApprovalEvent> events = new ArrayList<>();
+        if (Collections.disjoint(state.witnesses(), running)) {
+            state.all().forEach((id, request) -> {
+                if (request.access().isPresent() && request.isApproved() && request.progress() == Progress.Open.OPEN) {
+                    events.add(new ApprovalEvent.Progressed(id, Progress.Expired.EXPIRED));
+                }
+            });
+        }
+        if (!state.witnesses().containsAll(running)) {
+            events.add(new ApprovalEvent.Witnessed(running));
+        }
+        return new CommandResult.Accepted<>(events);
+    }
+
     /** A request that is being executed has not ended: its executor still has to report the result. */
-    private static Optional<String> oldestEnded(ChangeRequests state) {
-        return state.all().entrySet().stream()
+    private static Optional<String> oldestEnded(Map<String, ChangeRequest> requests) {
+        return requests.entrySet().stream()
                 .filter(entry -> switch (entry.getValue().progress()) {
                     case Progress.Open _, Progress.Begun _ -> false;
                     case Progress.Denied _, Progress.Expired _, Progress.CarriedOut _ -> true;

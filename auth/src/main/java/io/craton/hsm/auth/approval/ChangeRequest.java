@@ -1,18 +1,21 @@
 package io.craton.hsm.auth.approval;
 
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.core.access.AccessRequest;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.secret.PasswordVerifier;
+import java.util.Collections;
+import java.util.Optional;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * A requested change that other operators must approve.
+ * A request that operators must approve: for a change, or for the temporary use of a key.
  *
- * @param requester the operator who requested the change, and on whose behalf it is executed
+ * @param requester the operator who requested the change, and on whose behalf it is executed; or an application
  * @param operation the name of the change in the audit logs
  * @param text what approvers see; a {@link ChangeText}
- * @param whole verifier of the complete request, including secrets; hashed like a password, because its only unknown
- *     part may be a PIN
  * @param needed number of required approvals, 1 to {@value ApprovalLimits#MAX_APPROVERS}
  * @param approvals the approvers and the times of their approvals
  */
@@ -20,11 +23,32 @@ public record ChangeRequest(
         OperatorId requester,
         String operation,
         String text,
-        PasswordVerifier whole,
+        Subject subject,
         int needed,
         long askedMillis,
         PSortedMap<OperatorId, Long> approvals,
         Progress progress) {
+
+    /** The provider in the {@link #requester} of a request that an application has made. */
+    private static final String APPLICATION = "application";
+
+    /** What is to be approved. */
+    public sealed interface Subject {}
+
+    /**
+     * An operator's request to the administration API, which is executed once.
+     *
+     * @param whole verifier of the complete request, including secrets; hashed like a password, because its only
+     *     unknown part may be a PIN
+     */
+    public record Change(PasswordVerifier whole) implements Subject {}
+
+    /** The use of a key. While the request is approved and open, it is the application's temporary right. */
+    public record Access(AccessRequest request, int used) implements Subject {
+        public int usesLeft() {
+            return request.terms().uses() - used;
+        }
+    }
 
     /** The status of the request. */
     public sealed interface Progress {
@@ -54,11 +78,40 @@ public record ChangeRequest(
     public static ChangeRequest asked(
             OperatorId requester, String operation, String text, PasswordVerifier whole, int needed, long atMillis) {
         return new ChangeRequest(
-                requester, operation, text, whole, needed, atMillis, TreePMap.empty(), Progress.Open.OPEN);
+                requester, operation, text, new Change(whole), needed, atMillis, TreePMap.empty(), Progress.Open.OPEN);
     }
 
+    /** The same for the use of a key. */
+    public static ChangeRequest asked(AccessRequest access, int needed, long atMillis) {
+        String[] operator = access.origin().operator().split(":", 2);
+        return new ChangeRequest(
+                operator.length == 2
+                        ? new OperatorId(operator[0], operator[1])
+                        : new OperatorId(APPLICATION, access.application()),
+                AdminOperation.ACCESS_REQUEST.id(),
+                new ChangeText("", "", "", SlotSet.of(access.slot())).joined(),
+                new Access(access, 0),
+                needed,
+                atMillis,
+                TreePMap.empty(),
+                Progress.Open.OPEN);
+    }
+
+    /** Empty for a change. */
+    public Optional<Access> access() {
+        return subject instanceof Access it ? Optional.of(it) : Optional.empty();
+    }
+
+    /** Whether it is an application's temporary right at this time. */
+    public boolean isRight(long atMillis) {
+        return subject instanceof Access && isApproved() && isOpen(atMillis);
+    }
+
+    /** When it expires. The period of a right begins with its last approval. */
     public long untilMillis() {
-        return askedMillis + ApprovalLimits.OPEN_MILLIS;
+        return subject instanceof Access it && isApproved()
+                ? Collections.max(approvals.values()) + it.request().terms().periodMillis()
+                : askedMillis + ApprovalLimits.OPEN_MILLIS;
     }
 
     public boolean isOpen(long atMillis) {
@@ -85,14 +138,20 @@ public record ChangeRequest(
 
     ChangeRequest approvedBy(OperatorId operator, long atMillis) {
         return new ChangeRequest(
-                requester, operation, text, whole, needed, askedMillis, approvals.plus(operator, atMillis), progress);
+                requester, operation, text, subject, needed, askedMillis, approvals.plus(operator, atMillis), progress);
     }
 
     ChangeRequest with(ChangeText next) {
-        return new ChangeRequest(requester, operation, next.joined(), whole, needed, askedMillis, approvals, progress);
+        return new ChangeRequest(
+                requester, operation, next.joined(), subject, needed, askedMillis, approvals, progress);
     }
 
     ChangeRequest with(Progress next) {
-        return new ChangeRequest(requester, operation, text, whole, needed, askedMillis, approvals, next);
+        return new ChangeRequest(requester, operation, text, subject, needed, askedMillis, approvals, next);
+    }
+
+    ChangeRequest usedOnce() {
+        Subject next = subject instanceof Access it ? new Access(it.request(), it.used() + 1) : subject;
+        return new ChangeRequest(requester, operation, text, next, needed, askedMillis, approvals, progress);
     }
 }

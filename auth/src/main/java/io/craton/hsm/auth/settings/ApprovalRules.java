@@ -92,6 +92,11 @@ public record ApprovalRules(PSortedMap<Subject, Integer> approvers) {
                 .orElse(0);
     }
 
+    /** The approvals for using a key on approval. Without a rule, the words "on approval" would mean nothing. */
+    public int forUse(SlotSet tokens) {
+        return Math.max(1, strictest(Set.of(Effect.USE), tokens));
+    }
+
     public int strictest() {
         return strictest(EnumSet.allOf(Effect.class), SlotSet.ALL);
     }

@@ -1,25 +1,32 @@
 package io.craton.hsm.auth.approval;
 
+import static io.craton.hsm.auth.approval.ApprovalSamples.WHOLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
+import io.craton.hsm.core.access.AccessRequest;
+import io.craton.hsm.core.access.AccessTerms;
 import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.PasswordVerifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.pcollections.TreePMap;
 
 final class ApprovalCodecTest {
-    private static final Path GOLDEN = Path.of("src/test/resources/io/craton/hsm/auth/approval/approvals-v1.hex");
+    private static final Path GOLDEN = Path.of("src/test/resources/io/craton/hsm/auth/approval/approvals-v2.hex");
 
     @Test
     void writesTheBytesItHasAlwaysWritten() throws IOException {
@@ -64,16 +71,13 @@ final class ApprovalCodecTest {
     @Test
     void writesNothingThatCouldNotBeReadBack() {
         ChangeRequest good = ApprovalSamples.REQUEST;
-        PasswordVerifier weak = new PasswordVerifier(
-                good.whole().salt(),
-                PasswordVerifier.ITERATIONS - 1,
-                good.whole().hash());
+        PasswordVerifier weak = new PasswordVerifier(WHOLE.salt(), PasswordVerifier.ITERATIONS - 1, WHOLE.hash());
         assertUnwritten("no id", good);
         assertUnwritten("01", with(good.operation(), good.text(), weak, 2));
-        assertUnwritten("01", with("no operation", good.text(), good.whole(), 2));
-        assertUnwritten("01", with(good.operation(), good.text(), good.whole(), 0));
-        assertUnwritten("01", with(good.operation(), good.text(), good.whole(), ApprovalLimits.MAX_APPROVERS + 1));
-        assertUnwritten("01", with(good.operation(), "x".repeat(ApprovalLimits.MAX_TEXT_CHARS + 1), good.whole(), 2));
+        assertUnwritten("01", with("no operation", good.text(), WHOLE, 2));
+        assertUnwritten("01", with(good.operation(), good.text(), WHOLE, 0));
+        assertUnwritten("01", with(good.operation(), good.text(), WHOLE, ApprovalLimits.MAX_APPROVERS + 1));
+        assertUnwritten("01", with(good.operation(), "x".repeat(ApprovalLimits.MAX_TEXT_CHARS + 1), WHOLE, 2));
     }
 
     @Test
@@ -96,22 +100,42 @@ final class ApprovalCodecTest {
     @Test
     void hasRoomForTheLargestStateTheLimitsAllow() {
         String longName = "é".repeat(OperatorId.MAX_NAME_BYTES / 2 - 1);
+        OperatorId longest = new OperatorId("ldap", longName);
+        String text = "€".repeat(ApprovalLimits.MAX_TEXT_CHARS);
+        AccessTerms terms = AccessTerms.inAdvance(
+                List.of(),
+                1,
+                Duration.ofHours(1),
+                IntStream.range(0, AccessTerms.MAX_DIGESTS)
+                        .mapToObj("%0128x"::formatted)
+                        .toList(),
+                text.substring(0, AccessTerms.MAX_REASON_CHARS));
+        AccessRequest access = new AccessRequest(
+                "a".repeat(64),
+                new SlotId(0),
+                new ObjectHandle(1),
+                // Only escapes, which are ASCII, make a name this long.
+                "x".repeat(AccessCodec.MAX_CHARS),
+                terms,
+                new AccessRequest.Origin(longest.toString(), "pkcs11", text, text));
         ChangeRequests state = ChangeRequests.NONE;
-        for (int i = 0; i < ApprovalLimits.MAX_REQUESTS; i++) {
-            ChangeRequest request = new ChangeRequest(
-                    new OperatorId("ldap", longName),
-                    "x".repeat(100),
-                    "€".repeat(ApprovalLimits.MAX_TEXT_CHARS),
-                    ApprovalSamples.WHOLE,
-                    ApprovalLimits.MAX_APPROVERS,
-                    ApprovalSamples.T0,
-                    TreePMap.empty(),
-                    new Progress.Denied(new OperatorId("ldap", longName), ApprovalSamples.T0));
+        for (int i = 0; i < ApprovalLimits.MAX_REQUESTS + ApprovalLimits.MAX_ACCESS_REQUESTS; i++) {
+            ChangeRequest request = (i < ApprovalLimits.MAX_REQUESTS
+                            ? ChangeRequest.asked(
+                                    longest,
+                                    "x".repeat(100),
+                                    text,
+                                    WHOLE,
+                                    ApprovalLimits.MAX_APPROVERS,
+                                    ApprovalSamples.T0)
+                            : ChangeRequest.asked(access, ApprovalLimits.MAX_APPROVERS, ApprovalSamples.T0))
+                    .with(new Progress.Denied(longest, ApprovalSamples.T0));
             for (int approver = 0; approver < ApprovalLimits.MAX_APPROVERS; approver++) {
                 request = request.approvedBy(new OperatorId("ldap", longName + approver), ApprovalSamples.T0);
             }
-            state = new ChangeRequests(state.all().plus("%032x".formatted(i), request));
+            state = state.with(state.all().plus("%032x".formatted(i), request));
         }
+
         assertThat(ApprovalCodec.decode(ApprovalCodec.encode(state))).isEqualTo(state);
     }
 
@@ -121,7 +145,7 @@ final class ApprovalCodecTest {
                 good.requester(),
                 operation,
                 text,
-                whole,
+                new ChangeRequest.Change(whole),
                 needed,
                 good.askedMillis(),
                 good.approvals(),

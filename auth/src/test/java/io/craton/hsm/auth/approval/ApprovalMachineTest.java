@@ -229,7 +229,10 @@ final class ApprovalMachineTest {
                         ended.add(it.id());
                     }
                 }
-                case ApprovalCommand.Sweep _, ApprovalCommand.Disown _ -> {}
+                case ApprovalCommand.Sweep _,
+                        ApprovalCommand.Disown _,
+                        ApprovalCommand.Use _,
+                        ApprovalCommand.Witness _ -> {}
             }
         }
     }

@@ -3,8 +3,18 @@ package io.craton.hsm.auth.approval;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.AccessRequest;
+import io.craton.hsm.core.access.AccessTerms;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.secret.PasswordVerifier;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.pcollections.TreePMap;
 
 /** One sample of each event and state. */
 final class ApprovalSamples {
@@ -17,6 +27,9 @@ final class ApprovalSamples {
             PasswordVerifier.ITERATIONS,
             Octets.ofHex("08".repeat(PasswordVerifier.HASH_BYTES)));
     static final ChangeRequest REQUEST = request(ALICE, 2, T0);
+
+    static final AccessRequest ACCESS =
+            access("ci", AccessTerms.inAdvance(List.of(), 3, Duration.ofHours(1), List.of("ab".repeat(32)), "2.4"));
 
     static final List<Progress> PROGRESS = List.of(
             Progress.Open.OPEN,
@@ -34,7 +47,11 @@ final class ApprovalSamples {
             new ApprovalEvent.Progressed("01", PROGRESS.get(3)),
             new ApprovalEvent.Progressed("01", PROGRESS.get(4)),
             new ApprovalEvent.Forgotten(List.of("01", "02")),
-            new ApprovalEvent.Forgotten(List.of()));
+            new ApprovalEvent.Forgotten(List.of()),
+            new ApprovalEvent.ApprovalRequested("03", ChangeRequest.asked(ACCESS, 2, T0)),
+            new ApprovalEvent.ApprovalRequested("04", ChangeRequest.asked(call("ci", "cd"), 1, T0)),
+            new ApprovalEvent.Used("03"),
+            new ApprovalEvent.Witnessed(List.of(-1L, 2L)));
 
     private ApprovalSamples() {}
 
@@ -43,11 +60,31 @@ final class ApprovalSamples {
                 requester, "node.remove", "PUT /api/v1/nodes/n1/removal {\"force\":true}", WHOLE, needed, atMillis);
     }
 
-    /** One request in each status. */
+    static AccessRequest access(String application, AccessTerms terms) {
+        return new AccessRequest(
+                application,
+                new SlotId(1),
+                new ObjectHandle(7),
+                "key \"release\"",
+                terms,
+                new AccessRequest.Origin("", "pkcs11", "cn:ci", "192.0.2.1"));
+    }
+
+    /** A signature of the digest that repeats one byte. */
+    static AccessRequest call(String application, String hexByte) {
+        return access(
+                application, AccessTerms.ofCall(Set.of(Right.SIGN), Mechanism.ECDSA, Optional.of(hexByte.repeat(32))));
+    }
+
+    /** One request in each status, and a right that was used once. */
     static ChangeRequests state() {
-        ChangeRequests state = ChangeRequests.NONE;
+        ChangeRequests state = new ChangeRequests(
+                TreePMap.singleton(
+                        "10",
+                        ChangeRequest.asked(ACCESS, 1, T0).approvedBy(BOB, T0).usedOnce()),
+                List.of(5L));
         for (int i = 0; i < PROGRESS.size(); i++) {
-            state = new ChangeRequests(state.all()
+            state = state.with(state.all()
                     .plus(
                             "0" + i,
                             REQUEST.approvedBy(BOB, T0 + 1)

@@ -34,7 +34,7 @@ public record DataDirectory(Path root) {
     private static final String CLUSTER = "cluster=";
 
     /** The first line of {@code identity}. From 1.0.0 on, the format of every release must stay readable. */
-    private static final String FORMAT = "format=7\n";
+    private static final String FORMAT = "format=8\n";
 
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 

@@ -64,7 +64,7 @@ class RaftStartTest {
         Files.createDirectories(data);
         Files.write(
                 data.resolve("identity"),
-                Checksummed.wrap("format=7\ncluster=test\nnode=n7\ntoken-groups=1\n".getBytes(StandardCharsets.UTF_8)));
+                Checksummed.wrap("format=8\ncluster=test\nnode=n7\ntoken-groups=1\n".getBytes(StandardCharsets.UTF_8)));
         assertRefused(settings("owned", freePort(), tls), "node=n7", "node=n1");
     }
 

@@ -16,6 +16,7 @@ public enum EditDetail {
     MIN_DECRYPTION_VERSION,
     MIN_ENCRYPTION_VERSION,
     DELETION_PROTECTION,
+    APPROVAL_REQUIRED,
     IMPORT_ONLY,
     PLAINTEXT_BACKUP,
     VAULT_CREATION_MILLIS,
@@ -47,6 +48,7 @@ public enum EditDetail {
             case KeyEdit.MinDecryptionVersion it -> MIN_DECRYPTION_VERSION.with(it.version());
             case KeyEdit.MinEncryptionVersion it -> MIN_ENCRYPTION_VERSION.with(it.version());
             case KeyEdit.DeletionProtection it -> DELETION_PROTECTION.with(it.isOn());
+            case KeyEdit.ApprovalRequired it -> APPROVAL_REQUIRED.with(it.isOn());
             case KeyEdit.ImportOnly it -> IMPORT_ONLY.with(it.isOn());
             case KeyEdit.PlaintextBackup it -> PLAINTEXT_BACKUP.with(it.isAllowed());
             case KeyEdit.VaultCreation it -> VAULT_CREATION_MILLIS.with(it.millis());
@@ -81,6 +83,7 @@ public enum EditDetail {
                     case MIN_DECRYPTION_VERSION -> new KeyEdit.MinDecryptionVersion(value.asInt());
                     case MIN_ENCRYPTION_VERSION -> new KeyEdit.MinEncryptionVersion(value.asInt());
                     case DELETION_PROTECTION -> new KeyEdit.DeletionProtection(value.asBoolean());
+                    case APPROVAL_REQUIRED -> new KeyEdit.ApprovalRequired(value.asBoolean());
                     case NOT_BEFORE_MILLIS -> new KeyEdit.NotBefore(value.asLong());
                     case EXPIRES_MILLIS -> new KeyEdit.Expires(value.asLong());
                     case PROCESS_START_MILLIS -> new KeyEdit.ProcessStart(value.asLong());

@@ -1,6 +1,7 @@
 package io.craton.hsm.audit;
 
 import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.MissingApproval;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditAction;
@@ -108,14 +109,22 @@ public final class Recorder implements RequestTrace.Log {
 
     <T> Outcome<T> use(Call call, Supplier<AuditAction> described, Supplier<Outcome<T>> work) {
         if (!keyUses.areRecorded()) {
-            return query(call, described, work);
+            return recordedUse(call, described, work.get());
         }
         if (!trail.isWritable()) {
             return Outcome.refused(NodeRefusal.AUDIT_LOG_FAILED);
         }
         AuditAction act = described.get();
-        Outcome<T> outcome = attempt(call, act, Kind.USE, work);
-        return recordedAsDenied(call, described, outcome) || write(call, entry(call, act, outcome), Kind.USE, true)
+        return recordedUse(call, () -> act, attempt(call, act, Kind.USE, work));
+    }
+
+    /** A use that involves an approval is evidence, so no setting and no limit can keep it from the disk. */
+    private <T> Outcome<T> recordedUse(Call call, Supplier<AuditAction> act, Outcome<T> outcome) {
+        boolean isEvidence = !call.names().approval().isEmpty();
+        if (!isEvidence && (recordedAsDenied(call, act, outcome) || !keyUses.areRecorded())) {
+            return outcome;
+        }
+        return write(call, entry(call, act.get(), outcome), Kind.USE, !isEvidence)
                 ? outcome
                 : Outcome.refused(NodeRefusal.AUDIT_LOG_FAILED);
     }
@@ -133,7 +142,11 @@ public final class Recorder implements RequestTrace.Log {
             return false;
         }
         Optional<Denial> denial = Denial.of(outcome);
-        denial.ifPresent(it -> denied(call, act.get(), it, refused.fault().name()));
+        List<AuditAction.Detail> request = refused.reason(MissingApproval.class).stream()
+                .map(it -> AuditAction.detail("approval", it.request()))
+                .toList();
+        denial.ifPresent(
+                it -> denied(call, act.get().with(request), it, refused.fault().name()));
         return denial.isPresent();
     }
 
@@ -270,10 +283,16 @@ public final class Recorder implements RequestTrace.Log {
     }
 
     private static AuditAction withMarks(Call call, AuditAction act) {
+        List<AuditAction.Detail> approval = call.names().approval();
+        AuditAction marked = approval.isEmpty()
+                ? act
+                : act.with(approval.stream()
+                        .filter(it -> act.value(it.name()).isEmpty())
+                        .toList());
         return call.names()
                 .keyState()
-                .map(it -> act.with(List.of(AuditAction.detail("key_state", it.word()))))
-                .orElse(act)
+                .map(it -> marked.with(List.of(AuditAction.detail("key_state", it.word()))))
+                .orElse(marked)
                 .asApproved(call.indicator().isApproved());
     }
 

@@ -83,6 +83,7 @@ final class RequestAuditDetails {
     private static List<Detail> ofOther(HsmRequest<?> request, RecordNames names) {
         return switch (request) {
             case HsmRequest.DigestKey r -> List.of(detail("key", r.key()), number(r.operationNumber()));
+            case HsmRequest.RequestAccess r -> List.of(detail("key", r.key()));
             case HsmRequest.FinishOperation r -> List.of(number(r.operationNumber()));
             case HsmRequest.FinishVerify r -> List.of(number(r.operationNumber()));
             case HsmRequest.GetAttributes r -> List.of(object(r.object()));

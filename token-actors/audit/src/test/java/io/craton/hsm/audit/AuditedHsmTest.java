@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.AccessTerms;
 import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
@@ -87,6 +89,7 @@ class AuditedHsmTest {
             HsmRequest.ResumeSession.class,
             HsmRequest.CloseAllSessions.class,
             HsmRequest.GetSession.class,
+            HsmRequest.GetAccessStatus.class,
             HsmRequest.GetAttributes.class,
             HsmRequest.GetPublicAttributes.class,
             HsmRequest.FindObjects.class,
@@ -222,6 +225,7 @@ class AuditedHsmTest {
                 Map.entry(
                         MechanismParameters.Password.class,
                         new MechanismParameters.Password(Hash.SHA_256, Octets.EMPTY, 1)),
+                Map.entry(AccessTerms.class, AccessTerms.ofCall(Set.of(Right.SIGN), Mechanism.ECDSA, Optional.empty())),
                 Map.entry(Slice.class, Slice.of(new byte[1])),
                 Map.entry(Call.class, CALL),
                 Map.entry(Supplier.class, COMPUTATION),

@@ -29,6 +29,7 @@ import io.craton.hsm.actors.token.TokenEnvironment;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.actors.view.OperationUse;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.TemporaryRights;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -45,11 +46,13 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Wires up one node's actors: the guardians of the token groups, the edge, and the {@link HsmService}. Thread-safe. */
 public final class HsmNode implements AutoCloseable {
@@ -65,6 +68,7 @@ public final class HsmNode implements AutoCloseable {
     private final HsmService service;
     private final ApplicationTraffic traffic;
     private final AtomicReference<Supplier<Map<String, AccessPolicy>>> applications;
+    private final AtomicReference<@Nullable TemporaryRights> temporaryRights;
 
     private HsmNode(
             Consensus consensus,
@@ -78,8 +82,10 @@ public final class HsmNode implements AutoCloseable {
             Devices devices,
             ClusterClock time,
             AtomicReference<Supplier<Map<String, AccessPolicy>>> applications,
+            AtomicReference<@Nullable TemporaryRights> temporaryRights,
             GuardedHsm service) {
         this.applications = applications;
+        this.temporaryRights = temporaryRights;
         this.shards = shards;
         this.dispatcher = dispatcher;
         this.endedSessions = endedSessions;
@@ -152,6 +158,7 @@ public final class HsmNode implements AutoCloseable {
         loginSecrets.start(tokens);
         KeyCustodian custodian = new SoftwareCustodian(crypto);
         AtomicReference<Supplier<Map<String, AccessPolicy>>> applications = new AtomicReference<>(Map::of);
+        AtomicReference<@Nullable TemporaryRights> temporaryRights = new AtomicReference<>();
         Edge edge = Edge.start(
                 system,
                 consensus,
@@ -166,6 +173,7 @@ public final class HsmNode implements AutoCloseable {
                 minority,
                 time,
                 () -> Objects.requireNonNull(applications.get()).get(),
+                () -> Optional.ofNullable(temporaryRights.get()),
                 isOperational);
         runs.start(system, edge.incarnation());
         return new HsmNode(
@@ -180,6 +188,7 @@ public final class HsmNode implements AutoCloseable {
                 devices,
                 time,
                 applications,
+                temporaryRights,
                 new GuardedHsm(edge.service(), system));
     }
 
@@ -197,6 +206,11 @@ public final class HsmNode implements AutoCloseable {
      */
     public void reserveNamesOf(Supplier<Map<String, AccessPolicy>> policies) {
         applications.set(policies);
+    }
+
+    /** The approvals also start after this node. Until they are passed here, no key is used on approval. */
+    public void useApprovalsOf(TemporaryRights rights) {
+        temporaryRights.set(rights);
     }
 
     public ClusterClock time() {

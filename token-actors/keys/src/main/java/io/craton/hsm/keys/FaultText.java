@@ -95,7 +95,7 @@ public record FaultText(String cause, String nextStep) {
                         "Check its state and attributes with 'craton-admin key show', and see docs/concepts/key-policy.md.");
             case KEY_FUNCTION_NOT_PERMITTED ->
                 new FaultText(
-                        "The key's usages, state or dates do not allow this",
+                        "The key's usages, state, dates or constraints do not allow this",
                         "Check them with 'craton-admin key show'.");
             case KEY_EXHAUSTED ->
                 new FaultText(

@@ -33,6 +33,7 @@ import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.keys.lifecycle.AccessRequests;
 import io.craton.hsm.keys.lifecycle.KeyCreator;
 import io.craton.hsm.keys.lifecycle.KeyGrants;
 import io.craton.hsm.keys.lifecycle.KeyLimitChanges;
@@ -391,6 +392,10 @@ public final class KeyService {
     /** As {@link #edit}, for protocols in which each version has texts of its own. */
     public Key editVersion(Key key, List<KeyEdit> edits) {
         return access.editVersion(key, edits);
+    }
+
+    public AccessRequests accessRequests() {
+        return new AccessRequests(access);
     }
 
     public VersionedSecrets secrets() {

@@ -60,7 +60,7 @@ public final class AccessPolicy {
                     .map(Grant::slots)
                     .reduce(SlotSet.NONE, SlotSet::or);
             any = any.or(granted);
-            every = every.and(granted);
+            every = Right.DIRECT.contains(right) ? every.and(granted) : every;
         }
         this.openSlots = any;
         this.slotsOfAllOwners = grants.stream()

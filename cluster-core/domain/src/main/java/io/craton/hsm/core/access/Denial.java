@@ -20,14 +20,23 @@ public enum Denial implements Reason {
     LIFECYCLE_NOT_GRANTED,
     SO_NOT_GRANTED,
     NAME_IN_USE,
+    APPROVAL_PENDING,
+    /** A request for another call with the key must be decided first. */
+    APPROVAL_QUEUED,
+    APPROVAL_DENIED,
+    APPROVAL_LIMIT_REACHED,
     SIGNATURE_RATE_EXCEEDED,
     OPERATION_RATE_EXCEEDED;
 
     /** Present if the policy of the caller is the cause of a refusal. */
     public static Optional<Denial> of(Outcome<?> outcome) {
-        Reason reason = outcome.reason().orElse(null);
         return Optional.ofNullable(
-                reason instanceof MissingRight it ? it.denial() : reason instanceof Denial it ? it : null);
+                switch (outcome.reason().orElse(null)) {
+                    case Denial it -> it;
+                    case MissingRight it -> it.denial();
+                    case MissingApproval it -> it.denial();
+                    case null, default -> null;
+                });
     }
 
     /** The name in the audit log and in the documentation, such as {@code use-not-granted}. */
@@ -39,6 +48,11 @@ public enum Denial implements Reason {
     @Override
     public String wireName() {
         return "access-" + label();
+    }
+
+    /** Whether the call is refused only until approvers have decided. */
+    public boolean awaitsApprovers() {
+        return this == APPROVAL_PENDING || this == APPROVAL_QUEUED;
     }
 
     public boolean isRateLimit() {

@@ -46,7 +46,7 @@ public record Grant(SlotSet slots, List<KeyCondition> keys, Set<Right> rights) {
 
     /** All operations on all shared objects of these slots. */
     public static Grant everything(SlotSet slots) {
-        return new Grant(slots, List.of(), EnumSet.allOf(Right.class));
+        return new Grant(slots, List.of(), Right.DIRECT);
     }
 
     /**

@@ -32,7 +32,8 @@ final class GrantText {
             "derive", "derive from",
             "wrap", "wrap with",
             "unwrap", "unwrap with",
-            "lifecycle", "manage the lifecycle of");
+            "lifecycle", "manage the lifecycle of",
+            "on-approval", "request approval to use");
 
     private GrantText() {}
 

@@ -26,7 +26,7 @@ public final class PartGrants {
             AccessPolicy policy, SlotId slot, Attributes object, Supplier<List<Attributes>> holders) {
         return policy.selects(slot, object)
                 || isGrantedIssuer(policy, slot, object)
-                || hasGrantedKey(policy, Right.USE, slot, holders.get());
+                || hasGrantedKey(policy, Right.USE_OR_ASK, slot, holders.get());
     }
 
     /** Whether a search may compare with an object. A search by value would let the application guess data. */
@@ -46,6 +46,6 @@ public final class PartGrants {
         return object.objectClass().orElse(null) == ObjectClass.CERTIFICATE
                 && Owner.isShared(object)
                 && object.bytes(AttributeType.ID).orElse(Octets.EMPTY).isEmpty()
-                && Right.USE.stream().anyMatch(right -> policy.permitsAny(right, slot));
+                && Right.USE_OR_ASK.stream().anyMatch(right -> policy.permitsAny(right, slot));
     }
 }

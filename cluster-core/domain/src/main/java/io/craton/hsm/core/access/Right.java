@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An operation that a {@link Grant} permits. The names are persisted in the text of grants, and never change. {@link
@@ -35,14 +36,23 @@ public enum Right {
     /** Rotate a key, and change its state, dates, limits and schedules. */
     LIFECYCLE,
     /** Log in as security officer, initialise the token and set its PINs. It applies to the whole token. */
-    SO;
+    SO,
+    /** See the key, and ask approvers for a {@linkplain TemporaryRights temporary right} to use it. */
+    ON_APPROVAL;
 
     /** The rights that {@code use} stands for. */
     public static final Set<Right> USE = Collections.unmodifiableSet(EnumSet.range(ENCRYPT, UNWRAP));
 
+    /** The rights that show the public keys and certificates of a key. */
+    public static final Set<Right> USE_OR_ASK = Collections.unmodifiableSet(
+            EnumSet.copyOf(Stream.concat(USE.stream(), Stream.of(ON_APPROVAL)).toList()));
+
+    /** All rights that allow something without an approval. */
+    public static final Set<Right> DIRECT = Collections.unmodifiableSet(EnumSet.range(ENCRYPT, SO));
+
     private static final String USE_TEXT = "use";
 
-    private final String text = name().toLowerCase(Locale.ROOT);
+    private final String text = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
     /** The right for an operation with an existing key, or for generating one. */
     public static Right of(Operation operation) {

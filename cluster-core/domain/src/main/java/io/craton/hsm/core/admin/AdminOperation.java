@@ -9,6 +9,7 @@ import static io.craton.hsm.core.admin.Effect.NONE;
 import static io.craton.hsm.core.admin.Effect.OPERATORS;
 import static io.craton.hsm.core.admin.Effect.OVERRIDE;
 import static io.craton.hsm.core.admin.Effect.STOP;
+import static io.craton.hsm.core.admin.Effect.USE;
 import static io.craton.hsm.core.admin.HttpMethod.DELETE;
 import static io.craton.hsm.core.admin.HttpMethod.GET;
 import static io.craton.hsm.core.admin.HttpMethod.POST;
@@ -836,7 +837,7 @@ public enum AdminOperation {
             "/api/v1/tokens/{token}/keys/{key}/csr",
             MANAGE_OBJECTS,
             "Sign a certificate signing request with a key",
-            Set.of(DISCLOSURE),
+            Set.of(DISCLOSURE, USE),
             Trait.LOGIN,
             Trait.READ_ONLY),
     KEY_SUSPEND(
@@ -867,13 +868,29 @@ public enum AdminOperation {
             MANAGE_OBJECTS,
             "Enable a key or secret that an operator or application has disabled",
             Set.of(ACCESS)),
+    KEY_REQUIRE_APPROVAL(
+            "key.require-approval",
+            POST,
+            "/api/v1/tokens/{token}/keys/{key}/require-approval",
+            MANAGE_OBJECTS,
+            "Let a key be used only after approval, whatever the grants",
+            Set.of(STOP),
+            Trait.LOGIN),
+    ACCESS_REQUEST(
+            "access.request",
+            POST,
+            "/api/v1/tokens/{token}/keys/{key}/access-requests",
+            MANAGE_OBJECTS,
+            "Ask approvers to let an application use a key for a while",
+            NONE,
+            Trait.LOGIN),
     KEY_CONSTRAINT_REMOVE(
             "key.remove-constraint",
             POST,
             "/api/v1/tokens/{token}/keys/{key}/remove-constraint",
             MANAGE_OBJECTS,
-            "Remove a constraint that an application has set on a key or secret",
-            Set.of(ACCESS)),
+            "Remove a constraint from a key or secret",
+            Set.of(ACCESS, USE)),
     KEY_DEACTIVATE(
             "key.deactivate",
             POST,
@@ -950,7 +967,7 @@ public enum AdminOperation {
             "/api/v1/tokens/{token}/keys/{key}/self-signed-certificate",
             MANAGE_OBJECTS,
             "Issue and store a self-signed certificate for a key",
-            Set.of(DISCLOSURE, CREATION),
+            Set.of(DISCLOSURE, CREATION, USE),
             Trait.LOGIN),
     USAGE_SHOW(
             "usage.show",

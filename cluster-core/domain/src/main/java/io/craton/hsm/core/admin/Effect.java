@@ -15,6 +15,7 @@ public enum Effect {
     CREATION("Create a token, or generate or tag a key"),
     DISCLOSURE("Export a key, read a secret, or sign a certificate request"),
     DESTRUCTION("Destroy a key or a backup, or end the use of a key for good"),
+    USE("Use a key on approval, which always needs at least one, or lift that demand"),
     ACCESS("Widen access to keys: grants, credentials, PINs, imports, limits and policies"),
     OVERRIDE("Delete, reset or back up a token without its PIN, or replace the cluster key's protection"),
     CLUSTER("Add or remove nodes, upgrade, or replace the cluster's own keys"),
@@ -46,9 +47,10 @@ public enum Effect {
     /** This effect, and every effect that someone could go on to cause with what it gives them. */
     public Set<Effect> reach() {
         return switch (this) {
-            case STOP, CREATION, DISCLOSURE, DESTRUCTION, CLUSTER -> EnumSet.of(this, STOP);
+            case STOP, CREATION, DISCLOSURE, DESTRUCTION, USE, CLUSTER -> EnumSet.of(this, STOP);
+            // No grant lets an application use a key that demands approval.
             case ACCESS -> EnumSet.of(ACCESS, STOP, CREATION, DISCLOSURE, DESTRUCTION);
-            case OVERRIDE -> EnumSet.of(OVERRIDE, ACCESS, STOP, CREATION, DISCLOSURE, DESTRUCTION);
+            case OVERRIDE -> EnumSet.of(OVERRIDE, ACCESS, USE, STOP, CREATION, DISCLOSURE, DESTRUCTION);
             case OPERATORS -> EnumSet.allOf(Effect.class);
         };
     }

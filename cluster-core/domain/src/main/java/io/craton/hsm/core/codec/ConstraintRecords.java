@@ -53,6 +53,7 @@ final class ConstraintRecords {
                 .setNeedsCheckAndSet(key.needsCheckAndSet())
                 .setVersionLifetimeMillis(key.versionLifetimeMillis())
                 .setVaultCreationMillis(key.vaultCreationMillis())
+                .setNeedsApproval(key.needsApproval())
                 .setEditedMillis(constraints.editedMillis())
                 .setIsDeleted(version.isDeleted())
                 .setPermitted(version.permitted().stream()
@@ -91,7 +92,8 @@ final class ConstraintRecords {
                 (int) Check.within(0, KeyEdit.KeptVersions.MAX, proto.getKeptVersions(), "kept versions"),
                 proto.getNeedsCheckAndSet(),
                 Check.within(0, KeyConstraints.MAX_LIFETIME_MILLIS, proto.getVersionLifetimeMillis(), "lifetime"),
-                time(proto.getVaultCreationMillis()));
+                time(proto.getVaultCreationMillis()),
+                proto.getNeedsApproval());
     }
 
     private static VersionConstraints ofVersion(ConstraintsProto proto) {
@@ -107,7 +109,8 @@ final class ConstraintRecords {
                 VersionConstraints.OPERATIONS.stream()
                         .filter(it -> (permitted & bit(it)) != 0)
                         .toList(),
-                minimums[(int) Check.within(0, minimums.length - 1, proto.getMinimum(), "minimum")]);
+                minimums[(int) Check.within(0, minimums.length - 1, proto.getMinimum(), "minimum")],
+                proto.getNeedsApproval());
     }
 
     private static long time(long found) {

@@ -1,9 +1,11 @@
 package io.craton.hsm.core.hsm;
 
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyState;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ public final class CallNames {
     private volatile @Nullable Named latest;
     private volatile @Nullable KeyState keyState;
     private volatile @Nullable ValueAccess valueAccess;
+    private volatile List<AuditAction.Detail> approval = List.of();
 
     public CallNames(Caller caller) {
         this.caller = caller;
@@ -63,6 +66,16 @@ public final class CallNames {
     /** The state of a key that the call used or tried to use, unless all were active. */
     public Optional<KeyState> keyState() {
         return Optional.ofNullable(keyState);
+    }
+
+    /** Notes that the call has used an approval or has asked for one. It then always gets a record, before its reply. */
+    public void noteApproval(List<AuditAction.Detail> details) {
+        approval = List.copyOf(details);
+    }
+
+    /** The details for that record; empty for all other calls. */
+    public List<AuditAction.Detail> approval() {
+        return approval;
     }
 
     public void noteValueAccess(ValueAccess access) {

@@ -1,6 +1,8 @@
 package io.craton.hsm.core.hsm;
 
 import io.craton.hsm.core.Slice;
+import io.craton.hsm.core.access.AccessStatus;
+import io.craton.hsm.core.access.AccessTerms;
 import io.craton.hsm.core.fault.Outcome.Unit;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
@@ -409,6 +411,24 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
             template.close();
         }
     }
+
+    // Approvals
+
+    /**
+     * Asks approvers for a temporary right on a secret or private token key. The application must be allowed to ask.
+     *
+     * @param application named by an operator; empty if an application asks for itself
+     */
+    record RequestAccess(SessionHandle session, ObjectHandle key, Optional<String> application, AccessTerms terms)
+            implements HsmRequest<AccessStatus> {}
+
+    /**
+     * Empty unless the request is for the calling application.
+     *
+     * @param waits whether to wait, for half of the call's time, while the request is pending
+     */
+    record GetAccessStatus(SessionHandle session, String id, boolean waits)
+            implements HsmRequest<Optional<AccessStatus>> {}
 
     // Single-part operations
 

@@ -1,6 +1,7 @@
 package io.craton.hsm.core.hsm;
 
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Approval;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.access.Right;
@@ -9,6 +10,7 @@ import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.SlotSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -58,8 +60,14 @@ public sealed interface Principal {
      *
      * @param person the actor in the audit log
      * @param request the ID of the API request that the call is a step of
+     * @param keyUse present if that request has the approvals for using a key that demands them
      */
-    record Operator(Caller caller, Actor.Person person, String request) implements Principal {
+    record Operator(Caller caller, Actor.Person person, String request, Optional<Approval> keyUse)
+            implements Principal {
+        public Operator(Caller caller, Actor.Person person, String request) {
+            this(caller, person, request, Optional.empty());
+        }
+
         @Override
         public AccessPolicy policy() {
             return AccessPolicy.OPERATOR;

@@ -139,6 +139,8 @@ public record RequestDescription(
             // The ciphertext reveals the key to the holder of the private key.
             case HsmRequest.EncapsulateKey r -> disclosure("EncapsulateKey", r, Operation.ENCAPSULATE);
             case HsmRequest.DecapsulateKey r -> newKey("DecapsulateKey", r, Operation.DECAPSULATE);
+            case HsmRequest.RequestAccess r -> change("RequestAccess", r.session());
+            case HsmRequest.GetAccessStatus r -> query("GetAccessStatus", r.session());
             case KeyRequest<?> r -> ofKeys(r);
         };
     }

@@ -42,6 +42,9 @@ public sealed interface KeyEdit {
 
     record DeletionProtection(boolean isOn) implements OfKey {}
 
+    /** Only an operator sets this. Turning it off needs the approvals of a use. */
+    record ApprovalRequired(boolean isOn) implements OfKey {}
+
     record ImportOnly(boolean isOn) implements OfKey {}
 
     record PlaintextBackup(boolean isAllowed) implements OfKey {}

@@ -58,6 +58,7 @@ public final class KeyEdits {
         boolean needsCheck = before.needsCheckAndSet();
         long lifetime = before.versionLifetimeMillis();
         long created = before.vaultCreationMillis();
+        boolean needsApproval = before.needsApproval();
         for (KeyEdit.OfKey edit : only(KeyEdit.OfKey.class, edits)) {
             switch (edit) {
                 case KeyEdit.MinDecryptionVersion it -> decryption = it.version();
@@ -69,10 +70,20 @@ public final class KeyEdits {
                 case KeyEdit.CheckAndSet it -> needsCheck = it.isRequired();
                 case KeyEdit.VersionLifetime it -> lifetime = it.millis();
                 case KeyEdit.VaultCreation it -> created = it.millis();
+                case KeyEdit.ApprovalRequired it -> needsApproval = it.isOn();
             }
         }
         return new KeyConstraints(
-                decryption, encryption, isProtected, isImportOnly, allowsBackup, kept, needsCheck, lifetime, created);
+                decryption,
+                encryption,
+                isProtected,
+                isImportOnly,
+                allowsBackup,
+                kept,
+                needsCheck,
+                lifetime,
+                created,
+                needsApproval);
     }
 
     /** The constraints of a version after those edits that concern them. */
@@ -97,7 +108,14 @@ public final class KeyEdits {
             }
         }
         return new VersionConstraints(
-                notBefore, expires, processStart, deletion, isDeleted, permitted, before.minimum());
+                notBefore,
+                expires,
+                processStart,
+                deletion,
+                isDeleted,
+                permitted,
+                before.minimum(),
+                before.needsApproval());
     }
 
     /** The attributes of a main part after those edits that concern them. */

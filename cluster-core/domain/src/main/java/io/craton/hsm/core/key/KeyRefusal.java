@@ -54,6 +54,7 @@ public enum KeyRefusal implements Reason.WithFault {
     DELETION_PROTECTED(
             "Deletion is not allowed for this key. An application can allow it in the key's configuration, and an"
                     + " operator by removing the constraint deletion-protection."),
+    CANNOT_NEED_APPROVAL("Only a secret or private key can require approval. For a copy, require it for the original."),
     IMPORT_ONLY("This imported key does not allow generated versions. Import the next version."),
     NOT_MODIFIABLE("The key or secret is not modifiable (CKA_MODIFIABLE)."),
     INVALID_MINIMUM(

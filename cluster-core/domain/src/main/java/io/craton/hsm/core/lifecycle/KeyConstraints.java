@@ -3,7 +3,7 @@ package io.craton.hsm.core.lifecycle;
 import java.time.Duration;
 
 /**
- * What applications have set for a whole key or secret. The token records it with every version. Immutable.
+ * What applications and operators have set for a whole key or secret. The token records it with every version. Immutable.
  *
  * @param minDecryptionVersion older versions are not used at all; at least 1
  * @param minEncryptionVersion older versions only decrypt, verify and unwrap; 0 for no minimum
@@ -15,6 +15,7 @@ import java.time.Duration;
  * @param versionLifetimeMillis after which a new version of a key expires, and one of a secret is deleted; 0 for never
  * @param vaultCreationMillis when KV has created the secret, or when a Vault has generated the key that was restored from
  *     its backup; 0 for all others. Vault's defaults then apply to later versions.
+ * @param needsApproval whether each use of the secret or private key needs an approval. Only operators set this.
  */
 public record KeyConstraints(
         int minDecryptionVersion,
@@ -25,8 +26,9 @@ public record KeyConstraints(
         int keptVersions,
         boolean needsCheckAndSet,
         long versionLifetimeMillis,
-        long vaultCreationMillis) {
-    public static final KeyConstraints NONE = new KeyConstraints(1, 0, false, false, false, 0, false, 0, 0);
+        long vaultCreationMillis,
+        boolean needsApproval) {
+    public static final KeyConstraints NONE = new KeyConstraints(1, 0, false, false, false, 0, false, 0, 0, false);
 
     /** A hundred years. */
     public static final long MAX_LIFETIME_MILLIS = Duration.ofDays(36_500).toMillis();
@@ -43,7 +45,7 @@ public record KeyConstraints(
                 : VersionConstraints.Minimum.MET;
     }
 
-    /** These constraints, with the minimum versions and the deletion protection of others where those are stricter. */
+    /** These constraints, with the minimum versions, the protection and the approvals of others where those are stricter. */
     public KeyConstraints tightenedBy(KeyConstraints other) {
         int decryption = Math.max(minDecryptionVersion, other.minDecryptionVersion);
         int encryption = Math.max(minEncryptionVersion, other.minEncryptionVersion);
@@ -56,6 +58,7 @@ public record KeyConstraints(
                 keptVersions,
                 needsCheckAndSet,
                 versionLifetimeMillis,
-                vaultCreationMillis);
+                vaultCreationMillis,
+                needsApproval || other.needsApproval);
     }
 }

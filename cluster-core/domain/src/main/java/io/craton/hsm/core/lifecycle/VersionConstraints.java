@@ -17,6 +17,7 @@ import java.util.Set;
  * @param isDeleted whether it counts as deleted whatever a node's clock says
  * @param permitted some of {@link #OPERATIONS}, in their order
  * @param minimum follows from the {@link KeyConstraints}; it is recorded here because copies follow this record
+ * @param needsApproval the same
  */
 public record VersionConstraints(
         long notBeforeMillis,
@@ -25,7 +26,8 @@ public record VersionConstraints(
         long deletionMillis,
         boolean isDeleted,
         List<Operation> permitted,
-        Minimum minimum) {
+        Minimum minimum,
+        boolean needsApproval) {
     /** The start of a period that has no start. */
     public static final long ALWAYS = Long.MIN_VALUE;
 
@@ -43,7 +45,7 @@ public record VersionConstraints(
             Operation.DERIVE);
 
     public static final VersionConstraints NONE =
-            new VersionConstraints(ALWAYS, NEVER, ALWAYS, NEVER, false, OPERATIONS, Minimum.MET);
+            new VersionConstraints(ALWAYS, NEVER, ALWAYS, NEVER, false, OPERATIONS, Minimum.MET, false);
 
     /** Where a version stands in relation to the minimum versions of its key. The ordinals are persisted. */
     public enum Minimum {
@@ -64,9 +66,17 @@ public record VersionConstraints(
         permitted = OPERATIONS.stream().filter(permitted::contains).toList();
     }
 
-    public VersionConstraints with(Minimum changed) {
+    /** These constraints, with what follows from those of the key for the version with this number. */
+    public VersionConstraints following(KeyConstraints key, int number) {
         return new VersionConstraints(
-                notBeforeMillis, expiresMillis, processStartMillis, deletionMillis, isDeleted, permitted, changed);
+                notBeforeMillis,
+                expiresMillis,
+                processStartMillis,
+                deletionMillis,
+                isDeleted,
+                permitted,
+                key.minimumFor(number),
+                key.needsApproval());
     }
 
     /** The restrictions of both. */
@@ -81,7 +91,8 @@ public record VersionConstraints(
                 Math.min(deletionMillis, other.deletionMillis),
                 isDeleted || other.isDeleted,
                 permitted.stream().filter(other.permitted::contains).toList(),
-                minimum.compareTo(other.minimum) >= 0 ? minimum : other.minimum);
+                minimum.compareTo(other.minimum) >= 0 ? minimum : other.minimum,
+                needsApproval || other.needsApproval);
     }
 
     public boolean dependsOnTime() {

@@ -61,6 +61,7 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
                 .toList();
         Optional<KeyRefusal> refusal = obstacle(access.by().user(), named)
                 .or(() -> blockedDeletion(access.by().user(), named, edits))
+                .or(() -> unprotectable(constrained, edits))
                 .or(() -> problem(named, edits))
                 .or(() -> described.stream()
                         .flatMap(main -> textProblem(main, edits).stream())
@@ -125,6 +126,20 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
         return edits.contains(new KeyEdit.DeletionProtection(true))
                 ? keys.deletionByOperator(main, by)
                 : Optional.empty();
+    }
+
+    /** Approvals would not protect a public key, a stored secret, or a copy, whose original has the same value. */
+    private Optional<KeyRefusal> unprotectable(List<ObjectHandle> mains, List<KeyEdit> edits) {
+        boolean isUnprotectable = edits.contains(new KeyEdit.ApprovalRequired(true))
+                && !mains.stream()
+                        .allMatch(main -> keys.part(main)
+                                .map(Part::attributes)
+                                .filter(it -> it.objectClass()
+                                                .filter(ObjectClass::holdsKeyMaterial)
+                                                .isPresent()
+                                        && !it.has(AttributeType.VENDOR_COPY_OF))
+                                .isPresent());
+        return Optional.of(KeyRefusal.CANNOT_NEED_APPROVAL).filter(_ -> isUnprotectable);
     }
 
     /** A minimum that is already above the current version, as after half an import, does not block other edits. */
@@ -194,8 +209,7 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
         KeyConstraints key = KeyEdits.applied(edits, before.ofKey());
         VersionConstraints version =
                 isNamed ? KeyEdits.applied(edits, before.ofVersion(), nowMillis) : before.ofVersion();
-        return new Constraints(
-                key, version.with(key.minimumFor(keys.versionOf(main).number())), before.editedMillis());
+        return new Constraints(key, version.following(key, keys.versionOf(main).number()), before.editedMillis());
     }
 
     private Stream<ConstraintsChanged.Entry> entries(ObjectHandle main, Constraints constraints) {
@@ -220,7 +234,7 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
         inherited.addAll(edits);
         return new Constraints(
                 key,
-                KeyEdits.applied(inherited, VersionConstraints.NONE, nowMillis).with(key.minimumFor(number)));
+                KeyEdits.applied(inherited, VersionConstraints.NONE, nowMillis).following(key, number));
     }
 
     /** The event that gives new objects their constraints, if they have any. Certificates have none. */

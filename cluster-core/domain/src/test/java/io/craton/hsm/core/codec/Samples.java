@@ -183,7 +183,7 @@ final class Samples {
                     List.of(new TokenEvent.ConstraintsChanged.Entry(
                             OBJECT.handle(),
                             new Constraints(
-                                    new KeyConstraints(2, 3, true, true, true, 4, true, 5, 6),
+                                    new KeyConstraints(2, 3, true, true, true, 4, true, 5, 6, true),
                                     new VersionConstraints(
                                             6,
                                             7,
@@ -191,7 +191,8 @@ final class Samples {
                                             9,
                                             true,
                                             List.of(Operation.SIGN, Operation.DERIVE),
-                                            VersionConstraints.Minimum.BELOW_ENCRYPTION)))),
+                                            VersionConstraints.Minimum.BELOW_ENCRYPTION,
+                                            true)))),
                     true),
             new TokenEvent.AttributesChanged(List.of(OBJECT)),
             new TokenEvent.KeyRequestDone(CAUSE, List.of(OBJECT.handle())));

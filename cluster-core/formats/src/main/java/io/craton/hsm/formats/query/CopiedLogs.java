@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -59,12 +60,7 @@ public final class CopiedLogs implements NodeLogs {
     /** @param keys not empty; a majority of them must have signed the tree, which one of the copies contains */
     public Checked check(KeyQuery query, List<NoteKey> keys, Instant now, Consumer<String> progress)
             throws IOException {
-        Verification.Result result = new Verification(
-                        keys, records -> progress.accept(records + " records verified..."))
-                .check(copies.values().stream()
-                        .flatMap(Optional::stream)
-                        .map(Copy::directory)
-                        .toList());
+        Verification.Result result = verified(keys, progress);
         List<String> findings = new ArrayList<>();
         result.findings().forEach(finding -> findings.add(finding.toString()));
         result.others().forEach(file -> findings.add(file + ": not an audit log"));
@@ -88,6 +84,22 @@ public final class CopiedLogs implements NodeLogs {
                 result.head().map(head -> head.signers(keys).size()).orElse(0),
                 findings,
                 unsigned);
+    }
+
+    private Verification.Result verified(List<NoteKey> keys, Consumer<String> progress) throws IOException {
+        return new Verification(keys, records -> progress.accept(records + " records verified..."))
+                .check(copies.values().stream()
+                        .flatMap(Optional::stream)
+                        .map(Copy::directory)
+                        .toList());
+    }
+
+    /** The time of the latest anchor that the keys have signed; empty if they have signed none. */
+    public Optional<Instant> signedUntil(List<NoteKey> keys) throws IOException {
+        return verified(keys, _ -> {}).logs().stream()
+                .flatMap(log -> log.signed().stream())
+                .map(Anchor::time)
+                .max(Comparator.naturalOrder());
     }
 
     private List<String> misplaced() throws IOException {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param conclusive false if no record names such a key, or if all logs begin after the period; the absence of uses
  *     then means nothing
  * @param warnings why the final report may not answer the question, in addition to the gaps of the nodes
+ * @param approvedUses each use that needed an approval, oldest first
  * @param next the cursor that continues the report; absent when it is final
  */
 public record KeyUsageDocument(
@@ -31,6 +32,7 @@ public record KeyUsageDocument(
         List<UsageWarning> warnings,
         List<UsedKey> keys,
         List<KeyUser> uses,
+        List<UseOnApproval> approvedUses,
         List<LogCoverage> nodes,
         @Nullable String next) {
     /** @param words for people; programs use the code */
@@ -76,6 +78,7 @@ public record KeyUsageDocument(
                 report.isFinished() ? warnings(report) : List.of(),
                 report.keys().stream().map(KeyUsageDocument::key).toList(),
                 report.uses().stream().map(KeyUsageDocument::user).toList(),
+                report.approved(),
                 report.nodes(),
                 next.orElse(null));
     }

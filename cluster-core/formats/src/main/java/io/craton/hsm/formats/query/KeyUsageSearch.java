@@ -1,6 +1,7 @@
 package io.craton.hsm.formats.query;
 
 import io.craton.hsm.formats.log.ForwardLogReader;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * and refused attempts whose records have no label. Not thread-safe.
  */
 public final class KeyUsageSearch {
-    /** The most combinations of user and operation in a report. */
+    /** The most combinations of user and operation in a report, and the most approved uses. */
     static final int MAX_COUNTS = 5_000;
 
     /**
@@ -27,6 +28,7 @@ public final class KeyUsageSearch {
      *
      * @param percent 100 only at the end
      * @param uses sorted by name and operation
+     * @param approved oldest first
      * @param truncated whether keys or users were left out because there are too many
      * @param lastUses for each node, the number of the last record that was counted
      */
@@ -35,6 +37,7 @@ public final class KeyUsageSearch {
             int percent,
             List<KeyHistory> keys,
             List<UseCount> uses,
+            List<UseOnApproval> approved,
             List<LogCoverage> nodes,
             boolean truncated,
             Map<String, Long> lastUses) {
@@ -76,6 +79,7 @@ public final class KeyUsageSearch {
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final Map<KeyHistory.Handle, KeyHistory> keys = new LinkedHashMap<>();
     private final Map<UseCount.Use, UseCount> counts = new HashMap<>();
+    private final List<UseOnApproval> approved = new ArrayList<>();
     private boolean counting;
     private boolean truncated;
 
@@ -132,6 +136,8 @@ public final class KeyUsageSearch {
         node.reached(found.position());
         node.lastUse = Math.max(node.lastUse, found.lastUse());
         found.keys().forEach(this::add);
+        truncated |= approved.size() + found.approved().size() > MAX_COUNTS;
+        found.approved().stream().limit(MAX_COUNTS - approved.size()).forEach(approved::add);
         for (UseCount count : found.uses()) {
             if (counts.size() < MAX_COUNTS || counts.containsKey(count.use())) {
                 counts.merge(count.use(), count, UseCount::plus);
@@ -159,6 +165,9 @@ public final class KeyUsageSearch {
                 counts.values().stream()
                         .sorted(Comparator.comparing((UseCount it) -> it.use().name())
                                 .thenComparing(it -> it.use().operation()))
+                        .toList(),
+                approved.stream()
+                        .sorted(Comparator.comparing(UseOnApproval::time))
                         .toList(),
                 nodes.values().stream().map(this::coverage).toList(),
                 truncated,

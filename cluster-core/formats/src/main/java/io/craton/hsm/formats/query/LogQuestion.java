@@ -66,7 +66,12 @@ public sealed interface LogQuestion<A> {
     }
 
     /** @param lastUse the number of the last record that was counted; 0 if there was none */
-    record FoundUses(List<UseCount> uses, List<KeyHistory> keys, long lastUse, ForwardLogReader.Position position) {}
+    record FoundUses(
+            List<UseCount> uses,
+            List<UseOnApproval> approved,
+            List<KeyHistory> keys,
+            long lastUse,
+            ForwardLogReader.Position position) {}
 
     /** The names of processes, by their IDs. */
     record Names(List<String> processes) implements LogQuestion<FoundNames> {

@@ -7,19 +7,26 @@ import io.craton.hsm.formats.log.RecordLine;
 import io.craton.hsm.formats.record.AuditRecord;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Runs one step of {@link LogQuestion.Uses}. Not thread-safe. */
 final class UseCounter {
-    /** A step ends with this many counts, so that its answer fits into a message. */
+    /** A step ends with this many counts and approved uses, so that its answer fits into a message. */
     static final int MAX_COUNTS = 100;
 
     /** @param uses one entry if the step concerns a selected key, otherwise none */
     private record Facts(
-            List<UseCount.Use> uses, int times, boolean succeeded, List<String> sources, List<KeyHistory> keys) {}
+            List<UseCount.Use> uses,
+            int times,
+            boolean succeeded,
+            List<String> sources,
+            List<KeyHistory> keys,
+            Optional<UseOnApproval> approved) {}
 
     private final LogQuestion.Uses question;
     private final Set<KeyHistory.Handle> selected;
@@ -27,6 +34,7 @@ final class UseCounter {
             record -> record.steps().stream().map(this::facts).toList());
     private final Map<UseCount.Use, UseCount> counts = new LinkedHashMap<>();
     private final Map<KeyHistory.Handle, KeyHistory> keys = new LinkedHashMap<>();
+    private final List<UseOnApproval> approved = new ArrayList<>();
     private long lastUse;
 
     UseCounter(LogQuestion.Uses question) {
@@ -38,14 +46,15 @@ final class UseCounter {
         KeyQuery query = question.query();
         ForwardLogReader.Position position =
                 log.read(query.since(), query.until(), question.from(), budget, this::visit);
-        return new LogQuestion.FoundUses(List.copyOf(counts.values()), List.copyOf(keys.values()), lastUse, position);
+        return new LogQuestion.FoundUses(
+                List.copyOf(counts.values()), List.copyOf(approved), List.copyOf(keys.values()), lastUse, position);
     }
 
     private boolean visit(RecordLine line) {
         if (question.query().covers(line.time())) {
             facts.apply(line).ifPresent(steps -> steps.forEach(found -> count(found, line)));
         }
-        return counts.size() < MAX_COUNTS;
+        return counts.size() + approved.size() < MAX_COUNTS;
     }
 
     private void count(Facts found, RecordLine line) {
@@ -57,6 +66,7 @@ final class UseCounter {
                     UseCount::plus);
             lastUse = line.sequence();
         }
+        found.approved().ifPresent(it -> approved.add(it.at(line)));
         found.keys().forEach(key -> keys.merge(key.key(), key, KeyHistory::plus));
     }
 
@@ -72,7 +82,8 @@ final class UseCounter {
                 objects.stream()
                         .filter(it -> isFollowed(record, it))
                         .map(it -> KeyHistory.of(record, it))
-                        .toList());
+                        .toList(),
+                UseOnApproval.of(record).filter(_ -> !objects.isEmpty()));
     }
 
     private boolean isFollowed(AuditRecord record, AuditRecord.Named object) {
@@ -94,6 +105,10 @@ final class UseCounter {
 
     private static String operation(AuditRecord record, AuditRecord.Named object) {
         String operation = record.operation();
+        if (operation.equals("Finish")) {
+            // Only a signature on approval has its key in this record. It was counted as Sign when it began.
+            return "Sign (end of several parts)";
+        }
         if (operation.equals("Begin")) {
             return switch (record.details().path("use").asText()) {
                 case "SIGN" -> "Sign";

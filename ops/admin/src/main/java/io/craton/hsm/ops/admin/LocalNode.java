@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -66,6 +67,7 @@ public final class LocalNode implements NodeFacts {
     private final Optional<String> gateway;
     private final Optional<String> kmsUrl;
     private final Optional<String> kmipAddress;
+    private final long run = ThreadLocalRandom.current().nextLong();
     private final Instant started =
             ProcessHandle.current().info().startInstant().orElseGet(Instant::now);
 
@@ -119,6 +121,7 @@ public final class LocalNode implements NodeFacts {
                 raft.name(),
                 version,
                 new Levels(BuildLevel.get(), level.get().level()),
+                run,
                 Math.max(0, Duration.between(started, Instant.now()).toSeconds()),
                 serving.getAsBoolean(),
                 drain.isDraining(),

@@ -49,7 +49,7 @@ public final class AgreedApprovals implements ApprovalState {
     @Override
     public ChangeRequests current() {
         try {
-            return state.read(PATIENCE);
+            return state.refresh(PATIENCE);
         } catch (AgreedState.UnavailableException e) {
             throw new OperatorStateUnavailableException(String.valueOf(e.getMessage()), e);
         }

@@ -12,11 +12,16 @@ import io.craton.hsm.auth.approval.ChangeRequest.Progress;
 import io.craton.hsm.auth.approval.ChangeRequests;
 import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.access.AccessRequest;
+import io.craton.hsm.core.access.AccessTerms;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.crypto.random.ModuleRandom;
+import io.craton.hsm.ops.api.PeriodText;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,6 +34,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +63,8 @@ public final class ApprovalService implements AutoCloseable {
                     && request.isOpen(nowMillis)
                     && request.text().equals(text)
                     && request.needed() >= needed
-                    && request.whole().matches(whole);
+                    && request.subject() instanceof ChangeRequest.Change it
+                    && it.whole().matches(whole);
         }
 
         private boolean isFor(ChangeRequest request) {
@@ -69,7 +77,26 @@ public final class ApprovalService implements AutoCloseable {
     }
 
     /** A request and its ID. */
-    public record StoredRequest(String id, ChangeRequest request) {}
+    public record StoredRequest(String id, ChangeRequest request) {
+        /** What is to be approved: an imperative sentence without a full stop, and without the requester's own words. */
+        public String description() {
+            return request.access()
+                    .map(it -> describe(it.request()))
+                    .orElseGet(() -> ChangeText.parse(request.text()).description());
+        }
+
+        private static String describe(AccessRequest access) {
+            AccessTerms terms = access.terms();
+            return "Let application " + Wording.quote(access.application()) + " "
+                    + terms.rights().stream().map(Right::text).collect(Collectors.joining(" and "))
+                    + (terms.digests().isEmpty()
+                            ? " any data"
+                            : " " + Wording.count(terms.digests().size(), "given digest"))
+                    + " with " + access.keyName() + ", "
+                    + (terms.uses() == 1 ? "once" : "at most " + terms.uses() + " times")
+                    + " within " + PeriodText.of(terms.periodMillis());
+        }
+    }
 
     /** The result of {@link #ask}. */
     public sealed interface ApprovalStatus {
@@ -85,7 +112,22 @@ public final class ApprovalService implements AutoCloseable {
         record Refused(Fault fault) implements ApprovalStatus {}
     }
 
+    /** The runs of the nodes. A run ends when its node stops. */
+    public interface Runs {
+        /** Those of a cluster that is this one object. */
+        Runs ALONE = () -> List.of(0L);
+
+        /**
+         * The runs of a majority of the nodes, this node's first. Blocks.
+         *
+         * @throws OperatorStateUnavailableException if fewer answer
+         */
+        List<Long> running();
+    }
+
     private final ApprovalState state;
+    private final Runs runs;
+    private final Consumer<StoredRequest> onRequested;
     private final OperatorTrail trail;
     private final Clock clock;
     private final ApprovalExecutor executor;
@@ -95,7 +137,15 @@ public final class ApprovalService implements AutoCloseable {
             Thread.ofPlatform().daemon().name("craton-approvals").factory());
 
     public ApprovalService(ApprovalState state, OperatorTrail trail, Clock clock) {
+        this(state, trail, clock, Runs.ALONE, _ -> {});
+    }
+
+    /** @param onRequested is called on the node that has stored a new request; must not block */
+    public ApprovalService(
+            ApprovalState state, OperatorTrail trail, Clock clock, Runs runs, Consumer<StoredRequest> onRequested) {
         this.state = state;
+        this.runs = runs;
+        this.onRequested = onRequested;
         this.trail = trail;
         this.clock = clock;
         this.executor = new ApprovalExecutor(state, clock, this::pollSoon);
@@ -184,21 +234,38 @@ public final class ApprovalService implements AutoCloseable {
     }
 
     private ApprovalStatus store(ProposedChange change, char[] whole, Optional<StoredRequest> before) {
-        byte[] id = new byte[ID_BYTES];
-        random.nextBytes(id);
-        StoredRequest stored = new StoredRequest(
-                HexFormat.of().formatHex(id),
+        return store(
                 ChangeRequest.asked(
                         change.requester(),
                         change.operation().id(),
                         change.text(),
                         PasswordVerifier.of(whole, random),
                         change.needed(),
-                        clock.millis()));
-        return state.submit(new ApprovalCommand.Ask(stored.id(), stored.request()))
-                        instanceof CommandResult.Refused(Fault fault)
-                ? new ApprovalStatus.Refused(fault)
-                : new ApprovalStatus.Pending(stored, before);
+                        clock.millis()),
+                before);
+    }
+
+    /** Stores a request under a new ID. The status is pending or refused. */
+    ApprovalStatus store(ChangeRequest request, Optional<StoredRequest> before) {
+        byte[] id = new byte[ID_BYTES];
+        random.nextBytes(id);
+        StoredRequest stored = new StoredRequest(HexFormat.of().formatHex(id), request);
+        if (state.submit(new ApprovalCommand.Ask(stored.id(), request)) instanceof CommandResult.Refused(Fault fault)) {
+            return new ApprovalStatus.Refused(fault);
+        }
+        onRequested.accept(stored);
+        return new ApprovalStatus.Pending(stored, before);
+    }
+
+    ApprovalState state() {
+        return state;
+    }
+
+    /** Records the running nodes as witnesses, which ends the rights that have lost theirs. Returns this node's run. */
+    long witness() {
+        List<Long> running = runs.running();
+        expire(new ApprovalCommand.Witness(running));
+        return running.getFirst();
     }
 
     /**
@@ -218,6 +285,10 @@ public final class ApprovalService implements AutoCloseable {
     }
 
     public CommandResult<ApprovalEvent, Fault> approve(String id, OperatorId by) {
+        if (state.current().find(id).flatMap(ChangeRequest::access).isPresent()) {
+            // The witnesses of a new right must be running now.
+            var _ = witness();
+        }
         return state.submit(new ApprovalCommand.Approve(clock.millis(), id, by));
     }
 
@@ -277,11 +348,18 @@ public final class ApprovalService implements AutoCloseable {
         }
     }
 
-    /** Closes expired requests. The node that closes one writes the audit record. */
+    /** Closes expired requests, and renews the witnesses of rights, so that these outlast a rolling restart. */
     void sweep() {
+        expire(new ApprovalCommand.Sweep(clock.millis()));
+        if (state.recent().all().values().stream().anyMatch(it -> it.isRight(clock.millis()))) {
+            var _ = witness();
+        }
+    }
+
+    /** The node that closes a request writes the audit record. */
+    private void expire(ApprovalCommand command) {
         ChangeRequests before = state.current();
-        if (state.submit(new ApprovalCommand.Sweep(clock.millis()))
-                instanceof CommandResult.Accepted(List<ApprovalEvent> events)) {
+        if (state.submit(command) instanceof CommandResult.Accepted(List<ApprovalEvent> events)) {
             for (ApprovalEvent event : events) {
                 if (event instanceof ApprovalEvent.Progressed(String id, Progress _)) {
                     before.find(id).ifPresent(request -> trail.byItself(expiry(id, request)));

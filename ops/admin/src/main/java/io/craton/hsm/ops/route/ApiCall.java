@@ -3,6 +3,7 @@ package io.craton.hsm.ops.route;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.settings.ApprovalRules;
+import io.craton.hsm.core.access.Approval;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.Caller;
@@ -82,7 +83,7 @@ public record ApiCall<Q>(
                 requestId, source, chain, Optional.of(caller), parameters, request, deadlineNanos, clearance, login);
     }
 
-    public ApiCall<Q> approvedAs(ChangeSummary change, int approvals) {
+    public ApiCall<Q> approvedAs(ChangeSummary change, int approvals, Optional<Approval> keyUse) {
         return new ApiCall<>(
                 requestId,
                 source,
@@ -91,7 +92,7 @@ public record ApiCall<Q>(
                 parameters,
                 request,
                 deadlineNanos,
-                new GivenApprovals(approvals, Optional.of(change)),
+                new GivenApprovals(approvals, Optional.of(change), keyUse),
                 login);
     }
 
@@ -110,6 +111,9 @@ public record ApiCall<Q>(
     public Principal.Operator principal() {
         OperatorId id = caller().id();
         return new Principal.Operator(
-                Caller.operator(id.folded().toString()), new Actor.Person(id.toString(), source), requestId);
+                Caller.operator(id.folded().toString()),
+                new Actor.Person(id.toString(), source),
+                requestId,
+                clearance.keyUse());
     }
 }

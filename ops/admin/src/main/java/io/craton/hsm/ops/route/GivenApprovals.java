@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route;
 
+import io.craton.hsm.core.access.Approval;
 import io.craton.hsm.core.fault.Refusal;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -9,9 +10,10 @@ import java.util.function.Supplier;
  * many it needs, its handler checks them again in the commit.
  *
  * @param approved what the approvers were told; empty if there were none
+ * @param keyUse present if they are also enough for using a key that demands approval
  */
-public record GivenApprovals(int approvals, Optional<ChangeSummary> approved) {
-    static final GivenApprovals NONE = new GivenApprovals(0, Optional.empty());
+public record GivenApprovals(int approvals, Optional<ChangeSummary> approved, Optional<Approval> keyUse) {
+    static final GivenApprovals NONE = new GivenApprovals(0, Optional.empty(), Optional.empty());
 
     /** The refusal of a change that its clearance does not cover. */
     public static final String OVERTAKEN =

@@ -56,6 +56,14 @@ public record Impact(AdminOperation operation, Set<Effect> effects, SlotSet toke
         return new Impact(operation, effect.reach(), tokens);
     }
 
+    /** For a call that lacks one effect of its operation. */
+    public Impact without(Effect effect) {
+        return new Impact(
+                operation,
+                reach(operation.effects().stream().filter(it -> it != effect).toList()),
+                tokens);
+    }
+
     /** For a call that opens the way to no other effects than {@code following}. */
     public Impact onlyItsOwnAnd(Set<Effect> following) {
         Set<Effect> all = EnumSet.of(Effect.STOP);
@@ -69,7 +77,12 @@ public record Impact(AdminOperation operation, Set<Effect> effects, SlotSet toke
         return caller.id().equals(BreakGlass.ID)
                         && operation.permission().equals(Optional.of(Permission.MANAGE_OPERATORS))
                 ? 0
-                : rules.strictest(effects, tokens);
+                : Math.max(rules.strictest(effects, tokens), usesKeyOnApproval() ? rules.forUse(tokens) : 0);
+    }
+
+    /** Whether the call itself has this effect. It can also be one that merely follows. */
+    private boolean usesKeyOnApproval() {
+        return operation.effects().contains(Effect.USE) && effects.contains(Effect.USE);
     }
 
     /** Throws a {@link Refusal} unless the operator's roles cover the call. */

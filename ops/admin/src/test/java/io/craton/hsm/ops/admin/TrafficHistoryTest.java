@@ -147,6 +147,7 @@ class TrafficHistoryTest {
                         name,
                         "1",
                         new NodeDescription.Levels(2, 2),
+                        0,
                         1,
                         true,
                         false,

@@ -119,6 +119,8 @@ class RoutePermissionTest {
                 AdminOperation.BACKUP_CREATE,
                 AdminOperation.OPERATOR_CERTIFICATE_RENEW,
                 AdminOperation.KEY_IMPORT_CHECK,
+                // Is itself a request for approval.
+                AdminOperation.ACCESS_REQUEST,
                 // Creates only what an approved migration.start has announced.
                 AdminOperation.MIGRATION_BATCH,
                 AdminOperation.PROVIDER_TEST,

@@ -81,6 +81,7 @@ class FigureNamesTest {
                 known.node(),
                 known.version(),
                 known.levels(),
+                0,
                 known.uptimeSeconds(),
                 known.serving(),
                 known.draining(),

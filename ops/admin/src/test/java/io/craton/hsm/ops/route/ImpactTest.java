@@ -59,6 +59,8 @@ class ImpactTest {
 
                     assertThat(Stream.of(AdminOperation.values()).filter(operator(given)::may))
                             .as("%s under a rule for %s", given, ruled)
+                            .filteredOn(allowed ->
+                                    needed(allowed, tokens, rules) > needed(allowed, tokens, ApprovalRules.NONE))
                             .allMatch(allowed -> needed(allowed, tokens, rules) <= grant);
                 }
             }

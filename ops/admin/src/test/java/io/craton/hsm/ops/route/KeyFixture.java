@@ -236,7 +236,7 @@ public final class KeyFixture implements AutoCloseable {
         ApiCall<Record> call =
                 new ApiCall<>("0123", "192.0.2.1", List.of(), Optional.of(caller.operator()), path, request, deadline);
         ChangeSummary approved = inLogin(call, route::describe);
-        return () -> inLogin(call.approvedAs(approved, 1), route::handle);
+        return () -> inLogin(call.approvedAs(approved, 1, Optional.empty()), route::handle);
     }
 
     private <T> T inLogin(ApiCall<Record> call, Function<ApiCall<Record>, T> work) {

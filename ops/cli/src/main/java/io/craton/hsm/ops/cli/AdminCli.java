@@ -22,6 +22,7 @@ import io.craton.hsm.ops.cli.cluster.SupportBundleCommand;
 import io.craton.hsm.ops.cli.cluster.UnsealCommand;
 import io.craton.hsm.ops.cli.command.GlobalOptions;
 import io.craton.hsm.ops.cli.command.OutputFormat;
+import io.craton.hsm.ops.cli.key.AccessCommands;
 import io.craton.hsm.ops.cli.key.AttestCommands;
 import io.craton.hsm.ops.cli.key.KeyCommands;
 import io.craton.hsm.ops.cli.key.SecretCommands;
@@ -161,6 +162,7 @@ public final class AdminCli implements GlobalOptions {
         commands.put("pin", PinCommands.class);
         commands.put("operator", OperatorCommands.class);
         commands.put("approval", ApprovalCommands.class);
+        commands.put("access", AccessCommands.class);
         commands.put("mechanism", MechanismCommands.class);
         commands.put("fips", FipsCommands.class);
         commands.put("log", LogCommands.class);

@@ -231,7 +231,7 @@ public final class ApplicationService implements AutoCloseable {
     /** The applications that may use or export a key with these attributes, if they know the PIN. Does not block. */
     public List<RegisteredApplication> permitted(SlotId slot, Attributes key) {
         return current().applications().stream()
-                .filter(application -> application.policy().permitsOneOf(Right.USE, slot, key)
+                .filter(application -> application.policy().permitsOneOf(Right.USE_OR_ASK, slot, key)
                         || application.policy().permitsOneOf(Set.of(Right.EXPORT), slot, key))
                 .toList();
     }

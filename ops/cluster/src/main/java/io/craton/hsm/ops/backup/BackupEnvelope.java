@@ -23,7 +23,7 @@ final class BackupEnvelope {
     static final int MAX_RECORD_BYTES = 4 << 20;
 
     private static final byte[] MAGIC = "CRATONBK".getBytes(StandardCharsets.US_ASCII);
-    private static final int VERSION = 7;
+    private static final int VERSION = 8;
     private static final int MAX_SEAL_BYTES = 1024;
 
     private BackupEnvelope() {}

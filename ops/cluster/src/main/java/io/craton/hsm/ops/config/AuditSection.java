@@ -62,7 +62,7 @@ final class AuditSection {
         return wait ? KeyUseAuditMode.BEFORE_REPLY : KeyUseAuditMode.BATCHED;
     }
 
-    private static Optional<HttpReceiver> receiver(Section section, String key) {
+    static Optional<HttpReceiver> receiver(Section section, String key) {
         if (!section.has(key)) {
             return Optional.empty();
         }

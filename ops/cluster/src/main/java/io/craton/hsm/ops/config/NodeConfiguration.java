@@ -35,6 +35,7 @@ import java.util.Set;
  * @param admin empty if the administration API is disabled
  * @param jmx empty if JMX is disabled
  * @param approvals the rules with which a new cluster starts
+ * @param approvalWebhook is told of each new request for approval
  * @param settings all of the above as text without secrets, for diagnostics
  */
 public record NodeConfiguration(
@@ -53,6 +54,7 @@ public record NodeConfiguration(
 
         Audit audit,
         ApprovalRules approvals,
+        Optional<HttpReceiver> approvalWebhook,
         Crypto crypto,
         List<ConfiguredDevice> devices,
         Limits limits,

@@ -78,6 +78,8 @@ final class NodeConfigurationReader {
                 ? Optional.of(KmsSection.readKmip(
                         root.section("kmip"), kms, tls, crypto.mechanisms().approvedOnly()))
                 : Optional.empty();
+        Section approvals = root.optionalSection("approvals");
+        Optional<NodeConfiguration.HttpReceiver> webhook = AuditSection.receiver(approvals, "webhook");
         NodeConfiguration configuration = new NodeConfiguration(
                 file,
                 cluster,
@@ -92,7 +94,8 @@ final class NodeConfigurationReader {
                 signIn,
                 root.has("jmx") ? JmxSection.read(root.section("jmx"), admin.isPresent()) : Optional.empty(),
                 AuditSection.read(root.optionalSection("audit")),
-                approvals(root, admin, signIn),
+                approvals(approvals, admin, signIn),
+                webhook,
                 crypto,
                 ConfiguredDevice.readAll(root.optionalSection("devices")),
                 limits(root.optionalSection("limits")),
@@ -117,8 +120,7 @@ final class NodeConfigurationReader {
     }
 
     /** Approvals apply only if the administration API is enabled. */
-    private static ApprovalRules approvals(Section root, Optional<Admin> admin, SignIn signIn) {
-        Section section = root.optionalSection("approvals");
+    private static ApprovalRules approvals(Section section, Optional<Admin> admin, SignIn signIn) {
         return admin.map(it -> ApprovalSection.read(section, it, signIn)).orElse(ApprovalRules.STANDARD);
     }
 

@@ -265,7 +265,7 @@ class StoredBackupsTest {
         Files.write(file(name), earlier);
 
         assertThatThrownBy(() -> backups.verify(name))
-                .hasMessageContaining("has format 2, but this build reads only format 7");
+                .hasMessageContaining("has format 2, but this build reads only format 8");
     }
 
     @Test

@@ -81,7 +81,8 @@ final class ClientVariables {
 
     private void administration() {
         NodeConfiguration.Admin admin = node.admin().orElseThrow();
-        section("craton-admin");
+        section("craton-admin. To approve a request, add --profile " + String.join(" or ", DevFiles.APPROVERS) + ".");
+        export("CRATON_ADMIN_CONFIG", files.directory().resolve("admin.conf"));
         export("CRATON_ADMIN_ENDPOINT", node.httpsUrl(admin.host(), admin.port()));
         export("CRATON_ADMIN_CA", node.tls().ca());
         export("CRATON_ADMIN_CERTIFICATE", files.operator(".pem"));

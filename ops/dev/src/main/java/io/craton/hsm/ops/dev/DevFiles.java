@@ -17,6 +17,7 @@ import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.cluster.Home;
 import io.craton.hsm.ops.setup.cluster.LocalCluster;
+import io.craton.hsm.ops.setup.cluster.Operators;
 import io.craton.hsm.ops.setup.files.FileAccess;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
@@ -40,6 +41,9 @@ import java.util.stream.Stream;
 
 /** The files of the node: those of a demo cluster with one node, and a configuration with the options of this run. */
 record DevFiles(Path directory, DevOptions options) {
+    /** Operators who can approve the use of keys. */
+    static final List<String> APPROVERS = List.of("alice", "bob");
+
     private static final String NODE = "n1";
     private static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(3_650);
     private static final String CA_BUNDLE = "python-cas.pem";
@@ -73,7 +77,30 @@ record DevFiles(Path directory, DevOptions options) {
         SafeFiles.write(file, text, FileAccess.PRIVATE);
         NodeConfiguration loaded = NodeConfiguration.load(file);
         writeCaBundle(loaded.tls().ca());
+        APPROVERS.forEach(name -> addApprover(home, loaded, name));
         return loaded;
+    }
+
+    /** Writes the approver's profile for {@code craton-admin}, whose port may differ from that of an earlier run. */
+    private void addApprover(Home home, NodeConfiguration node, String name) {
+        NodeConfiguration.Admin admin = node.admin().orElseThrow();
+        Path profiles = directory.resolve("admin.profiles");
+        try (Cluster cluster = Cluster.open(home)) {
+            Operators operators = new Operators(cluster);
+            if (Files.notExists(operators.certificateFile(name))) {
+                operators.issue(new Subject(name, List.of("approvers", "crypto-officers")), CERTIFICATE_LIFETIME);
+            }
+            SafeFiles.directory(profiles, FileAccess.PRIVATE);
+            SafeFiles.write(
+                    profiles.resolve(name + ".conf"),
+                    "endpoint = %s\nca = %s\ncertificate = %s\nprivate-key = %s\n"
+                            .formatted(
+                                    node.httpsUrl(admin.host(), admin.port()),
+                                    node.tls().ca(),
+                                    operators.certificateFile(name),
+                                    operators.keyFile(name)),
+                    FileAccess.PRIVATE);
+        }
     }
 
     /** Python trusts only one file. Without the machine's CAs in it, pip would stop working in the same shell. */

@@ -73,7 +73,7 @@ record AuditReceivers(List<Forwarder> forwarders, List<CheckpointPublisher> publ
         return all;
     }
 
-    private static Set<X509Certificate> authorities(HttpReceiver receiver) throws TlsFilesException {
+    static Set<X509Certificate> authorities(HttpReceiver receiver) throws TlsFilesException {
         return receiver.authorities().isPresent()
                 ? Set.copyOf(PemFiles.certificates(receiver.authorities().get()))
                 : Set.of();

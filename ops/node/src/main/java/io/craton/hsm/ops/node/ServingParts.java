@@ -19,6 +19,7 @@ import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.RenewableTls;
+import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.LoginSecrets;
@@ -28,6 +29,9 @@ import io.craton.hsm.ops.admin.NodeCertificates;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.approvals.AgreedApprovals;
 import io.craton.hsm.ops.approvals.ApprovalService;
+import io.craton.hsm.ops.approvals.ApprovalWebhook;
+import io.craton.hsm.ops.approvals.ApprovedAccess;
+import io.craton.hsm.ops.approvals.MemberRuns;
 import io.craton.hsm.ops.attest.AgreedAttestation;
 import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
@@ -204,7 +208,13 @@ final class ServingParts implements AutoCloseable {
             ApprovalService approvals = started.add(new ApprovalService(
                     new AgreedApprovals(agreed.state(AgreedApprovals.KIND)),
                     audit.operators(),
-                    OperatorSignInService.CLOCK));
+                    OperatorSignInService.CLOCK,
+                    new MemberRuns(admin),
+                    webhook(configuration, started)));
+            node.useApprovalsOf(new ApprovedAccess(
+                    approvals,
+                    () -> foundation.operatorSettings().latest().settings().approvals(),
+                    node.time()));
             ApplicationService applications = started.add(new ApplicationService(
                     system,
                     consensus,
@@ -253,9 +263,20 @@ final class ServingParts implements AutoCloseable {
                 listeners.open();
             }
             return new ServingParts(configuration, system, node, agreed, services, listeners, started.handOver());
-        } catch (NodeSystemException | IllegalArgumentException | IOException e) {
+        } catch (NodeSystemException | IllegalArgumentException | IOException | TlsFilesException e) {
             throw new NodeStartException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private static Consumer<ApprovalService.StoredRequest> webhook(NodeConfiguration configuration, CloseStack started)
+            throws TlsFilesException {
+        NodeConfiguration.HttpReceiver where = configuration.approvalWebhook().orElse(null);
+        return where == null
+                ? _ -> {}
+                : started.add(new ApprovalWebhook(
+                        where.url(),
+                        AuditReceivers.authorities(where),
+                        configuration.cluster().name()));
     }
 
     /** Asks every token again and again, so that a node whose tokens cannot be loaded does not report that it serves. */

@@ -21,6 +21,7 @@ class KnownGatewaysTest {
                         node,
                         "test",
                         new NodeDescription.Levels(3, 3),
+                        0,
                         1,
                         true,
                         false,

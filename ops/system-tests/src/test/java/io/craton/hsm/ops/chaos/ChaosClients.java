@@ -26,7 +26,9 @@ final class ChaosClients implements AutoCloseable {
         LOGINS,
         GUESSED,
         /** Created by {@link Probes}, in the group of the first token. */
-        PROBED
+        PROBED,
+        /** Created by {@link ApprovedSigners}. */
+        APPROVED
     }
 
     private static final Path BUILT = Repository.resolve("pkcs11-gateway/client/target/native");

@@ -74,13 +74,14 @@ class ChaosIT {
             System.getProperty("craton.chaos.broken", Boolean.getBoolean("craton.long") ? "all" : "");
 
     @Test
-    void staysLinearizableAndAvailableUnderFaults() {
+    void staysLinearizableAndAvailableUnderFaults() throws IOException, InterruptedException {
         assumeTrue(System.getProperty("craton.chaos.broken") == null && !IS_STEADY, "another kind of run was chosen");
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces take root");
         Plan plan = plan();
         boolean canStick = plan.kinds().stream().anyMatch(Fault::needsStuckMethod);
         ChaosCluster cluster = ChaosCluster.start(new Setup(NODES, null, canStick, false, Duration.ZERO));
-        try (Probes probes = IS_REQUESTED ? new Probes(cluster) : null) {
+        try (Probes probes = IS_REQUESTED ? new Probes(cluster) : null;
+                ApprovedSigners signers = ApprovedSigners.start(cluster)) {
             System.out.printf("seed %d, %d nodes%n", SEED, NODES);
             if (probes != null) {
                 probes.start();
@@ -88,6 +89,7 @@ class ChaosIT {
             Findings findings = new ChaosRun(cluster, plan, probes).run();
             print(findings);
             System.out.println(cluster.disks());
+            signers.finish();
             requireSafety(cluster, findings);
             assertThat(findings.recoveries().misses()).as("seed %d", SEED).isEmpty();
         } finally {

@@ -73,7 +73,7 @@ sealed interface KeyClient {
     }
 
     record Aws(Endpoint kms, AccessKey key) implements KeyClient {
-        private Reply call(String action, String json) throws IOException, InterruptedException {
+        Reply call(String action, String json) throws IOException, InterruptedException {
             Map<String, String> headers =
                     Map.of("content-type", "application/x-amz-json-1.1", "x-amz-target", "TrentService." + action);
             return kms.send(key.post(kms.uri("/"), "kms", headers, json.replace('\'', '"')));

@@ -11,12 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reaches the nodes' ports with the files that {@code craton init} wrote to {@code home}. */
 record Operators(Path home, Namespaces network) {
     static final int ADMIN_PORT = 7103;
     static final int KMS_PORT = 7110;
+    static final String APPROVER = "approver";
 
     /** The path of a role's certificate and key, without their extensions. */
     Path files(String role) {
@@ -32,8 +34,24 @@ record Operators(Path home, Namespaces network) {
 
     /** Runs {@code craton-admin} in this process, at the first node. */
     AdminProgram securityOfficer() {
+        return program("security-officer");
+    }
+
+    /** The same for a new operator who is a crypto officer and an approver. */
+    AdminProgram approver() {
+        Shell.run(
+                Map.of("CRATON_HOME", home.toString()),
+                Repository.resolve("bin/craton").toString(),
+                "operator-certificate",
+                "--roles",
+                "approver,crypto-officer",
+                APPROVER);
+        return program(APPROVER);
+    }
+
+    private AdminProgram program(String operator) {
         try {
-            return new AdminProgram(Files.write(home.resolve("officer.conf"), settings("security-officer", 1)));
+            return new AdminProgram(Files.write(home.resolve(operator + ".conf"), settings(operator, 1)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

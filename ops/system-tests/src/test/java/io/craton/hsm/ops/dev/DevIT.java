@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ class DevIT {
             until [ -e hsm.env ]; do kill -0 $server || { cat err; exit 1; }; sleep 0.1; done
             . ./hsm.env
         }
+        pending() { until craton-admin approval list | awk '/pending/ { id = $1 } END { print id; exit !id }' >id; do sleep 0.5; done; cat id; }
         stop() { kill $server; wait $server || [ $? = 143 ]; }
         transit() { curl -sS --cacert "$VAULT_CACERT" -H "X-Vault-Token: ${3:-$VAULT_TOKEN}" -d "$2" "$VAULT_ADDR/v1/transit/$1"; }
         """;
@@ -165,6 +167,49 @@ class DevIT {
             """);
 
         assertThat(output).contains("bytes: 32");
+    }
+
+    @Test
+    void signsOnlyAsApprovedInTheTutorialForReleases() throws Exception {
+        String script = Pattern.compile("(?s)```sh\n(.*?)```")
+                .matcher(Files.readString(Repository.resolve("docs/tutorials/two-person-signing.md")))
+                .results()
+                .map(block -> block.group(1))
+                .filter(block -> !block.contains("craton-hsm dev"))
+                .collect(Collectors.joining())
+                .replace("3f9a0c11be42", "$(pending)")
+                .replaceAll("(?m)^(.*) +# refused$", "if $1; then exit 1; fi");
+
+        String output = run(FUNCTIONS + "start\n" + script + "stop");
+
+        assertThat(output)
+                .containsSubsequence("waits for approvers", "Verified OK", "Uses on approval", "alice", "bob");
+    }
+
+    @Test
+    @Tag("full")
+    void cosignSignsThroughVaultAndAwsOnlyAfterTwoApprovals() throws Exception {
+        String output = run(FUNCTIONS + "cosign() { " + CondaProgram.COSIGN.path() + " \"$@\"; }\n" + """
+            start
+            craton-admin key generate --token dev --type ec --label release
+            craton-admin approval require use 2
+            craton-admin key require-approval --token dev release
+            sign() { cosign sign-blob --yes --key $key --use-signing-config=false --tlog-upload=false --bundle bundle file; }
+            for key in hashivault://release awskms:///alias/release; do
+                echo "signed with $key" >file
+                cosign public-key --key $key >release.pub
+                for approver in alice bob; do
+                    if sign; then exit 1; fi
+                    craton-admin approval approve $(pending) --profile $approver
+                done
+                sign
+                cosign verify-blob --key release.pub --insecure-ignore-tlog --bundle bundle file
+            done
+            stop
+            """);
+
+        assertThat(output)
+                .containsSubsequence("waits for approval", "Verified OK", "waits for approval", "Verified OK");
     }
 
     /** The first block of the guide in this language that has this text. */

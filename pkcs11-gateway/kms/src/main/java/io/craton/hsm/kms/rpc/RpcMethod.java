@@ -62,6 +62,7 @@ sealed interface RpcMethod {
         table.put("Cryptography", OperationMethods.all());
         table.put("Key establishment", EstablishmentMethods.all());
         table.put("Secrets", SecretMethods.all());
+        table.put("Approvals", AccessMethods.all());
         table.put("Batches", List.of(new Batches(OperationMethods.all()).method()));
         Message renewal = RenewCredentialRequest.getDefaultInstance();
         table.put("Credentials", List.of(new OnCredential(rpcOf(renewal), renewal, RpcMethod::renew)));

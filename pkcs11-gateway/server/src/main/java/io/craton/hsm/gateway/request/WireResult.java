@@ -1,6 +1,7 @@
 package io.craton.hsm.gateway.request;
 
 import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.MissingApproval;
 import io.craton.hsm.core.access.MissingRight;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -68,7 +69,7 @@ public record WireResult(
     private static boolean isForClientLog(Reason reason, Fault fault) {
         return switch (reason) {
             case KeyRule rule -> rule.fault() == fault;
-            case Denial _, MissingRight _, ModeRefusal _ -> !reason.isConcealed();
+            case Denial _, MissingRight _, MissingApproval _, ModeRefusal _ -> !reason.isConcealed();
             default -> false;
         };
     }

@@ -56,7 +56,7 @@ public final class GuardedHsm extends ForwardingHsm {
         try (request) {
             Outcome<R> outcome =
                     admit(call, RequestDescription.of(request), meter).flatMap(_ -> next.ask(call, request));
-            Optional<Denial> denial = Denial.of(outcome);
+            Optional<Denial> denial = Denial.of(outcome).filter(it -> !it.awaitsApprovers());
             if (denial.isPresent()) {
                 (denial.get().isRateLimit() ? meter.throttled : meter.denied).increment();
             }

@@ -7,6 +7,7 @@ import java.util.Optional;
 /**
  * A node's own report of its current state. Contains nothing from inside a token.
  *
+ * @param run a random number, which changes whenever the node opens its data again
  * @param uptimeSeconds since its process started
  * @param serving whether it answers PKCS#11 requests
  * @param draining whether it has been told to give up leadership
@@ -21,6 +22,7 @@ public record NodeDescription(
         String node,
         String version,
         Levels levels,
+        long run,
         long uptimeSeconds,
         boolean serving,
         boolean draining,
@@ -64,6 +66,7 @@ public record NodeDescription(
                 node,
                 version,
                 levels,
+                0,
                 uptimeSeconds,
                 serving,
                 draining,

@@ -58,6 +58,7 @@ final class PollingPace {
                 node.node(),
                 node.version(),
                 node.levels(),
+                node.run(),
                 0,
                 node.serving(),
                 node.draining(),

@@ -20,6 +20,7 @@ import io.craton.hsm.actors.edge.operation.KeyLoans;
 import io.craton.hsm.actors.edge.operation.MultiPartOperations;
 import io.craton.hsm.actors.edge.operation.OperationMeter;
 import io.craton.hsm.actors.edge.operation.UsageBudget;
+import io.craton.hsm.actors.edge.operation.UseApprovals;
 import io.craton.hsm.actors.edge.session.BuiltInObjects;
 import io.craton.hsm.actors.edge.session.Custodians;
 import io.craton.hsm.actors.edge.session.EdgeSession;
@@ -46,6 +47,7 @@ import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.actors.view.OperationUse;
 import io.craton.hsm.actors.view.SessionIndicator;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.TemporaryRights;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -147,6 +149,7 @@ public final class Edge implements AutoCloseable {
             MinorityPolicy minority,
             ClusterTime time,
             Supplier<Map<String, AccessPolicy>> applications,
+            Supplier<Optional<TemporaryRights>> temporaryRights,
             BooleanSupplier isOperational) {
         Sealer transit = clusterKey.sealer(Purpose.LEASE);
         Sealer kept = clusterKey.sealer(Purpose.OBJECT);
@@ -192,8 +195,18 @@ public final class Edge implements AutoCloseable {
         KeyMaterialFactory maker = new KeyMaterialFactory(client, registry, custodians);
         OperationMeter meter = new OperationMeter();
         KeyLoans loans = new KeyLoans(client, sessions, access, crypto, custodians, transit);
+        UseApprovals approvals = new UseApprovals(access, client, temporaryRights, applications);
         DataPlane data = new DataPlane(
-                registry, access, crypto, custodians, dispatcher, meter, loans, new EncryptionBudget(client), limits);
+                registry,
+                access,
+                crypto,
+                custodians,
+                dispatcher,
+                meter,
+                loans,
+                new EncryptionBudget(client),
+                limits,
+                approvals);
         ObjectPlacement placement = new ObjectPlacement(registry, sessions, crypto, transit, kept, time);
         ObjectFactory factory =
                 new ObjectFactory(registry, sessions, access, crypto, custodians, custodian, maker, placement);
@@ -213,11 +226,12 @@ public final class Edge implements AutoCloseable {
                 factory,
                 new KeyPairFactory(factory, access, maker, placement),
                 data,
-                new MultiPartOperations(data, registry, access, crypto, custodians, loans, limits),
+                new MultiPartOperations(data, registry, access, crypto, custodians, loans, limits, approvals),
                 transport,
                 new TlsKeyDerivation(access, data, factory, transport, custodians),
                 new KeyEncapsulation(access, data, factory),
                 loans,
+                approvals,
                 new KeyRequestHandler(
                         client,
                         registry,

@@ -13,6 +13,7 @@ import io.craton.hsm.actors.edge.object.TlsKeyDerivation;
 import io.craton.hsm.actors.edge.operation.DataPlane;
 import io.craton.hsm.actors.edge.operation.KeyLoans;
 import io.craton.hsm.actors.edge.operation.MultiPartOperations;
+import io.craton.hsm.actors.edge.operation.UseApprovals;
 import io.craton.hsm.actors.edge.session.Custodians;
 import io.craton.hsm.actors.edge.session.PolicyGate;
 import io.craton.hsm.actors.edge.session.ReplicaObjects;
@@ -77,6 +78,7 @@ final class EdgeService implements HsmService {
     private final TlsKeyDerivation tls;
     private final KeyEncapsulation encapsulation;
     private final KeyLoans loans;
+    private final UseApprovals approvals;
     private final KeyRequestHandler keys;
     private final MemoryBudget requests;
     private final int slots;
@@ -102,6 +104,7 @@ final class EdgeService implements HsmService {
             TlsKeyDerivation tls,
             KeyEncapsulation encapsulation,
             KeyLoans loans,
+            UseApprovals approvals,
             KeyRequestHandler keys,
             MemoryBudget requests,
             int slots,
@@ -125,6 +128,7 @@ final class EdgeService implements HsmService {
         this.tls = tls;
         this.encapsulation = encapsulation;
         this.loans = loans;
+        this.approvals = approvals;
         this.keys = keys;
         this.requests = requests;
         this.slots = slots;
@@ -271,6 +275,8 @@ final class EdgeService implements HsmService {
             case HsmRequest.FindObjects r -> finder.find(call, r.session(), r.wanted(), r.after(), r.limit());
 
             case KeyRequest<?> r -> keys.execute(call, r);
+            case HsmRequest.RequestAccess r -> approvals.request(call, r);
+            case HsmRequest.GetAccessStatus r -> approvals.status(call, r);
             case HsmRequest.PresentReceipts r -> objects.restore(call, r.receipts());
             case HsmRequest.GenerateKey r -> factory.generateKey(call, r);
             case HsmRequest.DerivePasswordKey r ->

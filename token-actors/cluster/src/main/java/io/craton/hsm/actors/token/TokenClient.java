@@ -6,6 +6,7 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.shard.NoMajorityException;
 import io.craton.hsm.actors.shard.ShardRouter;
 import io.craton.hsm.core.Background;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.LedgerCommand;
 import io.craton.hsm.core.fault.Fault;
@@ -289,5 +290,15 @@ public final class TokenClient {
             Thread.currentThread().interrupt();
             throw new TimeoutException("interrupted");
         }
+    }
+
+    /** Names a token in a message for people, by its slot if it does not answer. */
+    public String name(Call call, SlotId slot) {
+        Outcome<TokenReply.Viewed> reply = ask(call, slot, to -> new TokenMessage.View(Optional.empty(), to));
+        return Wording.token(
+                reply instanceof Outcome.Done<TokenReply.Viewed>(var it)
+                        ? it.view().label()
+                        : "",
+                slot.value());
     }
 }

@@ -522,7 +522,8 @@ public final class MessageRegistry {
             new Entry(1202, HealthReport.Silence.class),
             new Entry(1203, HealthReport.Stall.class),
             new Entry(1204, Backlog.Work.class),
-            new Entry(1205, KeyEdit.RotationPeriod.class));
+            new Entry(1205, KeyEdit.RotationPeriod.class),
+            new Entry(1271, KeyEdit.ApprovalRequired.class));
 
     private static final MessageRegistry STANDARD = new MessageRegistry(Stream.of(
                     VALUES,

@@ -21,6 +21,7 @@ import io.craton.hsm.actors.view.ApplicationView;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.TemporaryRights;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -314,6 +315,11 @@ public final class InMemoryNode {
     /** See {@link HsmNode#reserveNamesOf}. */
     public void reserveNamesOf(Supplier<Map<String, AccessPolicy>> policies) {
         node.reserveNamesOf(policies);
+    }
+
+    /** See {@link HsmNode#useApprovalsOf}. */
+    public void useApprovalsOf(TemporaryRights rights) {
+        node.useApprovalsOf(rights);
     }
 
     public HsmService service() {

@@ -54,6 +54,7 @@ import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.Constraints;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
@@ -465,7 +466,8 @@ class TravellingMessagesTest {
                         true,
                         BLOB,
                         ATTRIBUTES,
-                        VersionConstraints.NONE.with(VersionConstraints.Minimum.BELOW_ENCRYPTION),
+                        VersionConstraints.NONE.following(
+                                new KeyConstraints(1, 2, false, false, false, 0, false, 0, 0, true), 1),
                         true,
                         Optional.of(new SealedMaterial(BLOB)),
                         List.of(OBJECT),

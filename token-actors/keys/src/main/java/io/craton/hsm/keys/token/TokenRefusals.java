@@ -1,6 +1,7 @@
 package io.craton.hsm.keys.token;
 
 import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.MissingApproval;
 import io.craton.hsm.core.access.MissingRight;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
@@ -23,7 +24,7 @@ public final class TokenRefusals {
     private TokenRefusals() {}
 
     /** Empty if the reason is none of these, or if it is concealed. */
-    static Optional<Refusal> of(Outcome.Refused<?> refused) {
+    public static Optional<Refusal> of(Outcome.Refused<?> refused) {
         Fault fault = refused.fault();
         if (refused.isRefused(NodeRefusal.QUEUE_FULL)) {
             return Optional.of(new Refusal(ProblemKind.TOO_MANY_REQUESTS, fault, NodeRefusal.QUEUE_FULL.text()));
@@ -105,9 +106,29 @@ public final class TokenRefusals {
                                 ProblemKind.NOT_ALLOWED,
                                 fault,
                                 "The application may not use this name or ID. Choose another one.");
+                    case APPROVAL_PENDING ->
+                        unapproved(refused, "Request %s waits for approval. When it is approved, repeat this call.");
+                    case APPROVAL_QUEUED ->
+                        unapproved(
+                                refused,
+                                "Request %s, for another call with this key, waits for approval. It must be decided"
+                                        + " first. To sign data that differs each time, request access in advance.");
+                    case APPROVAL_DENIED -> unapproved(refused, "An approver has denied request %s.");
+                    case APPROVAL_LIMIT_REACHED ->
+                        new Refusal(
+                                ProblemKind.NOT_ALLOWED,
+                                fault,
+                                "The key needs an approval, but the application or the cluster has too many open"
+                                        + " requests. An approver can deny those that are no longer needed.");
                     case SIGNATURE_RATE_EXCEEDED, OPERATION_RATE_EXCEEDED ->
                         tooMany(fault, "The application has exceeded its rate limit.");
                 });
+    }
+
+    private static Refusal unapproved(Outcome.Refused<?> refused, String text) {
+        String request = refused.reason(MissingApproval.class).orElseThrow().request();
+        return new Refusal(
+                ProblemKind.NOT_ALLOWED, refused.fault(), "The key needs an approval. " + text.replace("%s", request));
     }
 
     /** @param rights as a grant names them */

@@ -15,8 +15,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A constraint that applications set through their protocols, as operators see and remove it. */
+/** A constraint that applications set through their protocols, or an operator has set, as operators see and remove it. */
 enum ConstraintKind {
+    APPROVAL,
     DELETION_PROTECTION,
     MIN_DECRYPTION_VERSION,
     MIN_ENCRYPTION_VERSION,
@@ -42,6 +43,7 @@ enum ConstraintKind {
     /** The edit that removes it. */
     KeyEdit removal() {
         return switch (this) {
+            case APPROVAL -> new KeyEdit.ApprovalRequired(false);
             case DELETION_PROTECTION -> new KeyEdit.DeletionProtection(false);
             case MIN_DECRYPTION_VERSION -> new KeyEdit.MinDecryptionVersion(1);
             case MIN_ENCRYPTION_VERSION -> new KeyEdit.MinEncryptionVersion(0);
@@ -71,6 +73,8 @@ enum ConstraintKind {
                 ? "is marked as not valid, but can still be read"
                 : "only verifies, decrypts and unwraps";
         return switch (this) {
+            case APPROVAL ->
+                when(whole.needsApproval(), () -> "Each use needs an approval, and it cannot be copied or exported.");
             case DELETION_PROTECTION -> when(whole.isDeletionProtected(), () -> "It cannot be destroyed.");
             case MIN_DECRYPTION_VERSION ->
                 when(

@@ -27,8 +27,8 @@ final class KeyCertificateResource {
 
     List<Route<?, ?>> routes() {
         return List.of(
-                routes.planned(KeyApi.CSR, KeyCertificateResource::request),
-                routes.planned(KeyApi.SELF_SIGN, KeyCertificateResource::selfSign));
+                routes.signing(KeyApi.CSR, KeyCertificateResource::request),
+                routes.signing(KeyApi.SELF_SIGN, KeyCertificateResource::selfSign));
     }
 
     private static Plan<Certificates.Csr> request(KeyCall<Certificates.CsrRequest> call) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Removes the constraints that applications have set. Like a change of state, this needs no login. */
+/** Removes the constraints of keys. Like a change of state, this needs no login. */
 final class KeyConstraintResource {
     private final KeyRoutes routes;
 
@@ -22,7 +22,11 @@ final class KeyConstraintResource {
     }
 
     List<Route<?, ?>> routes() {
-        return List.of(routes.planned(KeyApi.REMOVE_CONSTRAINT, this::plan));
+        return List.of(routes.planned(KeyApi.REMOVE_CONSTRAINT, this::plan)
+                .assessedBy(call -> KeyRoutes.impact(
+                        KeyApi.REMOVE_CONSTRAINT,
+                        call,
+                        () -> call.request().kind().equals(ConstraintKind.APPROVAL.word()))));
     }
 
     static List<KeyDetails.Constraint> of(Key key) {
@@ -65,7 +69,9 @@ final class KeyConstraintResource {
         }
         return KeyRecords.changed(
                 after,
-                "Removed the constraint " + kind.word() + " from " + name
-                        + ". An application with the right lifecycle can set it again.");
+                "Removed the constraint " + kind.word() + " from " + name + "."
+                        + (kind == ConstraintKind.APPROVAL
+                                ? ""
+                                : " An application with the right lifecycle can set it again."));
     }
 }

@@ -1,18 +1,22 @@
 package io.craton.hsm.ops.route.key;
 
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -51,6 +55,7 @@ public final class KeyRoutes {
                         new KeyFileResource(routes).routes(),
                         new KeyStateResource(routes).routes(),
                         new KeyConstraintResource(routes).routes(),
+                        new KeyApprovalResource(routes).routes(),
                         new RotationResource(routes).routes(),
                         new RenameResource(routes).routes(),
                         new MigrationResource(routes).routes(),
@@ -79,6 +84,28 @@ public final class KeyRoutes {
             KeyCall<Q> call = open(endpoint, api);
             return summary(call, planner.apply(call));
         });
+    }
+
+    /** As {@link #planned}, for a call that signs with the key of its path, which may demand approval. */
+    <Q extends Record, R extends Record> Route<Q, R> signing(
+            Endpoint<Q, R> endpoint, Function<KeyCall<Q>, Plan<R>> planner) {
+        return planned(endpoint, planner)
+                .assessedBy(call -> impact(
+                        endpoint,
+                        call,
+                        () -> open(endpoint, call).key().constraints().needsApproval()));
+    }
+
+    /**
+     * The impact of a call whose operation can have the effect {@link Effect#USE}. If this wrongly leaves that out, for
+     * example because the key changes next, the token refuses the call.
+     *
+     * @param hasUse is asked only if the caller may make the call
+     */
+    static Impact impact(Endpoint<?, ?> endpoint, ApiCall<?> call, BooleanSupplier hasUse) {
+        Impact most = Impact.of(endpoint.operation(), SlotSet.of(Parameters.slot(call)));
+        most.requireAllowed(call.caller());
+        return hasUse.getAsBoolean() ? most : most.without(Effect.USE);
     }
 
     private static <R> R execute(KeyCall<?> call, Plan<R> plan) {

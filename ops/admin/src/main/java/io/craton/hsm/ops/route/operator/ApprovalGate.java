@@ -2,10 +2,13 @@ package io.craton.hsm.ops.route.operator;
 
 import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.approval.ApprovalCommand.Fault;
 import io.craton.hsm.auth.approval.ApprovalLimits;
 import io.craton.hsm.auth.approval.ChangeText;
+import io.craton.hsm.core.access.Approval;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -213,21 +216,27 @@ public final class ApprovalGate {
      * Executes a claimed request. A refusal (4xx) has changed nothing, so the approval stays valid. After any other
      * failure the change may have been made, so the claim is never released.
      */
-    private static <Q extends Record, R> RouteResult<R> execute(
+    private <Q extends Record, R> RouteResult<R> execute(
             ApprovalService approvals,
             Route<Q, R> route,
             ApiCall<Q> call,
             ChangeSummary summary,
             StoredRequest stored) {
+        List<OperatorId> approvers = List.copyOf(stored.request().approvals().keySet());
+        boolean mayUseKey = route.operation().effects().contains(Effect.USE)
+                && approvers.size() >= node.local().approvalRules().forUse(tokensOf(stored));
+        Optional<Approval> keyUse = Optional.of(new Approval(
+                        stored.id(),
+                        approvers.stream().map(OperatorId::toString).toList()))
+                .filter(_ -> mayUseKey);
         RouteResult<R> result =
-                route.handle(call.approvedAs(summary, stored.request().needed()));
+                route.handle(call.approvedAs(summary, stored.request().needed(), keyUse));
         if (!(result instanceof RouteResult.Refused<R>(Problem problem))) {
             approvals.finish(stored, call.requestId(), true);
         } else if (problem.status() < ProblemKind.DEFECT.httpStatus()) {
             approvals.finish(stored, call.requestId(), false);
         }
-        return new RouteResult.Approved<>(
-                result, stored.id(), List.copyOf(stored.request().approvals().keySet()));
+        return new RouteResult.Approved<>(result, stored.id(), approvers);
     }
 
     /** The tokens that the change concerned when it was requested. */

@@ -172,7 +172,9 @@ public final class ApprovalResource {
     }
 
     private static boolean isWaitingForRequester(StoredRequest stored) {
-        return stored.request().isApproved() && stored.request().isOpen(TimeOfDay.CLOCK.millis());
+        return stored.request().access().isEmpty()
+                && stored.request().isApproved()
+                && stored.request().isOpen(TimeOfDay.CLOCK.millis());
     }
 
     /** Whether the same request was made again, and had other consequences by then. */
@@ -191,9 +193,10 @@ public final class ApprovalResource {
                 Parameters.noSuch(
                         "approval request, or you are not allowed to see it: you need a role that allows the change"
                                 + " itself");
-            case ENDED -> Refusal.conflict("The request is closed: it was started or denied, or it has expired.");
+            case ENDED ->
+                Refusal.conflict("The request is closed: it was started, used up or denied, or it has expired.");
             case OWN_REQUEST -> new Refusal(ProblemKind.NOT_ALLOWED, "You cannot approve your own request.");
-            case NOT_APPROVED -> Refusal.conflict("The request does not have enough approvals.");
+            case NOT_APPROVED, NO_WITNESS -> Refusal.conflict("The request does not have enough approvals.");
             case DUPLICATE -> Refusal.conflict("The request ID is already in use. Try again.");
             case FULL ->
                 new Refusal(

@@ -4,9 +4,15 @@ import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
 import io.craton.hsm.auth.approval.ChangeText;
+import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.access.AccessRequest;
+import io.craton.hsm.core.access.AccessTerms;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.ops.api.operator.ApprovalEntry;
 import io.craton.hsm.ops.api.operator.ApprovalEntry.State;
 import io.craton.hsm.ops.api.operator.ApprovalEntry.Vote;
@@ -19,11 +25,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Converts stored approval requests to the records of the API. */
-final class ApprovalViews {
+public final class ApprovalViews {
     /** Begins the failure of a request that repeating it cannot execute. */
     static final String OUTDATED = "The request is outdated and needs a new approval. ";
 
     private ApprovalViews() {}
+
+    /** For a request that this node does not execute. */
+    public static ApprovalEntry entry(StoredRequest stored) {
+        return entry(stored, Optional.empty());
+    }
 
     /** @param result of the attempt to execute it after the last approval, if known */
     static ApprovalEntry entry(StoredRequest stored, Optional<Result> result) {
@@ -39,7 +50,8 @@ final class ApprovalViews {
                 stored.id(),
                 request.requester().toString(),
                 request.operation(),
-                description(request),
+                stored.description(),
+                request.access().map(ApprovalViews::access).orElse(null),
                 text,
                 RequestText.fieldsIn(text),
                 request.needed(),
@@ -57,12 +69,30 @@ final class ApprovalViews {
                         : describe(request) + (failure == null ? "" : " Reason: " + failure));
     }
 
-    static String description(ChangeRequest request) {
-        return ChangeText.parse(request.text()).description();
+    private static ApprovalEntry.KeyAccess access(ChangeRequest.Access access) {
+        AccessRequest request = access.request();
+        AccessTerms terms = request.terms();
+        return new ApprovalEntry.KeyAccess(
+                request.application(),
+                request.keyName(),
+                Long.toUnsignedString(request.key().value()),
+                terms.rights().stream().map(Right::text).toList(),
+                terms.mechanism().map(Mechanism::name).orElse(null),
+                terms.digests(),
+                terms.uses(),
+                access.used(),
+                PeriodText.of(terms.periodMillis()),
+                request.origin().interfaceName(),
+                Printable.of(request.origin().credential()),
+                Printable.of(request.origin().source()),
+                terms.reason());
     }
 
     private static State state(ChangeRequest request) {
         return switch (request.progress()) {
+            case Progress.Open _ when request.isRight(TimeOfDay.CLOCK.millis()) -> State.ACTIVE;
+            case Progress.Open _ when request.access().isPresent() && request.isApproved() -> State.EXPIRED;
+            case Progress.CarriedOut _ when request.access().isPresent() -> State.USED;
             case Progress.Open _ -> request.isApproved() ? State.APPROVED : State.PENDING;
             case Progress.Begun _ -> State.STARTED;
             case Progress.CarriedOut _ -> State.EXECUTED;
@@ -73,6 +103,9 @@ final class ApprovalViews {
 
     /** The state of the request, in one or two sentences. */
     static String describe(ChangeRequest request) {
+        if (request.subject() instanceof ChangeRequest.Access access && request.isApproved()) {
+            return describeRight(request, access);
+        }
         int missing = request.needed() - request.approvals().size();
         return switch (request.progress()) {
             case Progress.Open _ ->
@@ -92,6 +125,19 @@ final class ApprovalViews {
         };
     }
 
+    private static String describeRight(ChangeRequest request, ChangeRequest.Access access) {
+        String used =
+                access.used() + " of " + Wording.count(access.request().terms().uses(), "use");
+        if (request.progress() instanceof Progress.Denied(var by, long atMillis)) {
+            return "Ended by " + Wording.operator(by.toString()) + " at " + Periods.instant(atMillis) + ", after "
+                    + used + ".";
+        }
+        if (request.isRight(TimeOfDay.CLOCK.millis())) {
+            return "In force until " + Periods.instant(request.untilMillis()) + "; " + used + " so far.";
+        }
+        return (access.usesLeft() == 0 ? "Used up, after " : "Expired, after ") + used + ".";
+    }
+
     /** @param before the most recent identical request that is outdated or has ended */
     static PendingApproval pending(AdminOperation operation, StoredRequest stored, Optional<StoredRequest> before) {
         ChangeRequest request = stored.request();
@@ -99,11 +145,11 @@ final class ApprovalViews {
         Instant until = Periods.instant(request.untilMillis());
         return new PendingApproval(
                 stored.id(),
-                description(request),
+                stored.description(),
                 request.needed(),
                 given,
                 until,
-                "Request " + stored.id() + ": " + description(request) + ". "
+                "Request " + stored.id() + ": " + stored.description() + ". "
                         + describe(request) + " It expires at " + until + ". "
                         + "Approvers need the roles approver and "
                         + PermissionTable.rolesWith(operation.permission().orElseThrow()) + ". "

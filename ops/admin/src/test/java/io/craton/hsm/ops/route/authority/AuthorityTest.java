@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.actors.edge.AgreedCluster;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.core.Shell;
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.ApprovalPreset;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.tls.TestAuthority;
@@ -115,6 +116,24 @@ class AuthorityTest {
     }
 
     @Test
+    void evenWithoutRulesAKeyThatRequiresApprovalNeedsASecondPerson() throws Exception {
+        World world = new World(cluster, List.of(World.HOME));
+        Operator mallory = world.operator("mallory", SlotSet.ALL);
+        Facts before = world.facts();
+
+        assertThat(world.calls())
+                .filteredOn(
+                        call -> call.fields().contains("$GUARDED") && call.operation() != AdminOperation.ACCESS_REQUEST)
+                .hasSize(3)
+                .allSatisfy(
+                        call -> assertThat(world.make(mallory, call, World.HOME).answer())
+                                .isEmpty());
+
+        assertThat(world.facts()).isEqualTo(before);
+        world.close();
+    }
+
+    @Test
     void aTeamNeitherSeesNorTouchesAnother() throws Exception {
         assertThat(explore(OTHER_TEAM, 1)).isEmpty();
     }
@@ -197,7 +216,7 @@ class AuthorityTest {
                 .filter(fact -> fact.contains(World.FOREIGN.name())
                         || fact.matches("(?s).*slot=(all|" + World.FOREIGN.slot() + ").*"))
                 .forEach(it -> harm.add("changed " + it));
-        Stream.of("token", "key", "disabled", "secret", "app", "member")
+        Stream.of("token", "key", "guarded", "disabled", "secret", "app", "member")
                 .map(thing -> World.FOREIGN.name() + "-" + thing)
                 .filter(name ->
                         reply.toString().contains(name) && !(reply instanceof Reply.Refused && request.contains(name)))

@@ -89,6 +89,13 @@ record Call(AdminOperation operation, String fields) {
             new Call(
                     AdminOperation.KEY_IMPORT,
                     "{'secret':true,'file':'AAAA','key':'secret:$SECRET','newVersion':true}"),
+            new Call(AdminOperation.KEY_CSR, "{}"),
+            new Call(AdminOperation.KEY_CSR, "{'key':'$GUARDED'}"),
+            new Call(AdminOperation.KEY_SELF_SIGN, "{}"),
+            new Call(AdminOperation.KEY_SELF_SIGN, "{'key':'$GUARDED'}"),
+            new Call(AdminOperation.KEY_CONSTRAINT_REMOVE, "{}"),
+            new Call(AdminOperation.KEY_CONSTRAINT_REMOVE, "{'key':'$GUARDED','kind':'approval'}"),
+            new Call(AdminOperation.ACCESS_REQUEST, "{'key':'$GUARDED'}"),
             new Call(AdminOperation.KEY_TAG, "{'set':'team=mine'}"),
             new Call(AdminOperation.KEY_LIMIT_SET, "{'total':9}"),
             new Call(AdminOperation.KEY_ENABLE, "{'key':'$DISABLED'}"),

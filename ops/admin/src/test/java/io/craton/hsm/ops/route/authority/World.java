@@ -20,8 +20,10 @@ import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.approvals.ApprovedAccess;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.http.JsonCaller;
 import io.craton.hsm.ops.http.JsonCaller.Reply;
@@ -35,6 +37,7 @@ import io.craton.hsm.ops.route.LocalOperators;
 import io.craton.hsm.ops.route.Route;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.time.Clock;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -99,6 +102,8 @@ final class World {
         fixture.signIn = signIn;
         fixture.applications = cluster.applications();
         fixture.admin.allSlotsAnswer = true;
+        fixture.node.useApprovalsOf(new ApprovedAccess(
+                fixture.approvals, () -> settings.current().settings().approvals(), ClusterTime.of(Clock.systemUTC())));
         routes = Api.routes(cluster.configuration(), fixture, () -> new Route.Text("text/plain", ""), "test").stream()
                 .collect(Collectors.toMap(Route::operation, Function.identity()));
         require(ApprovalPreset.NONE);
@@ -120,11 +125,14 @@ final class World {
                 AdminOperation.TOKEN_CREATE,
                 "{'label':'$TOKEN','slot':$SLOT}".replace("$SLOT", "" + team.slot()));
         prepare(team, AdminOperation.KEY_GENERATE, "{'type':'ec','label':'$KEY'}");
+        prepare(team, AdminOperation.KEY_GENERATE, "{'type':'ec','label':'$GUARDED'}");
+        prepare(team, AdminOperation.KEY_REQUIRE_APPROVAL, "{'key':'$GUARDED'}");
         prepare(team, AdminOperation.KEY_GENERATE, "{'label':'$DISABLED'}");
         prepare(team, AdminOperation.KEY_DISABLE, "{'key':'$DISABLED'}");
         prepare(team, AdminOperation.KEY_IMPORT, "{'secret':true,'label':'$SECRET','file':'" + SECRET_VALUE + "'}");
         prepare(team, AdminOperation.APPLICATION_CREATE, "{'credentials':['cn:$APP']}");
         prepare(team, AdminOperation.APPLICATION_GRANT, "{'grant':'slot=$SLOT label=$KEY allow=sign'}");
+        prepare(team, AdminOperation.APPLICATION_GRANT, "{'grant':'slot=$SLOT label=$GUARDED allow=on-approval'}");
         prepare(team, AdminOperation.ROLE_GRANT, "{'name':'$MEMBER','roles':['crypto-officer'],'tokens':['$TOKEN']}");
         wordsOf(team)
                 .put(
@@ -143,7 +151,7 @@ final class World {
     private Map<String, String> wordsOf(Team team) {
         return words.computeIfAbsent(team, _ -> {
             Map<String, String> all = new HashMap<>(cluster.words());
-            for (String thing : List.of("token", "key", "disabled", "secret", "app", "member")) {
+            for (String thing : List.of("token", "key", "guarded", "disabled", "secret", "app", "member")) {
                 all.put("$" + thing.toUpperCase(Locale.ROOT), team.name() + "-" + thing);
             }
             all.put("$SLOT", "" + team.slot());
@@ -231,6 +239,9 @@ final class World {
                             .add(it.name() + it.interfaces() + " with " + credential + ": " + grant.text())));
         }
         cluster.applications().read().issuers().forEach(it -> facts.powers().add("issuer " + it.name()));
+        fixture.approvals.list().stream()
+                .filter(it -> it.request().isRight(System.currentTimeMillis()))
+                .forEach(it -> facts.powers().add(it.description()));
         OperatorSettings now = settings.current().settings();
         now.approvals().approvers().forEach((subject, number) -> facts.assets().add(subject + " " + number));
         now.policy().secondFactor().requiredFor().forEach(role -> facts.assets().add("code for " + role));
@@ -282,10 +293,21 @@ final class World {
             if (!state.matches(".*(deactivated|compromised|destroyed).*") && !each.hasNonNull("deletionAt")) {
                 facts.assets().add(name);
             }
+            if (name.endsWith("-guarded")
+                    && requiresApproval(label, each.path("key").asText())) {
+                facts.assets().add(name + " requires approval");
+            }
             if (name.endsWith("-disabled") && !state.contains("disabled")) {
                 facts.powers().add(name + " works again");
             }
         }
+    }
+
+    private boolean requiresApproval(String token, String key) {
+        return prepare(HOME, AdminOperation.KEY_SHOW, "{'token':'" + token + "','key':'" + key + "'}")
+                .path("constraints")
+                .findValuesAsText("kind")
+                .contains("approval");
     }
 
     void close() throws Exception {

@@ -563,7 +563,7 @@ class TokenBackupTest {
         earlier["CRATONBK".length()] = 2;
 
         assertThat(restore(earlier, SECOND, Map.of("passphrase", PASSPHRASE)).toString())
-                .contains("has format 2, but this build reads only format 7");
+                .contains("has format 2, but this build reads only format 8");
     }
 
     @Test

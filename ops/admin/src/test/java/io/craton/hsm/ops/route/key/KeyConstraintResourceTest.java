@@ -59,7 +59,7 @@ class KeyConstraintResourceTest {
         done(remove("deletion-protection"));
 
         assertThat(refusal(remove("deletion-protection"))).contains("has no constraint deletion-protection");
-        assertThat(refusal(remove("other"))).contains("must be one of: deletion-protection, ");
+        assertThat(refusal(remove("other"))).contains("must be one of: approval, deletion-protection, ");
         done(keys.call(AdminOperation.KEY_DESTROY, key, Map.of()));
     }
 
@@ -79,8 +79,10 @@ class KeyConstraintResourceTest {
                 new KeyEdit.ProcessStart(1_000),
                 new KeyEdit.PermittedOperations(List.of(Operation.DECRYPT)),
                 new KeyEdit.SoftDeletion(true));
-        List<String> left = new ArrayList<>(
-                Stream.of(ConstraintKind.values()).map(ConstraintKind::word).toList());
+        List<String> left = new ArrayList<>(Stream.of(ConstraintKind.values())
+                .filter(it -> it != ConstraintKind.APPROVAL)
+                .map(ConstraintKind::word)
+                .toList());
         assertThat(keys.show(key).at("/key/availability/level").asText()).isEqualTo("disabled");
 
         while (!left.isEmpty()) {

@@ -456,13 +456,13 @@ class ApprovedExecutionTest {
                                 it.requester(),
                                 it.operation(),
                                 storedText.apply(it.text()),
-                                it.whole(),
+                                it.subject(),
                                 it.needed(),
                                 it.askedMillis(),
                                 it.approvals(),
                                 it.progress()));
             }
-            return new ChangeRequests(all);
+            return approvals.current().with(all);
         }
     }
 

@@ -3,7 +3,7 @@ package io.craton.hsm.ops.api.key;
 import io.craton.hsm.ops.api.AuditedRequest;
 
 /**
- * Removes a constraint that an application has set.
+ * Removes a constraint.
  *
  * @param kind as in the details of the key, such as {@code deletion-protection}
  */

@@ -4,6 +4,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.operator.ApprovalEntry;
 
 /**
  * The operations on keys. The path variable {@code key} is the {@linkplain KeySelector#text text} of a {@link
@@ -41,6 +42,10 @@ public final class KeyApi {
     public static final Endpoint<StateRequest, StateChanged> COMPROMISE = state(AdminOperation.KEY_COMPROMISE);
     public static final Endpoint<StateRequest, StateChanged> DISABLE = state(AdminOperation.KEY_DISABLE);
     public static final Endpoint<StateRequest, StateChanged> ENABLE = state(AdminOperation.KEY_ENABLE);
+    public static final Endpoint<Empty, KeyChanged> REQUIRE_APPROVAL =
+            new Endpoint<>(AdminOperation.KEY_REQUIRE_APPROVAL, Empty.class, KeyChanged.class);
+    public static final Endpoint<TemporaryAccess, ApprovalEntry> REQUEST_ACCESS =
+            new Endpoint<>(AdminOperation.ACCESS_REQUEST, TemporaryAccess.class, ApprovalEntry.class);
     public static final Endpoint<ConstraintRemoval, KeyChanged> REMOVE_CONSTRAINT =
             new Endpoint<>(AdminOperation.KEY_CONSTRAINT_REMOVE, ConstraintRemoval.class, KeyChanged.class);
 

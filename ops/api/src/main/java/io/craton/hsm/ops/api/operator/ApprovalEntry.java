@@ -1,18 +1,22 @@
 package io.craton.hsm.ops.api.operator;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.api.ApiEnum;
 import io.craton.hsm.ops.api.HasMessage;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An approval request as the API shows it.
  *
- * @param operator the requester
+ * @param operator the requester; {@code application:NAME} if an application has asked
  * @param operation the ID of the operation
  * @param description what the change does, in words
+ * @param access present if the request is for the use of a key
  * @param request the request without its secrets
  * @param fields those of the request, in which a placeholder stands for each secret
  * @param needed the number of approvals required
@@ -27,6 +31,7 @@ public record ApprovalEntry(
         String operator,
         String operation,
         String description,
+        @Nullable KeyAccess access,
         String request,
         Map<String, Object> fields,
         int needed,
@@ -49,8 +54,58 @@ public record ApprovalEntry(
         /** It is running, or its result is unknown. */
         STARTED,
         EXECUTED,
+        /** The application has the right that it has asked for. Denying the request ends it. */
+        ACTIVE,
+        /** The right has no use left. */
+        USED,
         DENIED,
         EXPIRED
+    }
+
+    /**
+     * The temporary right that a request asks for, and where the request came from.
+     *
+     * @param key its name and token, for people
+     * @param handle of the one version that may be used
+     * @param mechanism absent if any may be used
+     * @param digests of the data that may be signed; empty for any data
+     * @param period how long the right lasts after the last approval, such as {@code 1h}
+     * @param through the interface on which the request arrived
+     * @param credential with which the application has asked; empty if an operator has asked
+     * @param source the requester's address or local user
+     * @param requesterText the reason that the requester gives, which nobody has checked
+     */
+    public record KeyAccess(
+            String application,
+            String key,
+            String handle,
+            List<String> operations,
+            @Nullable String mechanism,
+            List<String> digests,
+            int uses,
+            int used,
+            String period,
+            String through,
+            String credential,
+            String source,
+            String requesterText) {
+        /** What approvers are shown, by name and in order. */
+        public Map<String, String> describe() {
+            Map<String, String> facts = new LinkedHashMap<>();
+            facts.put("application", application);
+            facts.put("key", key + ", handle " + handle);
+            facts.put("operations", String.join(", ", operations));
+            facts.put("mechanism", Objects.requireNonNullElse(mechanism, "any"));
+            facts.put("digests", digests.isEmpty() ? "any data" : String.join(", ", digests));
+            facts.put("uses", Integer.toString(uses));
+            facts.put("period", period + " after the last approval");
+            facts.put("interface", through);
+            facts.put("credential", credential);
+            facts.put("address", source);
+            facts.put("requester's words (unchecked)", requesterText.isEmpty() ? "" : Wording.quote(requesterText));
+            facts.values().removeIf(String::isEmpty);
+            return facts;
+        }
     }
 
     public record Vote(String operator, Instant at) {}

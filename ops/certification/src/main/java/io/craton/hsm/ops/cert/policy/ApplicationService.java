@@ -100,6 +100,13 @@ enum ApplicationService {
             Set.of(),
             Map.of(SECRET_KEY, "GWZ", PRIVATE_KEY, "GWZ", PUBLIC_KEY, "GRWZ", DATA_KEY, "E", DRBG_STATE, "E"),
             "AboutKeys"),
+    APPROVAL(
+            "Ask for the use of a key",
+            "Asks approvers for a temporary right to use a key, and shows their decision",
+            Set.of(),
+            Map.of(),
+            "RequestAccess",
+            "GetAccessStatus"),
     GENERATE(
             "Generate keys",
             "Generates secret keys and key pairs",
@@ -224,7 +231,7 @@ enum ApplicationService {
             case INITIALISE -> List.of(PolicyTables.TOKEN_OFFICER);
             case SHOW_STATUS, SESSIONS, LOG_IN, SET_PIN, OBJECTS, DIGEST, RANDOM ->
                 List.of(PolicyTables.USER, PolicyTables.TOKEN_OFFICER);
-            case LIFECYCLE, GENERATE, SIGN, RECOVER, ENCRYPT, TRANSPORT, ENCAPSULATE, DERIVE ->
+            case LIFECYCLE, APPROVAL, GENERATE, SIGN, RECOVER, ENCRYPT, TRANSPORT, ENCAPSULATE, DERIVE ->
                 List.of(PolicyTables.USER);
         };
     }

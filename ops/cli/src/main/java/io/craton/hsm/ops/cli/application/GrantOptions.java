@@ -46,7 +46,7 @@ final class GrantOptions extends TokenOption {
             split = ",",
             paramLabel = "OPERATION",
             description = "Operations: use (or some of encrypt, decrypt, sign, verify, derive, wrap, unwrap), export,"
-                    + " create, destroy, lifecycle, so.")
+                    + " create, destroy, lifecycle, so, on-approval.")
     private List<String> allow = new ArrayList<>();
 
     @Option(

@@ -51,6 +51,7 @@ import picocli.CommandLine.Option;
             KeyStateCommands.Compromise.class,
             KeyStateCommands.Disable.class,
             KeyStateCommands.Enable.class,
+            KeyConstraintCommands.RequireApproval.class,
             KeyConstraintCommands.class,
             KeyDeletionCommands.Destroy.class,
             KeyDeletionCommands.class,

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.key;
 
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.key.ConstraintRemoval;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
@@ -7,13 +8,29 @@ import io.craton.hsm.ops.program.CliException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Removes the constraints that applications have set. With {@code --handle}, no PIN is needed. */
+/** The constraints of keys. With {@code --handle}, no PIN is needed. */
 @Command(
         name = "constraint",
-        description = "Remove a constraint that an application has set on a key.",
+        description = "Remove a constraint from a key.",
         subcommands = KeyConstraintCommands.Remove.class)
 final class KeyConstraintCommands {
     private KeyConstraintCommands() {}
+
+    @Command(
+            name = "require-approval",
+            description = {
+                "Let a key be used only after people have approved that, whatever the grants. It can then no longer be"
+                        + " copied or exported. 'approval require use N' sets the number of approvals.",
+                "Undoing this, with 'key constraint remove --kind approval', needs the same approvals.",
+                "",
+                "Example: craton-admin key require-approval --token signing release"
+            })
+    static final class RequireApproval extends SelectedKeyCommand.WithPin {
+        @Override
+        int run(SelectedKey key) throws CliException {
+            return report(key.call(KeyApi.REQUIRE_APPROVAL, new Empty()), KeyChanged::words);
+        }
+    }
 
     @Command(
             name = "remove",
@@ -27,7 +44,8 @@ final class KeyConstraintCommands {
                 names = "--kind",
                 required = true,
                 paramLabel = "KIND",
-                description = "The constraint, for example deletion-protection, min-decryption-version or expiry.")
+                description =
+                        "The constraint, for example approval, deletion-protection, min-decryption-version or expiry.")
         private String kind = "";
 
         @Override

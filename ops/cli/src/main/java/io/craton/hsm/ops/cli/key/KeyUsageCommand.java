@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
         name = "usage",
         description = {
             "Show who used a key, from the audit logs of all nodes. The default period is the last 30 days. Renamed"
-                    + " and destroyed keys are included. No PIN is needed.",
+                    + " and destroyed keys are included. No PIN is needed. Each use on approval is listed with its digest"
+                    + " and its approvers.",
             "Exits with code " + ExitCode.UNAVAILABLE + " if a node did not answer, and with code " + ExitCode.FAILED
                     + " if records are missing for another reason, no record names the key, the logs begin after"
                     + " the period, or verification fails."
@@ -33,7 +34,8 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  craton-admin key usage release --month last",
             "  craton-admin key usage release --since 7d --token payments",
-            "  craton-admin key usage release --month 2026-11 --verify --audit-keys keys"
+            "  craton-admin key usage release --month 2026-11 --verify --audit-keys keys",
+            "  craton-admin key usage release --month 2026-11 --offline evidence --audit-keys keys"
         })
 final class KeyUsageCommand extends AdminCommand {
     private static final Duration DEFAULT_PERIOD = Duration.ofDays(30);
@@ -65,8 +67,9 @@ final class KeyUsageCommand extends AdminCommand {
     @Option(
             names = "--audit-keys",
             paramLabel = "FILE",
-            description = "With --verify: the nodes' public keys, as printed by 'audit keys' when the cluster was"
-                    + " created. By default, the cluster is asked for them.")
+            description =
+                    "With --verify or --offline: the nodes' public keys, as printed by 'audit keys' when the cluster was"
+                            + " created. By default, the cluster is asked for them.")
     private @Nullable Path keyFile;
 
     @Option(
@@ -75,15 +78,32 @@ final class KeyUsageCommand extends AdminCommand {
             description = "With --verify: keep the records here as evidence. Later runs copy only new records.")
     private @Nullable Path copy;
 
-    @Override
-    public Integer call() throws CliException {
+    @Option(
+            names = "--offline",
+            paramLabel = "DIRECTORY",
+            description = "Verify and count the records that --copy has kept, without asking the cluster. Needs"
+                    + " --audit-keys. By default, the period ends with these records.")
+    private @Nullable Path offline;
+
+    private VerifiedKeyUsage.Result result() throws CliException {
+        if (offline != null) {
+            if (keyFile == null || verify || copy != null) {
+                throw new CliException(ExitCode.USAGE, "--offline needs --audit-keys, and neither --verify nor --copy");
+            }
+            return VerifiedKeyUsage.offline(offline, keyFile, this::query, this::progress);
+        }
         if (!verify && (keyFile != null || copy != null)) {
             throw new CliException(ExitCode.USAGE, "--audit-keys and --copy need --verify");
         }
-        KeyQuery query = query();
-        VerifiedKeyUsage.Result result = verify
+        KeyQuery query = query(Instant.now());
+        return verify
                 ? new VerifiedKeyUsage(client(), query, this::progress).run(keyFile, copy)
                 : new VerifiedKeyUsage.Result(ask(query), null);
+    }
+
+    @Override
+    public Integer call() throws CliException {
+        VerifiedKeyUsage.Result result = result();
         KeyUsageDocument report = result.report();
         VerifiedKeyUsage.Verification verification = result.verification();
         print(result, () -> KeyUsageText.of(report, verification));
@@ -101,10 +121,10 @@ final class KeyUsageCommand extends AdminCommand {
         return report.complete() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    private KeyQuery query() throws CliException {
-        Instant now = Instant.now();
-        PeriodOptions.Period time = period.period(now);
-        Instant until = Objects.requireNonNullElse(time.until(), now);
+    /** @param end of the period, unless an option names one */
+    private KeyQuery query(Instant end) throws CliException {
+        PeriodOptions.Period time = period.period(Instant.now());
+        Instant until = Objects.requireNonNullElse(time.until(), end);
         try {
             return new KeyQuery(
                     label,

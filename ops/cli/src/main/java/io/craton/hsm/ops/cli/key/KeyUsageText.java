@@ -1,8 +1,10 @@
 package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.formats.query.KeyUsageDocument;
 import io.craton.hsm.formats.query.LogCoverage;
+import io.craton.hsm.formats.query.UseOnApproval;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.cli.key.VerifiedKeyUsage.Verification;
@@ -28,7 +30,7 @@ final class KeyUsageText {
                 ? "The audit logs show no use of this key in the period."
                 : "The audit logs cannot tell whether this key was used in the period.";
         String uses = report.uses().isEmpty() ? lines(List.of(none)) : table(report.uses());
-        return lines(head) + uses + lines(sources(report, verification));
+        return lines(head) + uses + approved(report.approvedUses()) + lines(sources(report, verification));
     }
 
     /** Everything that makes the report incomplete or untrustworthy. */
@@ -82,6 +84,22 @@ final class KeyUsageText {
                     String.join(", ", use.sources()) + (use.moreSources() ? " and others" : ""));
         }
         return table.toString();
+    }
+
+    private static String approved(List<UseOnApproval> uses) {
+        TextTable table = new TextTable("TIME", "USER", "OPERATION", "DIGEST", "APPROVAL", "APPROVED BY");
+        for (UseOnApproval use : uses) {
+            table.row(
+                    time(use.time()),
+                    use.user(),
+                    use.operation()
+                            + (use.count() > 1 ? " (" + use.count() + " times)" : "")
+                            + (use.result().equals(AuditEntry.SUCCESS) ? "" : " (" + use.result() + ")"),
+                    use.digest().isEmpty() ? "-" : use.digest(),
+                    use.approval(),
+                    use.approvers());
+        }
+        return uses.isEmpty() ? "" : lines(List.of("", "Uses on approval:")) + table;
     }
 
     private static List<String> sources(KeyUsageDocument report, @Nullable Verification verification) {

@@ -79,6 +79,39 @@ final class VerifiedKeyUsage {
         }
     }
 
+    /** Selects the keys and the period, given the end of the records. */
+    interface Selection {
+        KeyQuery until(Instant end) throws CliException;
+    }
+
+    /** Makes the report from the copies that {@link #run} has kept. Only the keys say which nodes there are. */
+    static Result offline(Path directory, Path keyFile, Selection selection, Consumer<String> progress)
+            throws CliException {
+        try {
+            List<NoteKey> keys = NodeKeys.read(keyFile);
+            CopiedLogs logs = new CopiedLogs();
+            nodesOf(keys).forEach(logs::addMissing);
+            try (Stream<Path> copies = Files.list(directory)) {
+                copies.filter(Files::isDirectory)
+                        .forEach(it -> logs.add(it.getFileName().toString(), it, true));
+            }
+            Instant end = logs.signedUntil(keys)
+                    .orElseThrow(() -> new CliException(
+                            ExitCode.FAILED,
+                            directory + " has no records that the keys in " + keyFile + " have signed"));
+            KeyQuery query = selection.until(end);
+            return document(logs.check(query, keys, end, progress), keys);
+        } catch (IOException e) {
+            throw new CliException(ExitCode.FAILED, "cannot read: " + FileErrors.describe(e));
+        }
+    }
+
+    private static SortedSet<String> nodesOf(List<NoteKey> keys) {
+        SortedSet<String> nodes = new TreeSet<>();
+        keys.forEach(key -> nodes.add(key.name().substring(key.name().lastIndexOf('/') + 1)));
+        return nodes;
+    }
+
     private List<NoteKey> keysOfCluster() throws CliException {
         List<NoteKey> keys = client.call(AuditApi.STATUS).value().logs().stream()
                 .flatMap(log -> NoteKey.parse(log.key()).stream())
@@ -107,8 +140,7 @@ final class VerifiedKeyUsage {
     private CopiedLogs copy(Path directory, List<NoteKey> keys) throws CliException, IOException {
         AuditCopy.copyTree(client, directory);
         // The keys name the nodes too, so the answering node cannot hide one.
-        SortedSet<String> nodes = new TreeSet<>();
-        keys.forEach(key -> nodes.add(key.name().substring(key.name().lastIndexOf('/') + 1)));
+        SortedSet<String> nodes = nodesOf(keys);
         List<String> members = client.call(AuditApi.LIST_FILES, new AuditApi.FilesRequest(null))
                 .value()
                 .nodes();

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /** Commands for changes that require approval. */
 @Command(
         name = "approval",
-        description = "List, approve and deny changes that require approval.",
+        description = "List, approve and deny changes and uses of keys that require approval.",
         footer = "The last approval executes the change. If the request contains a secret or logs in to a token, the"
                 + " requester must run the command again.",
         subcommands = {
@@ -74,11 +74,13 @@ public final class ApprovalCommands {
         /** Prints the details and the state of a request. */
         final int show(Response<ApprovalEntry> response) {
             return show(response, found -> {
-                TextTable facts = new TextTable("APPROVAL", found.approval())
-                        .row("change", found.description())
-                        .row("operation", found.operation())
-                        .row("API request", found.request())
-                        .row("requested by", found.operator())
+                TextTable facts = new TextTable("APPROVAL", found.approval()).row("change", found.description());
+                if (found.access() instanceof ApprovalEntry.KeyAccess access) {
+                    access.describe().forEach(facts::row);
+                } else {
+                    facts.row("operation", found.operation()).row("API request", found.request());
+                }
+                facts.row("requested by", found.operator())
                         .row("requested at", found.askedAt())
                         .row("expires", found.until())
                         .row("approvals required", found.needed());
@@ -112,7 +114,9 @@ public final class ApprovalCommands {
         }
     }
 
-    @Command(name = "deny", description = "Deny a request. This is final.")
+    @Command(
+            name = "deny",
+            description = "Deny a request, or end the right to use a key that it has given. This is final.")
     static final class Deny extends SingleRequest {
         @Override
         public Integer call() throws CliException {

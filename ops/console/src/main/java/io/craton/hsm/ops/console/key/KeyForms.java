@@ -71,6 +71,8 @@ public record KeyForms(RouteCaller api, PageWriter writer) implements Area {
             Change.of(KEY + "/activate", KeyApi.ACTIVATE, KEY, "Key activated."),
             Change.of(KEY + "/disable", KeyApi.DISABLE, KEY, ""),
             Change.of(KEY + "/enable", KeyApi.ENABLE, KEY, ""),
+            Change.of(KEY + "/require-approval", KeyApi.REQUIRE_APPROVAL, KEY, ""),
+            Change.of(KEY + "/request-access", KeyApi.REQUEST_ACCESS, "/approvals", ""),
             Change.of(KEY + "/remove-constraint", KeyApi.REMOVE_CONSTRAINT, KEY, ""),
             Change.of(KEY + "/deactivate", KeyApi.DEACTIVATE, KEY, "Key deactivated."),
             Change.of(KEY + "/compromise", KeyApi.COMPROMISE, KEY, "Key marked as compromised."));

@@ -60,6 +60,10 @@ public record ShownKey(KeyDetails details, boolean isNamed) {
         return hasSecret() || isData();
     }
 
+    public boolean needsApproval() {
+        return details.constraints().stream().anyMatch(it -> it.kind().equals("approval"));
+    }
+
     public boolean maySign() {
         return "private-key".equals(main().objectClass()) && main().uses().contains("sign");
     }

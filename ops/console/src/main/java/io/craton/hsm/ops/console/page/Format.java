@@ -33,6 +33,7 @@ public final class Format {
             Map.entry(VerificationState.INCOMPLETE, "warn"),
             Map.entry(VerificationState.UNKNOWN, "warn"),
             Map.entry(ApprovalEntry.State.EXECUTED, "good"),
+            Map.entry(ApprovalEntry.State.USED, "good"),
             Map.entry(ApprovalEntry.State.STARTED, "warn"));
 
     private Format() {}

@@ -41,6 +41,7 @@ class CompletionTest {
                 "ldap:anne",
                 operation.id(),
                 "",
+                null,
                 request,
                 RequestText.fieldsIn(request),
                 1,

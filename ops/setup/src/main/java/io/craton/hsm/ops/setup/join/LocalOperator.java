@@ -128,7 +128,7 @@ public final class LocalOperator implements RunningCluster {
 
     private static Approval outcome(ApprovalEntry request) {
         return switch (request.state()) {
-            case APPROVED, STARTED, EXECUTED -> new Approval.Granted();
+            case APPROVED, STARTED, EXECUTED, ACTIVE, USED -> new Approval.Granted();
             case PENDING -> new Approval.Pending(request.approval());
             case OUTDATED, DENIED, EXPIRED -> new Approval.Denied(request.approval());
         };

@@ -73,6 +73,8 @@ final class ConsoleActions {
             entry("/slots/*/(keys/*|selected-keys)/suspend", AdminOperation.KEY_SUSPEND),
             entry("/slots/*/keys/*/disable", AdminOperation.KEY_DISABLE),
             entry("/slots/*/keys/*/enable", AdminOperation.KEY_ENABLE),
+            entry("/slots/*/keys/*/require-approval", AdminOperation.KEY_REQUIRE_APPROVAL),
+            entry("/slots/*/keys/*/request-access", AdminOperation.ACCESS_REQUEST),
             entry("/slots/*/keys/*/remove-constraint", AdminOperation.KEY_CONSTRAINT_REMOVE),
             entry("/slots/*/(keys/*|selected-keys)/activate", AdminOperation.KEY_ACTIVATE),
             entry("/slots/*/keys/*/deactivate", AdminOperation.KEY_DEACTIVATE),

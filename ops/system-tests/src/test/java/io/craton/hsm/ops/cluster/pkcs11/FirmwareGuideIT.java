@@ -23,6 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 @Tag("full")
 class FirmwareGuideIT {
+    /** Creates the directory that RAUC signs. */
+    static final String UPDATE = """
+            mkdir update
+            head -c 20000 /dev/urandom >update/root.img
+            printf '[update]\\ncompatible=board\\n[image.rootfs]\\nfilename=root.img\\n' >update/manifest.raucm
+            """;
+
     private static ProgramHost host;
     private static Guide guide;
 
@@ -40,11 +47,7 @@ class FirmwareGuideIT {
     @Test
     void raucSignsABundle() throws IOException {
         needs("rauc", "mksquashfs");
-        host.run("""
-                mkdir update
-                head -c 20000 /dev/urandom >update/root.img
-                printf '[update]\\ncompatible=board\\n[image.rootfs]\\nfilename=root.img\\n' >update/manifest.raucm
-                """);
+        host.run(UPDATE);
         assertThat(guide.follow("RAUC")).contains("Verified detached signature by 'CN = Release'");
     }
 
@@ -83,7 +86,7 @@ class FirmwareGuideIT {
     }
 
     /** {@code <manifest><uses-sdk minSdkVersion="24"/>} in Android's binary XML, as chunks of little-endian numbers. */
-    private static byte[] manifest() {
+    static byte[] manifest() {
         int none = -1;
         ByteBuffer xml = ByteBuffer.allocate(180).order(ByteOrder.LITTLE_ENDIAN);
         // The document, and its pool of three strings in UTF-8.

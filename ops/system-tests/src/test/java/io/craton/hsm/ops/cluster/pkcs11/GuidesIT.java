@@ -37,6 +37,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("cluster")
 @Tag("full")
 class GuidesIT {
+    /** Creates {@code program.exe}. */
+    static final String WINDOWS_PROGRAM = """
+            echo 'int start(void) { return 0; }' >program.c
+            gcc -nostdlib -shared -Wl,-e,start -o program.so program.c
+            objcopy -j .text -j .dynamic -j .dynsym -O efi-app-x86_64 program.so program.exe
+            """;
+
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private static TestCluster cluster;
@@ -180,11 +187,7 @@ class GuidesIT {
     @Tag("long")
     void osslsigncodeSignsAProgram() throws IOException {
         needs("osslsigncode", "objcopy");
-        host.run("""
-                echo 'int start(void) { return 0; }' >program.c
-                gcc -nostdlib -shared -Wl,-e,start -o program.so program.c
-                objcopy -j .text -j .dynamic -j .dynsym -O efi-app-x86_64 program.so program.exe
-                """);
+        host.run(WINDOWS_PROGRAM);
         Guide guide = guide("osslsigncode.md");
         guide.follow(SET_UP);
         guide.follow("Sign a program");

@@ -114,6 +114,12 @@ public final class KeyRequestHandler {
                     case KeyChange.SetState _, KeyChange.SetLimits _ -> mayAsk;
                     case KeyChange.SetHold change ->
                         change.hold() == KeyHold.OPERATOR ? !(principal instanceof Principal.Application) : mayAsk;
+                    case KeyChange.Edit change
+                    when change.edits().stream().anyMatch(KeyEdit.ApprovalRequired.class::isInstance) ->
+                        principal instanceof Principal.Operator operator
+                                && change.edits().size() == 1
+                                && (operator.keyUse().isPresent()
+                                        || change.edits().contains(new KeyEdit.ApprovalRequired(true)));
                     case KeyChange.Edit change ->
                         change.edits().stream().anyMatch(KeyEdit.OfText.class::isInstance) ? hasSession : mayAsk;
                     case KeyChange _ -> hasSession;

@@ -140,10 +140,11 @@ public final class ObjectService {
 
     /** OpenSSL's provider copies every key that claims to be copyable, and a refusal fails a TLS handshake. */
     private boolean refusesCopy(Call call, SessionHandle session, EdgeObject object) {
-        return registry.session(call, session)
-                .flatMap(here -> access.grants().checkCopy(call, here, object))
-                .flatMap(_ -> ObjectRules.copied(object.attributes(), Attributes.NONE))
-                .isRefused(Fault.ACTION_PROHIBITED);
+        return object.needsApproval()
+                || registry.session(call, session)
+                        .flatMap(here -> access.grants().checkCopy(call, here, object))
+                        .flatMap(_ -> ObjectRules.copied(object.attributes(), Attributes.NONE))
+                        .isRefused(Fault.ACTION_PROHIBITED);
     }
 
     private static ValueAccess valueAccess(Call call, SessionHandle session, ObjectHandle handle, Attributes object) {

@@ -44,6 +44,7 @@ public final class DataPlane {
     private final KeyLoans loans;
     private final EncryptionBudget budget;
     private final UsageBudget limits;
+    private final UseApprovals approvals;
 
     public DataPlane(
             SessionRegistry registry,
@@ -54,7 +55,8 @@ public final class DataPlane {
             OperationMeter meter,
             KeyLoans loans,
             EncryptionBudget budget,
-            UsageBudget limits) {
+            UsageBudget limits,
+            UseApprovals approvals) {
         this.registry = registry;
         this.access = access;
         this.crypto = crypto;
@@ -64,6 +66,7 @@ public final class DataPlane {
         this.loans = loans;
         this.budget = budget;
         this.limits = limits;
+        this.approvals = approvals;
     }
 
     /** Work with a key and the caller's parameters, or with the index that this node has taken for a stateful key. */
@@ -141,7 +144,13 @@ public final class DataPlane {
     private <T> Outcome<T> metered(Use use, Optional<Slice> input, Check check, Computation<T> work) {
         long from = System.nanoTime();
         int inputBytes = input.isPresent() ? input.get().length() : 0;
-        Outcome<T> result = withGrant(use, inputBytes, key -> compute(use, key.object(), input, check, work));
+        UseApprovals.Claim claim = approvals.claim(use);
+        Outcome<T> result = claim.release(withGrant(use, inputBytes, key -> {
+            Outcome<Outcome.Unit> admitted = claim.admit(key, input);
+            return admitted.isDone()
+                    ? compute(use, key.object(), input, check, claim.watching(work))
+                    : admitted.asRefusal();
+        }));
         meter.record(use.spec().mechanism(), use.operation(), result.isDone(), System.nanoTime() - from);
         return result;
     }
@@ -232,13 +241,16 @@ public final class DataPlane {
                 : custodians.of(slot).flatMap(object::key);
     }
 
-    /** @param inputBytes 0 unless the operation has its whole input */
+    /**
+     * @param inputBytes 0 unless the operation has its whole input
+     * @param work must obtain the approval that its key may need
+     */
     <T> Outcome<T> withGrant(Use use, int inputBytes, Function<ObjectResolver.Resolved, Outcome<T>> work) {
         return access.withKey(
                 use.call(),
                 use.session(),
                 use.spec().key(),
-                ObjectResolver.Purpose.of(use.operation(), use.spec(), inputBytes),
+                new ObjectResolver.ApprovableUse(use.operation(), use.spec(), inputBytes),
                 key -> {
                     Outcome<Outcome.Unit> permitted = permits(use, key, inputBytes);
                     return permitted.isDone() ? work.apply(key) : permitted.asRefusal();

@@ -6,6 +6,7 @@ import io.craton.hsm.actors.edge.session.EdgeObject;
 import io.craton.hsm.actors.edge.session.EdgeSession;
 import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
@@ -17,6 +18,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.Pace;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.custody.OpenKey;
@@ -41,6 +43,7 @@ public final class MultiPartOperations {
     private final Custodians custodians;
     private final KeyLoans loans;
     private final UsageBudget limits;
+    private final UseApprovals approvals;
 
     public MultiPartOperations(
             DataPlane plane,
@@ -49,7 +52,8 @@ public final class MultiPartOperations {
             CryptoModule crypto,
             Custodians custodians,
             KeyLoans loans,
-            UsageBudget limits) {
+            UsageBudget limits,
+            UseApprovals approvals) {
         this.plane = plane;
         this.registry = registry;
         this.access = access;
@@ -57,6 +61,7 @@ public final class MultiPartOperations {
         this.custodians = custodians;
         this.loans = loans;
         this.limits = limits;
+        this.approvals = approvals;
     }
 
     public Outcome<Outcome.Unit> begin(
@@ -86,8 +91,14 @@ public final class MultiPartOperations {
         }
         // A use is not counted for an operation that the session would then refuse.
         Outcome<Outcome.Unit> room = object.limits().isEmpty() ? Outcome.OK : session.mayBegin(number, spec, object);
-        if (!room.isDone()) {
-            return room;
+        UseApprovals.Claim claim = approvals.claim(use);
+        // Any other operation returns output before its end, at which the use of a right is committed.
+        Outcome<Outcome.Unit> admitted =
+                room.flatMap(_ -> key.toApprove().isEmpty() || use.operation() == Operation.SIGN
+                        ? claim.admit(key, Optional.empty())
+                        : Outcome.refused(KeyRule.KEY_NEEDS_APPROVAL));
+        if (!admitted.isDone()) {
+            return admitted;
         }
         DataPlane.Computation<PartialOperation> first =
                 (open, parameters) -> open.begin(use.operation(), spec.mechanism(), parameters);
@@ -96,9 +107,12 @@ public final class MultiPartOperations {
         Outcome<PartialOperation> begun = object.needsPinPerUse()
                 ? loans.begin(use.call(), use.session(), use.operation(), spec, object, begin)
                 : plane.key(use.slot(), object).flatMap(begin);
-        if (!(begun instanceof Outcome.Done<PartialOperation>(PartialOperation parts))) {
+        if (!(begun instanceof Outcome.Done<PartialOperation>(PartialOperation plain))) {
             return begun.asRefusal();
         }
+        PartialOperation parts = claim.due()
+                .<PartialOperation>map(it -> new ApprovedOperation(plain, it, Sha256.newDigest()))
+                .orElse(plain);
         Pace end = object.pace(spec.mechanism(), use.operation());
         List<ActiveOperation.KeyInUse> keys = List.of(new ActiveOperation.KeyInUse(spec.key(), key));
         return session.begin(number, ActiveOperation.of(session, use.operation(), spec, end, parts, keys));
@@ -194,10 +208,14 @@ public final class MultiPartOperations {
             try (ActiveOperation ending = operation.get()) {
                 Outcome<T> result =
                         custodians.run(call, session.token().device(), ending.end(), () -> last.apply(ending.parts()));
-                if (ending.parts() instanceof LentOperation lent) {
+                PartialOperation parts = ending.parts();
+                if ((parts instanceof ApprovedOperation it ? it.parts() : parts) instanceof LentOperation lent) {
                     result = loans.released(call, handle, lent, result);
                 }
-                return released(call, session, ending, result);
+                result = released(call, session, ending, result);
+                return parts instanceof ApprovedOperation it && result.isDone()
+                        ? approvals.released(call, it.due(), result)
+                        : result;
             }
         });
     }
@@ -223,7 +241,10 @@ public final class MultiPartOperations {
     private Outcome<Outcome.Unit> checkKey(
             Call call, EdgeSession session, ActiveOperation operation, ActiveOperation.KeyInUse key) {
         // The grants may have changed since the operation began.
-        return access.openKey(call, session, key.handle(), operation.purpose())
+        ObjectResolver.Purpose purpose = key.resolved().toApprove().isEmpty()
+                ? operation.purpose()
+                : new ObjectResolver.ApprovableUse(operation.operation(), operation.use(), 0);
+        return access.openKey(call, session, key.handle(), purpose)
                 .flatMap(_ -> key.resolved().isValid() ? Outcome.OK : Outcome.refused(Fault.OPERATION_NOT_INITIALIZED));
     }
 

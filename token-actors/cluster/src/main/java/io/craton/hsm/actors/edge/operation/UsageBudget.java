@@ -6,7 +6,6 @@ import io.craton.hsm.actors.protocol.EdgeMessage;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
-import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
@@ -261,15 +260,6 @@ public final class UsageBudget {
                 _ -> new UsageAllowance(new HeldUses(counted.key(), counted.operation(), holder), new Host(counted)));
     }
 
-    private String name(Call call, SlotId slot) {
-        Outcome<TokenReply.Viewed> reply = tokens.ask(call, slot, to -> new TokenMessage.View(Optional.empty(), to));
-        return Wording.token(
-                reply instanceof Outcome.Done<TokenReply.Viewed>(var it)
-                        ? it.view().label()
-                        : "",
-                slot.value());
-    }
-
     /**
      * The index of a one-time key that was never handed out before and never will be again. Each index is committed on
      * its own, so no node holds one that it could use twice. Call it without a crypto permit, for every computation.
@@ -281,7 +271,7 @@ public final class UsageBudget {
                 tokens.ask(call, slot, replyTo -> new TokenMessage.TakeIndex(key, replyTo));
         if (taken.isRefused(Fault.STATEFUL_SIGNING_OFF) && explained.add(slot)) {
             // An application sees only a return value.
-            LOG.warn("{}: {}. {}", name(call, slot), StatefulSigning.OFF, StatefulSigning.NEXT_STEP);
+            LOG.warn("{}: {}. {}", tokens.name(call, slot), StatefulSigning.OFF, StatefulSigning.NEXT_STEP);
             timer.accept(EXPLANATION_INTERVAL, () -> explained.remove(slot));
         }
         return taken.map(TokenReply.IndexTaken::index);

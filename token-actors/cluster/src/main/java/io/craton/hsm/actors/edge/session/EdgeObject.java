@@ -108,7 +108,7 @@ public final class EdgeObject implements AutoCloseable {
         return footprint;
     }
 
-    ObjectName name() {
+    public ObjectName name() {
         ObjectName known = name;
         if (known == null) {
             known = ObjectName.of(attributes);
@@ -144,6 +144,16 @@ public final class EdgeObject implements AutoCloseable {
 
     public KeyLimits limits() {
         return limits;
+    }
+
+    /** Whether this is a secret or private key. */
+    public boolean holdsKeyMaterial() {
+        return attributes.objectClass().filter(ObjectClass::holdsKeyMaterial).isPresent();
+    }
+
+    /** Whether each use needs an approval. The constraint of a key does not bind its public half. */
+    public boolean needsApproval() {
+        return validity.constraints().needsApproval() && holdsKeyMaterial();
     }
 
     public boolean isPrivate() {

@@ -75,7 +75,7 @@ public final class GrantChecks {
     Outcome<Boolean> isVisible(Call call, EdgeSession session, EdgeObject object) {
         return call.policy().selects(slot(session), object.attributes())
                 ? Outcome.done(true)
-                : hasOneOf(call, session, Right.USE, object);
+                : hasOneOf(call, session, Right.USE_OR_ASK, object);
     }
 
     /** Refuses with {@code fault} unless each of the rights is granted on a token object. */
@@ -95,6 +95,14 @@ public final class GrantChecks {
             }
         }
         return Outcome.OK;
+    }
+
+    /** Whether approvers may be asked for these rights: the grants say so, or have the rights on a key that demands it. */
+    public static boolean mayAsk(AccessPolicy policy, SlotId slot, Set<Right> rights, EdgeObject key) {
+        return key.holdsKeyMaterial()
+                && (policy.permits(Right.ON_APPROVAL, slot, key.attributes())
+                        || (key.needsApproval()
+                                && rights.stream().allMatch(right -> policy.permits(right, slot, key.attributes()))));
     }
 
     /** A public key or certificate has the rights of its key. An object that a grant selects needs no request. */

@@ -107,17 +107,24 @@ public final class KeyStateGate {
     /** Whether the value of a key or data object may be read now, as far as its state and constraints decide that. */
     public Outcome<Boolean> revealsValue(Call call, SlotId slot, EdgeObject object) {
         if (object.originals().isEmpty() && object.validity().alwaysRevealsValue()) {
-            return Outcome.done(true);
+            return Outcome.done(!object.needsApproval());
         }
-        return validity(call, slot, object).map(validity -> validity.revealsValueAt(time.millis()));
+        return validity(call, slot, object)
+                .map(validity -> validity.revealsValueAt(time.millis()) && !needsApproval(object, validity));
     }
 
-    /** The uses of a copy would not count against the limits that its original got later. */
+    private static boolean needsApproval(EdgeObject key, KeyValidity validity) {
+        return validity.constraints().needsApproval() && key.holdsKeyMaterial();
+    }
+
+    /** The uses of a copy would escape the limits and the approvals that its original has demanded since. */
     private Outcome<Outcome.Unit> withoutLimitedOriginal(Call call, SlotId slot, EdgeObject key, KeyRule rule) {
         Outcome<Outcome.Unit> all = Outcome.OK;
         for (ObjectHandle original : key.originals()) {
             all = all.flatMap(_ -> original(call, slot, original))
-                    .flatMap(it -> Outcome.enforce(it.isLimited() ? Optional.of(rule) : Optional.empty()));
+                    .flatMap(it -> needsApproval(key, it.validity())
+                            ? Outcome.refused(KeyRule.KEY_NEEDS_APPROVAL)
+                            : Outcome.enforce(it.isLimited() ? Optional.of(rule) : Optional.empty()));
         }
         return all;
     }
@@ -161,7 +168,7 @@ public final class KeyStateGate {
         // The copy of a data object does not follow its original, so copying one is reading it.
         Outcome<Boolean> isAllowed = copy.objectClass().equals(Optional.of(ObjectClass.DATA))
                 ? revealsValue(call, slot, original)
-                : Outcome.done(!original.validity().isDisabled());
+                : Outcome.done(!original.validity().isDisabled() && !original.needsApproval());
         return isAllowed.flatMap(it -> it ? linked(source, copy) : Outcome.refused(Fault.ACTION_PROHIBITED));
     }
 

@@ -4,6 +4,7 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.AccessTerms;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.RequiredRights;
 import io.craton.hsm.core.access.Right;
@@ -17,6 +18,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.object.rules.ModeRefusal;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,11 @@ public final class ObjectResolver {
 
         /** Whether a result computed with the object may be returned now. */
         boolean isValid();
+
+        /** The rights that approvers must have given before a result is returned; empty if the use needs no approval. */
+        default Set<Right> toApprove() {
+            return Set.of();
+        }
     }
 
     /** What a key is opened for. There is no way to open a key without one. */
@@ -43,12 +50,38 @@ public final class ObjectResolver {
         /** The rights that the caller needs if this is a token key. */
         Set<Right> rights(Attributes key);
 
-        static Purpose of(Operation operation, OperationSpec use) {
-            return of(operation, use, 0);
+        /** Whether the caller looks at {@link Resolved#toApprove}. No other caller gets a key that needs an approval. */
+        default boolean obtainsApproval() {
+            return false;
         }
 
-        static Purpose of(Operation operation, OperationSpec use, int inputBytes) {
-            return key -> RequiredRights.toUse(key, operation, use.mechanism(), use.parameters(), inputBytes);
+        static Purpose of(Operation operation, OperationSpec use) {
+            return key -> RequiredRights.toUse(key, operation, use.mechanism(), use.parameters(), 0);
+        }
+    }
+
+    /** The purpose of a caller that obtains the approval, if the operation can have one. */
+    public record ApprovableUse(Operation operation, OperationSpec use, int inputBytes) implements Purpose {
+        @Override
+        public Set<Right> rights(Attributes key) {
+            return RequiredRights.toUse(key, operation, use.mechanism(), use.parameters(), inputBytes);
+        }
+
+        @Override
+        public boolean obtainsApproval() {
+            return AccessTerms.OPERATIONS.contains(Right.of(operation));
+        }
+    }
+
+    private record ResolvedOnApproval(Resolved key, Set<Right> toApprove) implements Resolved {
+        @Override
+        public EdgeObject object() {
+            return key.object();
+        }
+
+        @Override
+        public boolean isValid() {
+            return key.isValid();
         }
     }
 
@@ -196,13 +229,20 @@ public final class ObjectResolver {
 
     public Outcome<Resolved> openKey(Call call, EdgeSession session, ObjectHandle handle, Purpose purpose) {
         Outcome<Resolved> opened = withOriginals(call, session, asKey(open(call, session, handle)));
-        if (!needsGrant(handle)) {
+        if (!needsGrant(handle) || !(opened instanceof Outcome.Done<Resolved>(Resolved resolved))) {
             return opened;
         }
-        return opened.map(Resolved::object)
-                .flatMap(key -> grants.requireAll(
-                        call, session, purpose.rights(key.attributes()), key, Fault.KEY_FUNCTION_NOT_PERMITTED))
-                .flatMap(_ -> opened);
+        EdgeObject key = resolved.object();
+        Set<Right> rights = purpose.rights(key.attributes());
+        Outcome<Outcome.Unit> granted = grants.requireAll(call, session, rights, key, Fault.KEY_FUNCTION_NOT_PERMITTED);
+        if (granted.isDone() && !key.needsApproval()) {
+            return opened;
+        }
+        if (purpose.obtainsApproval()
+                && GrantChecks.mayAsk(call.policy(), session.handle().slot(), rights, key)) {
+            return Outcome.done(new ResolvedOnApproval(resolved, rights));
+        }
+        return granted.flatMap(_ -> Outcome.refused(KeyRule.KEY_NEEDS_APPROVAL));
     }
 
     /**

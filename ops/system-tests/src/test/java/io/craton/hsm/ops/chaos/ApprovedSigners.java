@@ -1,0 +1,161 @@
+package io.craton.hsm.ops.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.core.Sha256;
+import io.craton.hsm.ops.chaos.ChaosClients.Token;
+import io.craton.hsm.ops.cluster.AccessKey;
+import io.craton.hsm.ops.cluster.AdminProgram;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Sixteen clients of the Vault, AWS and native APIs on all nodes, which compete for a right to sign three times. In each
+ * round, the right is for another message, so that every signature belongs to one right.
+ */
+final class ApprovedSigners implements AutoCloseable {
+    private static final int CLIENTS = 16;
+    private static final int USES = 3;
+    private static final Token TOKEN = Token.APPROVED;
+    private static final String KEY = "/kms/v1/tokens/" + TOKEN + "/keys/release";
+
+    /** Under faults, the clients begin in groups, so that a right is still in use when a fault strikes. */
+    private static final int GROUPS = 6;
+
+    private static final Duration GROUP_INTERVAL = Duration.ofMillis(700);
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+
+    private final ChaosCluster cluster;
+    private final HttpClient anonymous;
+    private final HttpClient approver;
+    private final String apiToken;
+    private final AccessKey accessKey;
+    private final List<Long> signatures = new CopyOnWriteArrayList<>();
+    private final Thread rounds = Thread.ofVirtual().unstarted(this::repeat);
+    private int round;
+
+    private ApprovedSigners(ChaosCluster cluster) {
+        this.cluster = cluster;
+        Operators operators = cluster.operators();
+        AdminProgram officer = operators.securityOfficer();
+        AdminProgram keys = operators.approver();
+        Path pin = cluster.clients().pinFile();
+        officer.doneWhenAvailable("token create --slot " + TOKEN.ordinal() + " --label " + TOKEN + " --so-pin-file "
+                + pin + " --pin-file " + pin);
+        keys.doneWhenAvailable("key generate --token " + TOKEN + " --type ec --label release");
+        officer.doneWhenAvailable("application onboard release --for native,vault,aws --token " + TOKEN
+                + " --key release --allow on-approval --out " + operators.home().resolve("release"));
+        apiToken = officer.done("application credential create release").strip();
+        accessKey = AccessKey.of(officer.json("application credential create --access-key release"));
+        anonymous = operators.client(null);
+        approver = operators.client(operators.files(Operators.APPROVER));
+    }
+
+    /** Checks that exactly three sign while there is no fault, and goes on in the background. */
+    static ApprovedSigners start(ChaosCluster cluster) throws IOException, InterruptedException {
+        ApprovedSigners signers = new ApprovedSigners(cluster);
+        assertThat(signers.round(1)).as("signatures without a fault").isEqualTo(USES);
+        signers.rounds.start();
+        return signers;
+    }
+
+    private void repeat() {
+        try {
+            while (true) {
+                Thread.sleep(PAUSE);
+                try {
+                    signatures.add(round(GROUPS));
+                } catch (IOException e) {
+                    cluster.logs().append("probes.log", Instant.now() + " round " + round + " on approval: " + e);
+                }
+            }
+        } catch (InterruptedException e) {
+            // finished
+        }
+    }
+
+    /** Returns how many clients have received a signature. */
+    private long round(int groups) throws IOException, InterruptedException {
+        byte[] message = ("release " + ++round).getBytes(StandardCharsets.UTF_8);
+        String terms = "{'uses': " + USES + ", 'periodSeconds': 20, 'reason': 'chaos', 'digests': ['"
+                + Sha256.hex(message) + "']}";
+        String id = bearing(kms(round), KEY + "/access-requests", terms)
+                .requireSuccess()
+                .json()
+                .required("id")
+                .asText();
+        Endpoint admin = new Endpoint(approver, kms(round + 1).host(), Operators.ADMIN_PORT);
+        admin.send(admin.request("POST", "/api/v1/approvals/" + id + "/approve", "{}"))
+                .requireSuccess();
+        List<Callable<Boolean>> clients = IntStream.range(0, CLIENTS)
+                .<Callable<Boolean>>mapToObj(client -> () -> {
+                    Thread.sleep(GROUP_INTERVAL.multipliedBy(
+                            ThreadLocalRandom.current().nextInt(groups)));
+                    return sign(client, Base64.getEncoder().encodeToString(message))
+                                    .status()
+                            == 200;
+                })
+                .toList();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            return threads.invokeAll(clients).stream()
+                    .filter(it -> it.state() == Future.State.SUCCESS && it.resultNow())
+                    .count();
+        }
+    }
+
+    private Endpoint kms(int turn) {
+        return new Endpoint(
+                anonymous, cluster.network().address(1 + turn % cluster.all().size()), Operators.KMS_PORT);
+    }
+
+    private Endpoint.Reply bearing(Endpoint kms, String path, String json) throws IOException, InterruptedException {
+        return kms.send(kms.request("POST", path, json).header("Authorization", "Bearer " + apiToken));
+    }
+
+    private Endpoint.Reply sign(int client, String message) throws IOException, InterruptedException {
+        Endpoint kms = kms(client / 3);
+        return switch (client % 3) {
+            case 0 -> bearing(kms, KEY + "/sign", "{'message': '" + message + "'}");
+            case 1 -> bearing(kms, "/v1/transit/sign/release", "{'input': '" + message + "'}");
+            default ->
+                new KeyClient.Aws(kms, accessKey)
+                        .call(
+                                "Sign",
+                                "{'KeyId': 'release', 'SigningAlgorithm': 'ECDSA_SHA_256', 'Message': '" + message
+                                        + "'}");
+        };
+    }
+
+    /** Fails if a right has allowed too many signatures. */
+    void finish() {
+        rounds.interrupt();
+        System.out.println("rights for three signatures, by signatures made: "
+                + signatures.stream().collect(Collectors.groupingBy(it -> it, TreeMap::new, Collectors.counting())));
+        assertThat(signatures)
+                .as("signatures for each right")
+                .contains((long) USES)
+                .allMatch(it -> it <= USES);
+    }
+
+    @Override
+    public void close() {
+        rounds.interrupt();
+        anonymous.shutdownNow();
+        approver.shutdownNow();
+    }
+}
