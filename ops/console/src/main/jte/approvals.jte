@@ -68,7 +68,8 @@
                       @endif
                     `)
                   @endif
-                  @template.ui.dialog(frame = frame, label = state == ApprovalEntry.State.ACTIVE ? "End" : "Deny", about = "request " + id, action = "/approvals/" + id + "/deny",
+                  @template.ui.dialog(frame = frame, label = state == ApprovalEntry.State.ACTIVE ? "End" : "Deny",
+                      about = "request " + id, action = "/approvals/" + id + "/deny",
                       cli = "craton-admin approval deny " + id, content = @`
                     <p><strong>${change}</strong></p>
                     <p>${state == ApprovalEntry.State.ACTIVE ? "The application loses this right at once."

@@ -113,7 +113,7 @@
         </p>
       @endif
       <p class="muted small">Through PKCS#11, applications also need a PIN for a private key. Operators who manage keys and know the PIN can sign
-        certificate requests.</p>
+        certificate requests.${shown.needsApproval() ? " All of them also need an approval." : ""}</p>
     `)
     @template.ui.section(id = "recent", title = "Recent users", content = @`
       @if(shown.details().recentUsers().isEmpty())

@@ -68,8 +68,8 @@ bool ch_await_approval(const struct ch_attempt *attempt, struct ch_approval_wait
     }
     /* The node has ended an operation in several parts, so its last request cannot be repeated. */
     if (ch_now() >= wait->end || attempt->call->type == CH_TYPE_OPERATION_FINISH) {
-        ch_warn(config, "the key needs an approval: request %s%s waits for approvers. It covers only the same data; to let"
-                " a program wait for it, set approval_wait_s (now %u)", request, kind, config->approval_wait_s);
+        ch_warn(config, "the key needs an approval: request %s%s waits for approvers. When it is approved, repeat this with the"
+                " same data, or set approval_wait_s (now %u) to let the program wait", request, kind, config->approval_wait_s);
         return false;
     }
     if (strcmp(name, wait->announced) != 0) {

@@ -59,8 +59,10 @@ public record ChangeRequests(PSortedMap<String, ChangeRequest> all, List<Long> w
                 .map(Map.Entry::getKey);
     }
 
+    /** A right that was ended early says nothing about further calls. */
     private static boolean wasJustDenied(ChangeRequest request, long atMillis) {
         return request.progress() instanceof ChangeRequest.Progress.Denied it
+                && !request.isApproved()
                 && atMillis - it.atMillis() < ApprovalLimits.DENIAL_MILLIS;
     }
 

@@ -8,9 +8,11 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a temporary right allows with its key. The constructor throws a {@link Refusal} for terms that nobody may request.
@@ -66,16 +68,17 @@ public record AccessTerms(
      * The terms of a request that is made before the key is used.
      *
      * @param operations their names; empty for {@code sign}
+     * @param uses null for one use of each digest, or one in all if there are no digests
      */
     public static AccessTerms inAdvance(
-            List<String> operations, int uses, Duration period, List<String> digests, String reason) {
+            List<String> operations, @Nullable Integer uses, Duration period, List<String> digests, String reason) {
         require(!reason.isBlank(), "Give a reason, which the approvers will see.");
         Set<Right> rights = Right.USE.stream()
                 .filter(it -> operations.isEmpty() ? it == Right.SIGN : operations.contains(it.text()))
                 .collect(Collectors.toSet());
         return new AccessTerms(
                 rights.size() < Set.copyOf(operations).size() ? Set.of() : rights,
-                uses,
+                Objects.requireNonNullElse(uses, Math.max(1, digests.size())),
                 period.toMillis(),
                 digests.stream().map(it -> it.toLowerCase(Locale.ROOT)).toList(),
                 Optional.empty(),

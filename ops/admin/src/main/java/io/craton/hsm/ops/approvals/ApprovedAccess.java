@@ -194,7 +194,7 @@ public final class ApprovedAccess implements TemporaryRights {
                 state,
                 request.needed(),
                 request.approvals().size(),
-                request.access().orElseThrow().usesLeft(),
+                request.isOpen(atMillis) ? request.access().orElseThrow().usesLeft() : 0,
                 request.untilMillis());
     }
 }

@@ -26,7 +26,7 @@ final class AccessMethods {
     private static Message request(RpcCall call, RequestAccessRequest request) {
         AccessTerms terms = AccessTerms.inAdvance(
                 request.getOperationsList(),
-                request.hasUses() ? request.getUses() : 1,
+                request.hasUses() ? request.getUses() : null,
                 request.hasPeriodSeconds()
                         ? Duration.ofSeconds(request.getPeriodSeconds())
                         : AccessTerms.DEFAULT_PERIOD,

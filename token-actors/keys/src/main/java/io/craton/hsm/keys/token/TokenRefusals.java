@@ -113,7 +113,10 @@ public final class TokenRefusals {
                                 refused,
                                 "Request %s, for another call with this key, waits for approval. It must be decided"
                                         + " first. To sign data that differs each time, request access in advance.");
-                    case APPROVAL_DENIED -> unapproved(refused, "An approver has denied request %s.");
+                    case APPROVAL_DENIED ->
+                        unapproved(
+                                refused,
+                                "An approver has denied request %s. For five minutes, this call makes no other.");
                     case APPROVAL_LIMIT_REACHED ->
                         new Refusal(
                                 ProblemKind.NOT_ALLOWED,

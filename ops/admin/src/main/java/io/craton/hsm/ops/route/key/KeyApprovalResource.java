@@ -18,7 +18,6 @@ import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.operator.ApprovalViews;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -60,11 +59,7 @@ final class KeyApprovalResource {
                         .orElseThrow(
                                 () -> Refusal.malformed("The period must be a number with a unit, such as 30m or 2h."));
         AccessTerms terms = AccessTerms.inAdvance(
-                words(wanted.operations()),
-                Objects.requireNonNullElse(wanted.uses(), 1),
-                period,
-                words(wanted.digests()),
-                wanted.reason());
+                words(wanted.operations()), wanted.uses(), period, words(wanted.digests()), wanted.reason());
         String id = call.keys()
                 .accessRequests()
                 .request(call.key(), Optional.of(wanted.application()), terms)

@@ -211,7 +211,9 @@ class UseOnApprovalTest {
                 new HsmRequest.BeginOperation(ci.session, 99, Operation.SIGN, use(Mechanism.ECDSA_SHA256, release))));
         Refusal.valueOf(ci.ask(new HsmRequest.UpdateOperation(ci.session, 99, Slice.of(FILE))));
         approvals.deny(request, new OperatorId("ldap", "carol"));
-        missing(ci.ask(new HsmRequest.FinishOperation(ci.session, 99)), Denial.APPROVAL_DENIED);
+        assertThat(ci.ask(new HsmRequest.FinishOperation(ci.session, 99)).isDone())
+                .isFalse();
+        assertThat(ci.status(request).orElseThrow().usesLeft()).isZero();
     }
 
     @Test
@@ -235,6 +237,18 @@ class UseOnApprovalTest {
 
         assertThat(ci.status(signing).orElseThrow().state()).isEqualTo(AccessStatus.State.ACTIVE);
         assertThat(ci.status(decrypting).orElseThrow().state()).isEqualTo(AccessStatus.State.USED);
+    }
+
+    @Test
+    void aDenialRefusesFurtherCallsButTheEndOfARightLetsThemAskAgain() {
+        Application ci = new Application("ci", "on-approval");
+        OperatorId carol = new OperatorId("ldap", "carol");
+        approvals.deny(ci.approved(release, "sign", 5), carol);
+
+        String request = missing(ci.sign(FILE), Denial.APPROVAL_PENDING);
+        approvals.deny(request, carol);
+
+        assertThat(missing(ci.sign(FILE), Denial.APPROVAL_DENIED)).isEqualTo(request);
     }
 
     @Test

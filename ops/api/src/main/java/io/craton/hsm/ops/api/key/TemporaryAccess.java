@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param operations {@code sign}, {@code verify}, {@code encrypt} or {@code decrypt}, separated by commas; by default
  *     {@code sign}
- * @param uses the most calls that the right allows; by default 1
+ * @param uses the most calls that the right allows; by default 1, or the number of digests
  * @param period how long the right lasts after the last approval, such as {@code 30m}; by default {@code 1h}
  * @param digests the SHA-256 of each message that may be signed, in hexadecimal and separated by commas; by default
  *     any data may be signed

@@ -27,7 +27,7 @@ public final class AccessCommands {
                 "Ask approvers to let an application use a key. The application needs a grant with 'on-approval', or a"
                         + " grant for a key that requires approval. Follow the request with 'approval show'.",
                 "",
-                "Example: craton-admin access request --application ci --key release --uses 3 --for 1h --reason 'Release 2.4'"
+                "Example: craton-admin access request --token signing --application ci --key release --uses 3 --for 1h --reason 'Release 2.4'"
             })
     static final class Request extends AdminCommand {
         @Mixin
@@ -50,7 +50,10 @@ public final class AccessCommands {
                 description = "sign, verify, encrypt or decrypt (default: sign).")
         private List<String> operations = new ArrayList<>();
 
-        @Option(names = "--uses", paramLabel = "N", description = "The most signatures or other calls (default: 1).")
+        @Option(
+                names = "--uses",
+                paramLabel = "N",
+                description = "The most signatures or other calls (default: 1, or the number of digests).")
         private @Nullable Integer uses;
 
         @Option(

@@ -87,14 +87,14 @@ class ProgramsOnApprovalIT {
         assertThat(signAfterTwoApprovals(firmware, "RAUC", 1)).contains("Verified detached signature");
     }
 
-    /** It makes one signature for each of the schemes 2 and 3. */
+    /** It makes one signature for each of its four signature schemes. */
     @Test
     void apksigner() throws IOException {
         needs("apksigner");
         Files.write(root.resolve("AndroidManifest.xml"), FirmwareGuideIT.manifest());
         host.run("jar cfM app.apk AndroidManifest.xml");
 
-        assertThat(signAfterTwoApprovals(firmware, "Android", 2)).contains("CN=Release");
+        assertThat(signAfterTwoApprovals(firmware, "Android", 4)).contains("CN=Release");
     }
 
     /** It signs the time too, so it could not repeat a refused call. */

@@ -114,18 +114,24 @@ public final class KeyRequestHandler {
                     case KeyChange.SetState _, KeyChange.SetLimits _ -> mayAsk;
                     case KeyChange.SetHold change ->
                         change.hold() == KeyHold.OPERATOR ? !(principal instanceof Principal.Application) : mayAsk;
-                    case KeyChange.Edit change
-                    when change.edits().stream().anyMatch(KeyEdit.ApprovalRequired.class::isInstance) ->
-                        principal instanceof Principal.Operator operator
-                                && change.edits().size() == 1
-                                && (operator.keyUse().isPresent()
-                                        || change.edits().contains(new KeyEdit.ApprovalRequired(true)));
+                    case KeyChange.Edit change when concernsApproval(change) -> mayChangeApproval(principal, change);
                     case KeyChange.Edit change ->
                         change.edits().stream().anyMatch(KeyEdit.OfText.class::isInstance) ? hasSession : mayAsk;
                     case KeyChange _ -> hasSession;
                 };
             case KeyRequest<?> _ -> mayAsk;
         };
+    }
+
+    private static boolean concernsApproval(KeyChange.Edit change) {
+        return change.edits().stream().anyMatch(KeyEdit.ApprovalRequired.class::isInstance);
+    }
+
+    /** Any operator may demand approval. Lifting that needs the approvals of a use. */
+    private static boolean mayChangeApproval(Principal principal, KeyChange.Edit change) {
+        return principal instanceof Principal.Operator operator
+                && change.edits().size() == 1
+                && (operator.keyUse().isPresent() || change.edits().contains(new KeyEdit.ApprovalRequired(true)));
     }
 
     private Outcome<?> dispatch(Call call, KeyScope scope, KeyRequest<?> request) {

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -99,10 +100,10 @@ public final class GrantChecks {
 
     /** Whether approvers may be asked for these rights: the grants say so, or have the rights on a key that demands it. */
     public static boolean mayAsk(AccessPolicy policy, SlotId slot, Set<Right> rights, EdgeObject key) {
+        Predicate<Right> isGranted = right -> policy.permits(right, slot, key.attributes());
         return key.holdsKeyMaterial()
-                && (policy.permits(Right.ON_APPROVAL, slot, key.attributes())
-                        || (key.needsApproval()
-                                && rights.stream().allMatch(right -> policy.permits(right, slot, key.attributes()))));
+                && (isGranted.test(Right.ON_APPROVAL)
+                        || (key.needsApproval() && rights.stream().allMatch(isGranted)));
     }
 
     /** A public key or certificate has the rights of its key. An object that a grant selects needs no request. */
