@@ -48,8 +48,8 @@ public enum Effect {
     public Set<Effect> reach() {
         return switch (this) {
             case STOP, CREATION, DISCLOSURE, DESTRUCTION, USE, CLUSTER -> EnumSet.of(this, STOP);
-            // No grant lets an application use a key that demands approval.
-            case ACCESS -> EnumSet.of(ACCESS, STOP, CREATION, DISCLOSURE, DESTRUCTION);
+            // An approver who had the credential of an application could approve their own request.
+            case ACCESS -> EnumSet.of(ACCESS, USE, STOP, CREATION, DISCLOSURE, DESTRUCTION);
             case OVERRIDE -> EnumSet.of(OVERRIDE, ACCESS, USE, STOP, CREATION, DISCLOSURE, DESTRUCTION);
             case OPERATORS -> EnumSet.allOf(Effect.class);
         };

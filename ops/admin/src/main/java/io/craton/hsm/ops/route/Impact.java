@@ -13,6 +13,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotSet;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,8 +25,13 @@ import java.util.stream.Stream;
  *
  * @param effects including those that could follow from it
  * @param tokens {@link SlotSet#ALL} for the whole cluster
+ * @param usesKeyOnApproval whether the call needs an approval even without a rule
  */
-public record Impact(AdminOperation operation, Set<Effect> effects, SlotSet tokens) {
+public record Impact(AdminOperation operation, Set<Effect> effects, SlotSet tokens, boolean usesKeyOnApproval) {
+    private Impact(AdminOperation operation, Set<Effect> effects, SlotSet tokens) {
+        this(operation, effects, tokens, operation.effects().contains(Effect.USE));
+    }
+
     public static Impact of(AdminOperation operation, SlotSet tokens) {
         return new Impact(operation, reach(operation.effects()), tokens);
     }
@@ -56,12 +62,11 @@ public record Impact(AdminOperation operation, Set<Effect> effects, SlotSet toke
         return new Impact(operation, effect.reach(), tokens);
     }
 
-    /** For a call that lacks one effect of its operation. */
-    public Impact without(Effect effect) {
-        return new Impact(
-                operation,
-                reach(operation.effects().stream().filter(it -> it != effect).toList()),
-                tokens);
+    /** For a call that does not itself have the effect {@link Effect#USE} of its operation. */
+    public Impact withoutKeyUse() {
+        List<Effect> own =
+                operation.effects().stream().filter(it -> it != Effect.USE).toList();
+        return new Impact(operation, reach(own), tokens, false);
     }
 
     /** For a call that opens the way to no other effects than {@code following}. */
@@ -77,12 +82,7 @@ public record Impact(AdminOperation operation, Set<Effect> effects, SlotSet toke
         return caller.id().equals(BreakGlass.ID)
                         && operation.permission().equals(Optional.of(Permission.MANAGE_OPERATORS))
                 ? 0
-                : Math.max(rules.strictest(effects, tokens), usesKeyOnApproval() ? rules.forUse(tokens) : 0);
-    }
-
-    /** Whether the call itself has this effect. It can also be one that merely follows. */
-    private boolean usesKeyOnApproval() {
-        return operation.effects().contains(Effect.USE) && effects.contains(Effect.USE);
+                : Math.max(rules.strictest(effects, tokens), usesKeyOnApproval ? rules.forUse(tokens) : 0);
     }
 
     /** Throws a {@link Refusal} unless the operator's roles cover the call. */

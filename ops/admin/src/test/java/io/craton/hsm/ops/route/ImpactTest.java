@@ -82,6 +82,19 @@ class ImpactTest {
     }
 
     @Test
+    void aRuleForUseKeepsAnApproverFromBecomingTheApplicationThatAsks() {
+        ApprovalRules rules = ApprovalRules.NONE.with(new ApprovalRules.Subject(Effect.USE, PAYMENTS), 2);
+
+        assertThat(needed(AdminOperation.APPLICATION_GRANT, OWN, rules)).isEqualTo(2);
+        assertThat(needed(AdminOperation.API_TOKEN_CREATE, OWN, rules)).isEqualTo(2);
+        assertThat(Impact.of(AdminOperation.KEY_CONSTRAINT_REMOVE, OTHER)
+                        .withoutKeyUse()
+                        .approvals(rules, ANNE))
+                .isZero();
+        assertThat(needed(AdminOperation.KEY_CONSTRAINT_REMOVE, OTHER, rules)).isEqualTo(1);
+    }
+
+    @Test
     void underEveryPresetOnePersonCanStopThings() {
         for (ApprovalPreset preset : ApprovalPreset.values()) {
             assertThat(List.of(

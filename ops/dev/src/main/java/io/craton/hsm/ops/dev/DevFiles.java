@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 
 /** The files of the node: those of a demo cluster with one node, and a configuration with the options of this run. */
 record DevFiles(Path directory, DevOptions options) {
-    /** Operators who can approve the use of keys. */
+    /** Operators who can approve the use of keys and access to them, and can read the audit log. */
     static final List<String> APPROVERS = List.of("alice", "bob");
 
     private static final String NODE = "n1";
@@ -88,7 +88,9 @@ record DevFiles(Path directory, DevOptions options) {
         try (Cluster cluster = Cluster.open(home)) {
             Operators operators = new Operators(cluster);
             if (Files.notExists(operators.certificateFile(name))) {
-                operators.issue(new Subject(name, List.of("approvers", "crypto-officers")), CERTIFICATE_LIFETIME);
+                operators.issue(
+                        new Subject(name, List.of("approvers", "crypto-officers", "security-officers", "auditors")),
+                        CERTIFICATE_LIFETIME);
             }
             SafeFiles.directory(profiles, FileAccess.PRIVATE);
             SafeFiles.write(

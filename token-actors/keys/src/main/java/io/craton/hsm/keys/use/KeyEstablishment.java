@@ -87,12 +87,10 @@ public final class KeyEstablishment {
     @SuppressWarnings("ArrayRecordComponent") // The secret must be wipeable.
     public record SharedSecret(int version, Mechanism mechanism, byte[] secret, Octets ciphertext) {}
 
-    private final TokenKeyAccess keys;
     private final TokenAccess token;
     private final KeyOperations operations;
 
     KeyEstablishment(TokenKeyAccess keys, KeyOperations operations) {
-        this.keys = keys;
         this.token = keys.token();
         this.operations = operations;
     }

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.AccessTerms;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.key.Key;
@@ -19,6 +20,7 @@ import io.craton.hsm.ops.route.operator.ApprovalViews;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Makes keys demand approval, and asks for their use on behalf of applications. */
@@ -38,10 +40,13 @@ final class KeyApprovalResource {
 
     private static KeyRoutes.Plan<KeyChanged> require(KeyCall<Empty> call) {
         Key key = call.key();
-        int needed = call.node()
-                .local()
-                .approvalRules()
-                .forUse(SlotSet.of(call.keys().slot()));
+        SlotSet token = SlotSet.of(call.keys().slot());
+        int needed = call.node().local().approvalRules().strictest(Set.of(Effect.USE), token);
+        if (needed == 0) {
+            // Only a rule keeps one operator from becoming both the requester and the approver.
+            throw Refusal.conflict("No rule says how many approvals a use needs in this token. Set one first, for"
+                    + " example with: craton-admin approval require use 2 --token LABEL");
+        }
         return KeyRoutes.Plan.of(
                 key,
                 "Require approval for each use of " + KeyWording.of(key.selectedVersion()),

@@ -105,7 +105,7 @@ public final class KeyRoutes {
     static Impact impact(Endpoint<?, ?> endpoint, ApiCall<?> call, BooleanSupplier hasUse) {
         Impact most = Impact.of(endpoint.operation(), SlotSet.of(Parameters.slot(call)));
         most.requireAllowed(call.caller());
-        return hasUse.getAsBoolean() ? most : most.without(Effect.USE);
+        return hasUse.getAsBoolean() ? most : most.withoutKeyUse();
     }
 
     private static <R> R execute(KeyCall<?> call, Plan<R> plan) {

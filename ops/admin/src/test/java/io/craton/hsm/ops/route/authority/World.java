@@ -126,7 +126,9 @@ final class World {
                 "{'label':'$TOKEN','slot':$SLOT}".replace("$SLOT", "" + team.slot()));
         prepare(team, AdminOperation.KEY_GENERATE, "{'type':'ec','label':'$KEY'}");
         prepare(team, AdminOperation.KEY_GENERATE, "{'type':'ec','label':'$GUARDED'}");
+        require(ApprovalPreset.TWO_PERSON);
         prepare(team, AdminOperation.KEY_REQUIRE_APPROVAL, "{'key':'$GUARDED'}");
+        require(ApprovalPreset.NONE);
         prepare(team, AdminOperation.KEY_GENERATE, "{'label':'$DISABLED'}");
         prepare(team, AdminOperation.KEY_DISABLE, "{'key':'$DISABLED'}");
         prepare(team, AdminOperation.KEY_IMPORT, "{'secret':true,'label':'$SECRET','file':'" + SECRET_VALUE + "'}");

@@ -163,6 +163,9 @@ class UseOnApprovalTest {
     }
 
     private void requireApproval(ObjectHandle key) {
+        assertThat(refusal(keys.call(AdminOperation.KEY_REQUIRE_APPROVAL, "" + key.value(), Map.of())))
+                .contains("approval require use");
+        keys.node().with(rules);
         done(keys.call(AdminOperation.KEY_REQUIRE_APPROVAL, "" + key.value(), Map.of()));
     }
 
@@ -365,8 +368,8 @@ class UseOnApprovalTest {
                             .flatMap(answers -> answers.getFirst() instanceof AttributeAnswer.Sensitive
                                     ? Outcome.refused(Fault.ATTRIBUTE_SENSITIVE)
                                     : Outcome.OK));
+            ways.put("copy" + of, () -> ci.ask(new HsmRequest.CopyObject(ci.session, it, Template.of(SESSION_OBJECT))));
         }
-        ways.put("copy", () -> ci.ask(new HsmRequest.CopyObject(ci.session, key, Template.of(SESSION_OBJECT))));
         ways.forEach((name, way) -> assertThat(way.get()).as(name).matches(Outcome::isDone));
 
         requireApproval(key);

@@ -20,7 +20,7 @@ final class KeyConstraintCommands {
             name = "require-approval",
             description = {
                 "Let a key be used only after people have approved that, whatever the grants. It can then no longer be"
-                        + " copied or exported. 'approval require use N' sets the number of approvals.",
+                        + " copied or exported. First set the number of approvals with 'approval require use N'.",
                 "Undoing this, with 'key constraint remove --kind approval', needs the same approvals.",
                 "",
                 "Example: craton-admin key require-approval --token signing release"

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,22 +31,31 @@ class ProgramsOnApprovalIT {
     private static ProgramHost host;
     private static AdminProgram admin;
     private static Guide firmware;
+    private static Guide windows;
 
     @TempDir
     static Path root;
 
     @BeforeAll
     static void prepare() throws IOException {
-        cluster = TestCluster.shared().withOwnToken(APPLICATION);
+        cluster = TestCluster.up(1);
         host = ProgramHost.prepared(cluster, root, APPLICATION);
         admin = AdminProgram.demo(cluster, root);
         for (String name : List.of("signing-alice", "signing-bob")) {
             cluster.craton("operator-certificate", "--roles", "approver,crypto-officer", name);
         }
-        admin.doneApproved(cluster, "approval require use 2 --token " + cluster.token());
         firmware = host.guide("firmware.md");
         firmware.follow(Guide.SET_UP);
+        windows = host.guide("osslsigncode.md");
+        windows.follow(Guide.SET_UP);
+        admin.doneApproved(cluster, "approval require use 2 --token " + cluster.token());
         onToken("key require-approval release");
+        onToken("key require-approval publisher");
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
     }
 
     private static String onToken(String command) {
@@ -103,11 +113,8 @@ class ProgramsOnApprovalIT {
         needs("osslsigncode", "objcopy");
         host.run(GuidesIT.WINDOWS_PROGRAM
                 + "(cat etc/craton-hsm/client.conf; echo 'approval_wait_s = 90') >etc/craton-hsm/wait.conf");
-        Guide guide = host.guide("osslsigncode.md");
-        guide.follow(Guide.SET_UP);
-        onToken("key require-approval publisher");
 
-        Process signing = guide.with(
+        Process signing = windows.with(
                         "osslsigncode sign", "CRATON_HSM_CONFIG=etc/craton-hsm/wait.conf osslsigncode sign")
                 .start("Sign a program");
         String said = await().atMost(ProgramHost.DEADLINE)
@@ -117,7 +124,7 @@ class ProgramsOnApprovalIT {
         approve(request(said), "bob");
 
         assertThat(signing.waitFor(ProgramHost.DEADLINE)).isTrue();
-        assertThat(guide.follow(Guide.CHECK)).contains("Signature verification: ok");
+        assertThat(windows.follow(Guide.CHECK)).contains("Signature verification: ok");
         assertThat(admin.done("key usage publisher --since 1h --token " + cluster.token()))
                 .containsSubsequence("Uses on approval", request(said), "signing-alice", "signing-bob");
     }

@@ -168,7 +168,8 @@ public final class KeyStateGate {
         // The copy of a data object does not follow its original, so copying one is reading it.
         Outcome<Boolean> isAllowed = copy.objectClass().equals(Optional.of(ObjectClass.DATA))
                 ? revealsValue(call, slot, original)
-                : Outcome.done(!original.validity().isDisabled() && !original.needsApproval());
+                : validity(call, slot, original)
+                        .map(it -> !original.validity().isDisabled() && !needsApproval(original, it));
         return isAllowed.flatMap(it -> it ? linked(source, copy) : Outcome.refused(Fault.ACTION_PROHIBITED));
     }
 
