@@ -45,7 +45,9 @@ class CommandVocabularyTest {
 
         labels.values().removeIf(kinds -> kinds.size() == 1);
 
-        assertThat(labels).isEqualTo(Map.of("--out", Set.of("FILE", "DIRECTORY", "FILE|DIRECTORY")));
+        assertThat(labels)
+                .isEqualTo(Map.of(
+                        "--out", Set.of("FILE", "DIRECTORY", "FILE|DIRECTORY"), "--for", Set.of("CLIENT", "PERIOD")));
     }
 
     @ParameterizedTest

@@ -340,7 +340,8 @@ class GrantedRightsTest {
 
     private void grantAllBut(Right missing) {
         app.grant("label=@own allow="
-                + String.join(",", Right.words(EnumSet.complementOf(EnumSet.of(missing, Right.SO)))));
+                + String.join(
+                        ",", Right.words(EnumSet.complementOf(EnumSet.of(missing, Right.SO, Right.ON_APPROVAL)))));
     }
 
     private void unusable(HsmRequest<?> request, Denial reason) {

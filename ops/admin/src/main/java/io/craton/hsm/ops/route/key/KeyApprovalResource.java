@@ -44,8 +44,8 @@ final class KeyApprovalResource {
         int needed = call.node().local().approvalRules().strictest(Set.of(Effect.USE), token);
         if (needed == 0) {
             // Only a rule keeps one operator from becoming both the requester and the approver.
-            throw Refusal.conflict("No rule says how many approvals a use needs in this token. Set one first, for"
-                    + " example with: craton-admin approval require use 2 --token LABEL");
+            throw Refusal.conflict("No rule says how many approvals a use needs in this token. Set one first, with"
+                    + " 'craton-admin approval require use 2'.");
         }
         return KeyRoutes.Plan.of(
                 key,

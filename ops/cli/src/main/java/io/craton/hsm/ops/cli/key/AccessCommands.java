@@ -39,8 +39,8 @@ public final class AccessCommands {
         @Option(
                 names = "--key",
                 required = true,
-                paramLabel = "NAME",
-                description = "The key, or NAME.vN for an earlier or staged version.")
+                paramLabel = "LABEL",
+                description = "The key, or LABEL.vN for an earlier or staged version.")
         private String key = "";
 
         @Option(
