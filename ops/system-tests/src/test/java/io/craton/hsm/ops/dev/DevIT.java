@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.craton.hsm.core.Repository;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.ops.CondaProgram;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -210,6 +212,43 @@ class DevIT {
 
         assertThat(output)
                 .containsSubsequence("waits for approval", "Verified OK", "waits for approval", "Verified OK");
+    }
+
+    @Test
+    @Tag("full")
+    void aUseOnApprovalIsProvedOfflineAndDoesNotReturnWithAnOldDisk() throws Exception {
+        String output = run(FUNCTIONS + """
+            start --data data
+            craton-admin key generate --token dev --type ec --label release
+            craton-admin approval require use 1
+            craton-admin key require-approval --token dev release
+            craton-admin audit keys --profile alice >keys
+            kms() { curl -sS --cacert "$VAULT_CACERT" -H "Authorization: Bearer root" "$VAULT_ADDR/kms/v1/tokens/dev/$1" "${@:2}"; }
+            sign() { kms keys/release/sign --json '{"message": "aGVsbG8="}'; }
+            request=$(kms keys/release/access-requests --json '{"reason": "2.4"}' | grep -o '[0-9a-f]\\{12\\}')
+            craton-admin approval approve $request --profile alice >/dev/null &
+            until kms "access-requests/$request?wait=true" | grep ACTIVE; do sleep 0.1; done
+            kill -STOP $server; cp -a data snapshot; kill -CONT $server
+            sign | grep '"signature"'
+            until craton-admin key usage release --since 1h --verify --audit-keys keys --copy evidence --profile alice >/dev/null; do sleep 1; done
+            kill -KILL $server; wait $server || rm hsm.env
+            craton-admin key usage release --since 1h --offline evidence --audit-keys keys
+            rm -r data; mv snapshot data
+            start --data data
+            sign
+            kms access-requests/$request
+            stop
+            """);
+
+        assertThat(output)
+                .containsSubsequence(
+                        "\"signature\"",
+                        "Uses on approval",
+                        Sha256.hex("hello".getBytes(StandardCharsets.UTF_8)),
+                        "alice",
+                        "Verified",
+                        "waits for approval",
+                        "EXPIRED");
     }
 
     /** The first block of the guide in this language that has this text. */
