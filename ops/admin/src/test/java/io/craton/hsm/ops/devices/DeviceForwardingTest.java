@@ -51,8 +51,11 @@ class DeviceForwardingTest {
             byte[] largest = new byte[1_000 * 1_024];
             Arrays.fill(largest, (byte) 7);
 
+            // The first request can be lost while the nodes connect.
             eventuallyFails(
-                    first.to("n2", new DeviceBinding("echo", Arrangement.SHARED)), NEVER, "no device with this name");
+                    first.to("n2", new DeviceBinding("echo", Arrangement.SHARED)),
+                    Duration.ofSeconds(2),
+                    "no device with this name");
             eventuallyFails(first.to("n2", STUCK), Duration.ofMillis(100), "too many requests");
             await().atMost(PATIENCE)
                     .ignoreExceptions()
