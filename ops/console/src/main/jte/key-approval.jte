@@ -29,6 +29,8 @@
             action = shown.forms() + "/require-approval", cli = "craton-admin key require-approval" + shown.selection(), content = @`
           <p>From now on, no application can use any version of this key without an approval, and nobody can copy or
             export it. Undoing this needs the same approvals as a use.</p>
+          <p class="muted">First, a rule must say how many approvals a use needs. For example:
+            <code>craton-admin approval require use 2</code>.</p>
         `)
       @endif
     </div>

@@ -96,14 +96,11 @@ public final class ApprovalMachine {
                 .filter(request ->
                         countedFor(request).equals(countedFor(wanted)) && request.isOpen(wanted.askedMillis()))
                 .count();
-        if (own
-                >= (access.isPresent()
-                        ? ApprovalLimits.MAX_OPEN_PER_APPLICATION
-                        : ApprovalLimits.MAX_OPEN_PER_OPERATOR)) {
+        if (own >= wanted.subject().maxOpen()) {
             return CommandResult.refused(Fault.FULL);
         }
         ApprovalEvent asked = new ApprovalEvent.ApprovalRequested(it.id(), wanted);
-        if (ofKind.size() < (access.isPresent() ? ApprovalLimits.MAX_ACCESS_REQUESTS : ApprovalLimits.MAX_REQUESTS)) {
+        if (ofKind.size() < wanted.subject().maxKept()) {
             return CommandResult.accepted(asked);
         }
         return oldestEnded(ofKind)

@@ -2,6 +2,7 @@ package io.craton.hsm.auth.approval;
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.access.AccessRequest;
+import io.craton.hsm.core.access.AccessStatus;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.secret.PasswordVerifier;
@@ -33,7 +34,13 @@ public record ChangeRequest(
     private static final String APPLICATION = "application";
 
     /** What is to be approved. */
-    public sealed interface Subject {}
+    public sealed interface Subject {
+        /** How many requests of this kind the cluster keeps. */
+        int maxKept();
+
+        /** How many of them one operator or application may have open. */
+        int maxOpen();
+    }
 
     /**
      * An operator's request to the administration API, which is executed once.
@@ -41,12 +48,32 @@ public record ChangeRequest(
      * @param whole verifier of the complete request, including secrets; hashed like a password, because its only
      *     unknown part may be a PIN
      */
-    public record Change(PasswordVerifier whole) implements Subject {}
+    public record Change(PasswordVerifier whole) implements Subject {
+        @Override
+        public int maxKept() {
+            return ApprovalLimits.MAX_REQUESTS;
+        }
+
+        @Override
+        public int maxOpen() {
+            return ApprovalLimits.MAX_OPEN_PER_OPERATOR;
+        }
+    }
 
     /** The use of a key. While the request is approved and open, it is the application's temporary right. */
     public record Access(AccessRequest request, int used) implements Subject {
         public int usesLeft() {
             return request.terms().uses() - used;
+        }
+
+        @Override
+        public int maxKept() {
+            return ApprovalLimits.MAX_ACCESS_REQUESTS;
+        }
+
+        @Override
+        public int maxOpen() {
+            return ApprovalLimits.MAX_OPEN_PER_APPLICATION;
         }
     }
 
@@ -105,6 +132,17 @@ public record ChangeRequest(
     /** Whether it is an application's temporary right at this time. */
     public boolean isRight(long atMillis) {
         return subject instanceof Access && isApproved() && isOpen(atMillis);
+    }
+
+    /** The state of a request for access. */
+    public AccessStatus.State accessState(long atMillis) {
+        return switch (progress) {
+            case Progress.Open _ when !isOpen(atMillis) -> AccessStatus.State.EXPIRED;
+            case Progress.Open _ -> isApproved() ? AccessStatus.State.ACTIVE : AccessStatus.State.PENDING;
+            case Progress.Begun _, Progress.CarriedOut _ -> AccessStatus.State.USED;
+            case Progress.Denied _ -> AccessStatus.State.DENIED;
+            case Progress.Expired _ -> AccessStatus.State.EXPIRED;
+        };
     }
 
     /** When it expires. The period of a right begins with its last approval. */

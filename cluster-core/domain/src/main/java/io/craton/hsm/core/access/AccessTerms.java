@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +32,9 @@ public record AccessTerms(
     /** The operations that can be approved. All others make or move keys, which would outlive the right. */
     public static final Set<Right> OPERATIONS = Set.of(Right.SIGN, Right.VERIFY, Right.ENCRYPT, Right.DECRYPT);
 
+    private static final String ONLY_OPERATIONS =
+            "Only the operations sign, verify, encrypt and decrypt can be approved.";
+
     public static final int MAX_USES = 10_000;
     public static final int MAX_DIGESTS = 8;
     public static final int MAX_REASON_CHARS = 200;
@@ -40,9 +42,7 @@ public record AccessTerms(
     public static final Duration MAX_PERIOD = Duration.ofHours(24);
 
     public AccessTerms {
-        require(
-                Right.USE.containsAll(rights) && !Collections.disjoint(rights, OPERATIONS),
-                "Only the operations sign, verify, encrypt and decrypt can be approved.");
+        require(Right.USE.containsAll(rights) && !Collections.disjoint(rights, OPERATIONS), ONLY_OPERATIONS);
         require(uses >= 1 && uses <= MAX_USES, "The number of uses must be between 1 and " + MAX_USES + ".");
         require(
                 periodMillis >= 1_000 && periodMillis <= MAX_PERIOD.toMillis(),
@@ -73,11 +73,9 @@ public record AccessTerms(
     public static AccessTerms inAdvance(
             List<String> operations, @Nullable Integer uses, Duration period, List<String> digests, String reason) {
         require(!reason.isBlank(), "Give a reason, which the approvers will see.");
-        Set<Right> rights = Right.USE.stream()
-                .filter(it -> operations.isEmpty() ? it == Right.SIGN : operations.contains(it.text()))
-                .collect(Collectors.toSet());
+        require(operations.stream().allMatch(Right.words(OPERATIONS)::contains), ONLY_OPERATIONS);
         return new AccessTerms(
-                rights.size() < Set.copyOf(operations).size() ? Set.of() : rights,
+                operations.isEmpty() ? Set.of(Right.SIGN) : Right.parse(String.join(",", operations)),
                 Objects.requireNonNullElse(uses, Math.max(1, digests.size())),
                 period.toMillis(),
                 digests.stream().map(it -> it.toLowerCase(Locale.ROOT)).toList(),

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Verifies copies of the nodes' logs, and makes a key usage report from them. Trusts no node. Not thread-safe. */
 public final class CopiedLogs implements NodeLogs {
@@ -33,6 +34,11 @@ public final class CopiedLogs implements NodeLogs {
     private record Copy(Path directory, boolean keyUses) {}
 
     private final SortedMap<String, Optional<Copy>> copies = new TreeMap<>();
+
+    /** Kept because verifying reads every record. All copies must have been added by then. */
+    private Verification.@Nullable Result verified;
+
+    private List<NoteKey> verifiedWith = List.of();
 
     /** @param keyUses whether the node says that it records uses of keys now */
     public void add(String node, Path directory, boolean keyUses) {
@@ -87,16 +93,20 @@ public final class CopiedLogs implements NodeLogs {
     }
 
     private Verification.Result verified(List<NoteKey> keys, Consumer<String> progress) throws IOException {
-        return new Verification(keys, records -> progress.accept(records + " records verified..."))
-                .check(copies.values().stream()
-                        .flatMap(Optional::stream)
-                        .map(Copy::directory)
-                        .toList());
+        if (verified == null || !keys.equals(verifiedWith)) {
+            verifiedWith = keys;
+            verified = new Verification(keys, records -> progress.accept(records + " records verified..."))
+                    .check(copies.values().stream()
+                            .flatMap(Optional::stream)
+                            .map(Copy::directory)
+                            .toList());
+        }
+        return verified;
     }
 
     /** The time of the latest anchor that the keys have signed; empty if they have signed none. */
-    public Optional<Instant> signedUntil(List<NoteKey> keys) throws IOException {
-        return verified(keys, _ -> {}).logs().stream()
+    public Optional<Instant> signedUntil(List<NoteKey> keys, Consumer<String> progress) throws IOException {
+        return verified(keys, progress).logs().stream()
                 .flatMap(log -> log.signed().stream())
                 .map(Anchor::time)
                 .max(Comparator.naturalOrder());

@@ -46,6 +46,7 @@ import org.slf4j.LoggerFactory;
 public final class ApprovalService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ApprovalService.class);
     private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration FIRST_SWEEP_DELAY = Duration.ofSeconds(1);
     private static final int ID_BYTES = 6;
 
     /** For this long after an execution, the same request counts as a retry and does not ask for a new approval. */
@@ -296,6 +297,18 @@ public final class ApprovalService implements AutoCloseable {
         return state.submit(new ApprovalCommand.Deny(clock.millis(), id, by));
     }
 
+    /** Denies the open requests of an application and ends its rights. Returns their IDs. */
+    public List<String> denyAccessOf(String application, OperatorId by) {
+        List<String> open = list().stream()
+                .filter(it -> it.request().isOpen(clock.millis())
+                        && it.request().subject() instanceof ChangeRequest.Access access
+                        && access.request().application().equals(application))
+                .map(StoredRequest::id)
+                .toList();
+        open.forEach(id -> deny(id, by));
+        return open;
+    }
+
     /** Call this before a token is deleted; see {@link ApprovalCommand.Disown}. */
     public CommandResult<ApprovalEvent, Fault> disown(SlotId token) {
         return state.submit(new ApprovalCommand.Disown(token));
@@ -338,14 +351,33 @@ public final class ApprovalService implements AutoCloseable {
         }
     }
 
-    private void trySweep() {
+    /** Makes a node that has just started a witness of the rights, before the next node is restarted. Does not block. */
+    public void sweepWhenAvailable() {
+        try {
+            var _ = scheduler.schedule(
+                    () -> {
+                        if (!trySweep()) {
+                            sweepWhenAvailable();
+                        }
+                    },
+                    FIRST_SWEEP_DELAY.toMillis(),
+                    TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("stopped checking for expired requests: the node is shutting down");
+        }
+    }
+
+    /** Returns false if the cluster did not answer. */
+    private boolean trySweep() {
         try {
             sweep();
         } catch (OperatorStateUnavailableException e) {
-            LOG.info("cannot check for expired requests, will retry: {}", e.getMessage());
+            LOG.debug("cannot check for expired requests, will retry: {}", e.getMessage());
+            return false;
         } catch (RuntimeException e) {
             LOG.error("failed to close expired requests", e);
         }
+        return true;
     }
 
     /** Closes expired requests, and renews the witnesses of rights, so that these outlast a rolling restart. */

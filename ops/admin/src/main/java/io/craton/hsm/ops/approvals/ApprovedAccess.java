@@ -180,18 +180,11 @@ public final class ApprovedAccess implements TemporaryRights {
     }
 
     /** @param stored a request for access */
-    public static AccessStatus statusOf(StoredRequest stored, long atMillis) {
+    private static AccessStatus statusOf(StoredRequest stored, long atMillis) {
         ChangeRequest request = stored.request();
-        AccessStatus.State state = switch (request.progress()) {
-            case Progress.Open _ when !request.isOpen(atMillis) -> AccessStatus.State.EXPIRED;
-            case Progress.Open _ -> request.isApproved() ? AccessStatus.State.ACTIVE : AccessStatus.State.PENDING;
-            case Progress.Begun _, Progress.CarriedOut _ -> AccessStatus.State.USED;
-            case Progress.Denied _ -> AccessStatus.State.DENIED;
-            case Progress.Expired _ -> AccessStatus.State.EXPIRED;
-        };
         return new AccessStatus(
                 stored.id(),
-                state,
+                request.accessState(atMillis),
                 request.needed(),
                 request.approvals().size(),
                 request.isOpen(atMillis) ? request.access().orElseThrow().usesLeft() : 0,

@@ -77,32 +77,31 @@ record DevFiles(Path directory, DevOptions options) {
         SafeFiles.write(file, text, FileAccess.PRIVATE);
         NodeConfiguration loaded = NodeConfiguration.load(file);
         writeCaBundle(loaded.tls().ca());
-        APPROVERS.forEach(name -> addApprover(home, loaded, name));
+        try (Cluster cluster = Cluster.open(home)) {
+            APPROVERS.forEach(name -> addApprover(new Operators(cluster), loaded, name));
+        }
         return loaded;
     }
 
     /** Writes the approver's profile for {@code craton-admin}, whose port may differ from that of an earlier run. */
-    private void addApprover(Home home, NodeConfiguration node, String name) {
+    private void addApprover(Operators operators, NodeConfiguration node, String name) {
         NodeConfiguration.Admin admin = node.admin().orElseThrow();
         Path profiles = directory.resolve("admin.profiles");
-        try (Cluster cluster = Cluster.open(home)) {
-            Operators operators = new Operators(cluster);
-            if (Files.notExists(operators.certificateFile(name))) {
-                operators.issue(
-                        new Subject(name, List.of("approvers", "crypto-officers", "security-officers", "auditors")),
-                        CERTIFICATE_LIFETIME);
-            }
-            SafeFiles.directory(profiles, FileAccess.PRIVATE);
-            SafeFiles.write(
-                    profiles.resolve(name + ".conf"),
-                    "endpoint = %s\nca = %s\ncertificate = %s\nprivate-key = %s\n"
-                            .formatted(
-                                    node.httpsUrl(admin.host(), admin.port()),
-                                    node.tls().ca(),
-                                    operators.certificateFile(name),
-                                    operators.keyFile(name)),
-                    FileAccess.PRIVATE);
+        if (Files.notExists(operators.certificateFile(name))) {
+            operators.issue(
+                    new Subject(name, List.of("approvers", "crypto-officers", "security-officers", "auditors")),
+                    CERTIFICATE_LIFETIME);
         }
+        SafeFiles.directory(profiles, FileAccess.PRIVATE);
+        SafeFiles.write(
+                profiles.resolve(name + ".conf"),
+                "endpoint = %s\nca = %s\ncertificate = %s\nprivate-key = %s\n"
+                        .formatted(
+                                node.httpsUrl(admin.host(), admin.port()),
+                                node.tls().ca(),
+                                operators.certificateFile(name),
+                                operators.keyFile(name)),
+                FileAccess.PRIVATE);
     }
 
     /** Python trusts only one file. Without the machine's CAs in it, pip would stop working in the same shell. */

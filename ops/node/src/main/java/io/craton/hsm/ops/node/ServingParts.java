@@ -211,6 +211,7 @@ final class ServingParts implements AutoCloseable {
                     OperatorSignInService.CLOCK,
                     new MemberRuns(admin),
                     webhook(configuration, started)));
+            approvals.sweepWhenAvailable();
             node.useApprovalsOf(new ApprovedAccess(
                     approvals,
                     () -> foundation.operatorSettings().latest().settings().approvals(),

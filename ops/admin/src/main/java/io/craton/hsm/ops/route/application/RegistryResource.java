@@ -36,6 +36,7 @@ import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Parameters;
+import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.ServingServices;
 import java.nio.charset.StandardCharsets;
@@ -266,6 +267,12 @@ public final class RegistryResource {
             AdminOperation operation, ApplicationCommand command, ApiCall<?> call, Supplier<ChangeSummary> summary) {
         Predicate<ApplicationRegistry> isAllowed = stillAllows(operation, command, call, summary);
         String name = command instanceof ApplicationCommand.Create create ? create.name() : call.parameter(NAME);
+        if (command instanceof ApplicationCommand.Revoke || command instanceof ApplicationCommand.Delete) {
+            // A temporary right names its application, and must not pass to the next one with that name.
+            var _ = accepting(command);
+            var _ = Refusals.ofApprovals(
+                    access, it -> it.denyAccessOf(name, call.caller().id()));
+        }
         return serve(service -> switch (service.change(
                 command, call.caller().id().toString(), isAllowed)) {
             case Result.Refused(Decision.Refused refusal) -> throw refused(refusal);

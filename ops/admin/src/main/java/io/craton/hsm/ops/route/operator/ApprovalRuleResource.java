@@ -100,7 +100,7 @@ public final class ApprovalRuleResource {
             }
             next = next.with(subject, rule.approvers());
             tokens = tokens.or(subject.tokens());
-            changes.add(words(rule.approvers()) + " instead of " + before + " for " + words(rule));
+            changes.add(words(rule.approvers()) + (before == 0 ? "" : " instead of " + before) + " for " + words(rule));
         }
         return new Edit(
                 now.with(next),

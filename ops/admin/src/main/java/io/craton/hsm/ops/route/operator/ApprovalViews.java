@@ -89,10 +89,10 @@ public final class ApprovalViews {
     }
 
     private static State state(ChangeRequest request) {
+        if (request.access().isPresent()) {
+            return State.valueOf(request.accessState(TimeOfDay.CLOCK.millis()).name());
+        }
         return switch (request.progress()) {
-            case Progress.Open _ when request.isRight(TimeOfDay.CLOCK.millis()) -> State.ACTIVE;
-            case Progress.Open _ when request.access().isPresent() && request.isApproved() -> State.EXPIRED;
-            case Progress.CarriedOut _ when request.access().isPresent() -> State.USED;
             case Progress.Open _ -> request.isApproved() ? State.APPROVED : State.PENDING;
             case Progress.Begun _ -> State.STARTED;
             case Progress.CarriedOut _ -> State.EXECUTED;

@@ -95,7 +95,7 @@ final class VerifiedKeyUsage {
                 copies.filter(Files::isDirectory)
                         .forEach(it -> logs.add(it.getFileName().toString(), it, true));
             }
-            Instant end = logs.signedUntil(keys)
+            Instant end = logs.signedUntil(keys, progress)
                     .orElseThrow(() -> new CliException(
                             ExitCode.FAILED,
                             directory + " has no records that the keys in " + keyFile + " have signed"));

@@ -189,7 +189,7 @@ class OperatorSettingsIT {
             page.getByLabel("Actions for cluster").click();
             open(page, "Change rule for cluster");
             page.selectOption("dialog[open] [name=approvers]", "1");
-            fill(page, "1 approval instead of 0 for cluster", Map.of());
+            fill(page, "1 approval for cluster", Map.of());
             open(page, "Use a preset");
             page.selectOption("dialog[open] [name=preset]", "standard");
             fill(page, "Waiting for 1 more approval", Map.of());

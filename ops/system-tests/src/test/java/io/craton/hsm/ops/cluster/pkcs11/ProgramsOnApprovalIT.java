@@ -66,7 +66,7 @@ class ProgramsOnApprovalIT {
         admin.done("approval approve " + request + AdminProgram.as(cluster, "signing-" + name));
     }
 
-    private static String request(String text) {
+    static String request(String text) {
         return Pattern.compile("(?i)request (\\p{XDigit}{12})")
                 .matcher(text)
                 .results()

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets applications use keys under the temporary rights that approvers have given them (ADR 71). A call is computed
  * first, and its use is committed before the result is returned. A call that fails therefore costs nothing, and no
- * result is computed after a right has ended. Thread-safe.
+ * result is returned after a right has ended. Thread-safe.
  */
 public final class UseApprovals {
     private final ObjectResolver access;
@@ -72,6 +72,7 @@ public final class UseApprovals {
     final class Claim {
         private final DataPlane.Use use;
         private @Nullable AccessRequest due;
+        private @Nullable Runnable operatorsNote;
         private boolean hasComputed;
 
         private Claim(DataPlane.Use use) {
@@ -81,6 +82,7 @@ public final class UseApprovals {
         /** Refuses a computation that no right covers. It is called again if the node has to request the key again. */
         Outcome<Outcome.Unit> admit(ObjectResolver.Resolved key, Optional<Slice> input) {
             due = null;
+            operatorsNote = null;
             hasComputed = false;
             if (key.toApprove().isEmpty()) {
                 return Outcome.OK;
@@ -91,7 +93,9 @@ public final class UseApprovals {
             AccessTerms terms = AccessTerms.ofCall(key.toApprove(), mechanism, digest);
             Call call = use.call();
             if (call.principal() instanceof Principal.Operator operator) {
-                operator.keyUse().ifPresent(it -> noteUse(call, use.spec().key(), terms, it));
+                operator.keyUse()
+                        .ifPresent(it ->
+                                operatorsNote = () -> noteUse(call, use.spec().key(), terms, it));
                 return operator.keyUse().isPresent() ? Outcome.OK : Outcome.refused(KeyRule.KEY_NEEDS_APPROVAL);
             }
             AccessRequest wanted =
@@ -111,6 +115,9 @@ public final class UseApprovals {
 
         /** Returns the result if its use is committed. A refused decryption or verification also tells the caller something. */
         <T> Outcome<T> release(Outcome<T> result) {
+            if (operatorsNote != null && result.isDone()) {
+                operatorsNote.run();
+            }
             Right right = Right.of(use.operation());
             boolean tellsSomething = result.isDone() || right == Right.DECRYPT || right == Right.VERIFY;
             return due != null && hasComputed && tellsSomething ? released(use.call(), due, result) : result;

@@ -153,7 +153,12 @@ public final class EdgeObject implements AutoCloseable {
 
     /** Whether each use needs an approval. The constraint of a key does not bind its public half. */
     public boolean needsApproval() {
-        return validity.constraints().needsApproval() && holdsKeyMaterial();
+        return needsApproval(validity);
+    }
+
+    /** @param known includes the states of the originals of a copy */
+    boolean needsApproval(KeyValidity known) {
+        return known.constraints().needsApproval() && holdsKeyMaterial();
     }
 
     public boolean isPrivate() {

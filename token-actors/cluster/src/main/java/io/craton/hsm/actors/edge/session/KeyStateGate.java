@@ -110,11 +110,7 @@ public final class KeyStateGate {
             return Outcome.done(!object.needsApproval());
         }
         return validity(call, slot, object)
-                .map(validity -> validity.revealsValueAt(time.millis()) && !needsApproval(object, validity));
-    }
-
-    private static boolean needsApproval(EdgeObject key, KeyValidity validity) {
-        return validity.constraints().needsApproval() && key.holdsKeyMaterial();
+                .map(validity -> validity.revealsValueAt(time.millis()) && !object.needsApproval(validity));
     }
 
     /** The uses of a copy would escape the limits and the approvals that its original has demanded since. */
@@ -122,7 +118,7 @@ public final class KeyStateGate {
         Outcome<Outcome.Unit> all = Outcome.OK;
         for (ObjectHandle original : key.originals()) {
             all = all.flatMap(_ -> original(call, slot, original))
-                    .flatMap(it -> needsApproval(key, it.validity())
+                    .flatMap(it -> key.needsApproval(it.validity())
                             ? Outcome.refused(KeyRule.KEY_NEEDS_APPROVAL)
                             : Outcome.enforce(it.isLimited() ? Optional.of(rule) : Optional.empty()));
         }
@@ -169,7 +165,7 @@ public final class KeyStateGate {
         Outcome<Boolean> isAllowed = copy.objectClass().equals(Optional.of(ObjectClass.DATA))
                 ? revealsValue(call, slot, original)
                 : validity(call, slot, original)
-                        .map(it -> !original.validity().isDisabled() && !needsApproval(original, it));
+                        .map(it -> !original.validity().isDisabled() && !original.needsApproval(it));
         return isAllowed.flatMap(it -> it ? linked(source, copy) : Outcome.refused(Fault.ACTION_PROHIBITED));
     }
 
