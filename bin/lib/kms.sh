@@ -56,7 +56,7 @@ print_exports() { # NAME=VALUE...
 
 print_kms_env() { # vault|aws|azure|kmip
     local url access_key log ca=$home/ca/ca.pem files=$home/demo-kmip
-    is_demo || die "the cluster in $home has no demo token; see docs/operate/kms.md for how to connect an application"
+    is_demo || die "the cluster in $home has no demo token; see docs/integrate/apis.md for how to connect an application"
     url=$(running_kms_url)
     [ -n "$url" ] || die "no node with a KMS listener is running in $home; run \"$command_name up\""
     umask 077

@@ -1,6 +1,6 @@
 /*
  * The module of TestModule.java. It passes calls on to SoftHSM2, unless a file in DIRECTORY asks for a fault. With IS_NXP,
- * it has the limits that docs/reference/device-profiles.md lists for nxp-hse. Every argument is one 64-bit word.
+ * it has the limits that docs/reference/devices.md lists for nxp-hse. Every argument is one 64-bit word.
  */
 #include <dlfcn.h>
 #include <fcntl.h>

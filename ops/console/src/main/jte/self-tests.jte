@@ -63,7 +63,7 @@
           @template.ui.step(title = "Replace the stored secrets", text = "They were generated in standard mode. Begin with the cluster key.",
               content = @`<a class="button quiet" href="/nodes/cluster-key">Go to the cluster key</a>`)
         </ol>
-        @template.ui.guide(page = "docs/fips/approved-mode.md", about = "approved mode")
+        @template.ui.guide(page = "docs/operate/approved-mode.md", about = "approved mode")
       </details>
     @endif
   `)

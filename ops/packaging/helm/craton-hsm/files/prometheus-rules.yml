@@ -25,7 +25,7 @@ groups:
         annotations:
           summary: "Prometheus cannot scrape any node: {{ $labels.job }}"
           description: "Run 'craton-admin status'. The cluster may be down."
-          runbook: docs/operate/alerts/not-scraped.md
+          runbook: docs/operate/alerts/README.md#not-scraped
       - alert: CratonNodeNotScraped
         expr: up == 0 and on (job, namespace) craton:job:group
         for: 5m
@@ -33,7 +33,7 @@ groups:
         annotations:
           summary: "Prometheus cannot scrape a node: {{ $labels.instance }}"
           description: "Read the error of the target in Prometheus, and run 'craton-admin status'."
-          runbook: docs/operate/alerts/not-scraped.md
+          runbook: docs/operate/alerts/README.md#not-scraped
       - alert: CratonNoQuorum
         expr: craton:alert_start_timestamp_seconds:min{id="no-quorum"}
         for: 1m
@@ -41,7 +41,7 @@ groups:
         annotations:
           summary: "The cluster has no quorum: {{ $labels.subject }}"
           description: "Start the stopped nodes or repair the network between them."
-          runbook: docs/operate/alerts/no-quorum.md
+          runbook: docs/operate/alerts/README.md#no-quorum
       - alert: CratonNoFaultTolerance
         expr: craton:alert_start_timestamp_seconds:min{id="no-fault-tolerance"}
         for: 1m
@@ -49,7 +49,7 @@ groups:
         annotations:
           summary: "The cluster cannot tolerate another node failure: {{ $labels.subject }}"
           description: "Bring the missing nodes back, and do not stop any other node until then."
-          runbook: docs/operate/alerts/no-fault-tolerance.md
+          runbook: docs/operate/alerts/README.md#no-fault-tolerance
       - alert: CratonSelfTestFailed
         expr: craton:alert_start_timestamp_seconds:min{id="self-test-failed"}
         for: 1m
@@ -57,7 +57,7 @@ groups:
         annotations:
           summary: "A self-test has failed: {{ $labels.subject }}"
           description: "Run 'craton-admin fips status' to see the test, fix the cause, and restart the node."
-          runbook: docs/operate/alerts/self-test-failed.md
+          runbook: docs/operate/alerts/README.md#self-test-failed
       - alert: CratonAuditLogProblem
         expr: craton:alert_start_timestamp_seconds:min{id="audit-log-problem"}
         for: 1m
@@ -65,7 +65,7 @@ groups:
         annotations:
           summary: "An audit log has a problem: {{ $labels.subject }}"
           description: "Run 'craton-admin audit status'. Check the node's disk, and keep a copy of a modified log."
-          runbook: docs/operate/alerts/audit-log-problem.md
+          runbook: docs/operate/alerts/README.md#audit-log-problem
       - alert: CratonDiskAlmostFull
         expr: craton:alert_start_timestamp_seconds:min{id="disk-almost-full"}
         for: 1m
@@ -73,7 +73,7 @@ groups:
         annotations:
           summary: "A disk is almost full: {{ $labels.subject }}"
           description: "Free space or enlarge the volume now. The node stops serving when its disk is full."
-          runbook: docs/operate/alerts/disk-almost-full.md
+          runbook: docs/operate/alerts/README.md#disk-almost-full
       - alert: CratonStorageFault
         expr: craton:alert_start_timestamp_seconds:min{id="storage-fault"}
         for: 1m
@@ -81,7 +81,7 @@ groups:
         annotations:
           summary: "A node cannot read or write its data: {{ $labels.subject }}"
           description: "Check the node's disk, and keep the other nodes running. The node repairs itself; delete nothing."
-          runbook: docs/operate/alerts/storage-fault.md
+          runbook: docs/operate/alerts/README.md#storage-fault
       - alert: CratonCertificateExpired
         expr: craton:alert_start_timestamp_seconds:min{id="certificate-expired"}
         for: 1m
@@ -89,7 +89,7 @@ groups:
         annotations:
           summary: "A certificate or revocation list has expired: {{ $labels.subject }}"
           description: "Replace it now. The runbook has the command for each kind."
-          runbook: docs/operate/alerts/certificate-expired.md
+          runbook: docs/operate/alerts/README.md#certificate-expired
       - alert: CratonDeviceUnavailable
         expr: craton:alert_start_timestamp_seconds:min{id="device-unavailable"}
         for: 1m
@@ -97,7 +97,7 @@ groups:
         annotations:
           summary: "No node can reach a device: {{ $labels.subject }}"
           description: "Run 'craton-admin device list' to see the reason, and repair the device or its connection."
-          runbook: docs/operate/alerts/device-unavailable.md
+          runbook: docs/operate/alerts/README.md#device-unavailable
       - alert: CratonDeviceKeyLost
         expr: craton:alert_start_timestamp_seconds:min{id="device-key-lost"}
         for: 1m
@@ -105,7 +105,7 @@ groups:
         annotations:
           summary: "A device has lost a key: {{ $labels.subject }}"
           description: "Run 'craton-admin key list --state lost-in-device', and restore the keys with the vendor's tools."
-          runbook: docs/operate/alerts/device-key-lost.md
+          runbook: docs/operate/alerts/README.md#device-key-lost
       - alert: CratonPinLocked
         expr: craton:alert_start_timestamp_seconds:min{id="pin-locked"}
         for: 1m
@@ -113,7 +113,7 @@ groups:
         annotations:
           summary: "A PIN is locked: {{ $labels.subject }}"
           description: "Find the source of the wrong PINs in the audit log, then run 'craton-admin token unlock'."
-          runbook: docs/operate/alerts/pin-locked.md
+          runbook: docs/operate/alerts/README.md#pin-locked
       - alert: CratonNodeUnreachable
         expr: craton:alert_start_timestamp_seconds:min{id="node-unreachable"}
         for: 5m
@@ -121,7 +121,7 @@ groups:
         annotations:
           summary: "A node is unreachable: {{ $labels.subject }}"
           description: "Run 'craton-hsm status' on the node's machine to find the cause."
-          runbook: docs/operate/alerts/node-unreachable.md
+          runbook: docs/operate/alerts/README.md#node-unreachable
       - alert: CratonNodeUnhealthy
         expr: craton:alert_start_timestamp_seconds:min{id="node-unhealthy"}
         for: 5m
@@ -129,7 +129,7 @@ groups:
         annotations:
           summary: "A node is running but unhealthy: {{ $labels.subject }}"
           description: "Repair the disk or the network that the alert names, or restart the node."
-          runbook: docs/operate/alerts/node-unhealthy.md
+          runbook: docs/operate/alerts/README.md#node-unhealthy
       - alert: CratonNodeSealed
         expr: craton:alert_start_timestamp_seconds:min{id="node-sealed"}
         for: 5m
@@ -137,7 +137,7 @@ groups:
         annotations:
           summary: "A node is sealed: {{ $labels.subject }}"
           description: "Submit the passphrase or the shares with 'craton-admin unseal', or repair the node's device."
-          runbook: docs/operate/alerts/node-sealed.md
+          runbook: docs/operate/alerts/README.md#node-sealed
       - alert: CratonNodeNotServing
         expr: craton:alert_start_timestamp_seconds:min{id="node-not-serving"}
         for: 5m
@@ -145,7 +145,7 @@ groups:
         annotations:
           summary: "A node does not serve applications: {{ $labels.subject }}"
           description: "Run 'craton-hsm status' on the node's machine, and read its log."
-          runbook: docs/operate/alerts/node-not-serving.md
+          runbook: docs/operate/alerts/README.md#node-not-serving
       - alert: CratonNodeLagging
         expr: craton:alert_start_timestamp_seconds:min{id="node-lagging"}
         for: 5m
@@ -153,7 +153,7 @@ groups:
         annotations:
           summary: "A node is behind in replication: {{ $labels.subject }}"
           description: "Check the node's disk, processor load and network if the lag does not shrink."
-          runbook: docs/operate/alerts/node-lagging.md
+          runbook: docs/operate/alerts/README.md#node-lagging
       - alert: CratonNodeDrained
         expr: craton:alert_start_timestamp_seconds:min{id="node-drained"}
         for: 5m
@@ -161,7 +161,7 @@ groups:
         annotations:
           summary: "A node is drained: {{ $labels.subject }}"
           description: "When the maintenance is done, run 'craton-admin node drain NODE --off'."
-          runbook: docs/operate/alerts/node-drained.md
+          runbook: docs/operate/alerts/README.md#node-drained
       - alert: CratonDeviceDown
         expr: craton:alert_start_timestamp_seconds:min{id="device-down"}
         for: 5m
@@ -169,7 +169,7 @@ groups:
         annotations:
           summary: "A device is down on a node: {{ $labels.subject }}"
           description: "Run 'craton-admin device list' to see the reason. The node uses the device of another node meanwhile."
-          runbook: docs/operate/alerts/device-down.md
+          runbook: docs/operate/alerts/README.md#device-down
       - alert: CratonDeviceConflict
         expr: craton:alert_start_timestamp_seconds:min{id="device-conflict"}
         for: 5m
@@ -177,7 +177,7 @@ groups:
         annotations:
           summary: "The nodes disagree on a device: {{ $labels.subject }}"
           description: "Correct the section devices in node.conf of the node that is wrong, and restart it."
-          runbook: docs/operate/alerts/device-conflict.md
+          runbook: docs/operate/alerts/README.md#device-conflict
       - alert: CratonDeviceKeysDiffer
         expr: craton:alert_start_timestamp_seconds:min{id="device-keys-differ"}
         for: 5m
@@ -185,7 +185,7 @@ groups:
         annotations:
           summary: "A device has missing or unknown keys: {{ $labels.subject }}"
           description: "Restore missing keys with the vendor's tools. Find the owner of unknown keys before you delete them."
-          runbook: docs/operate/alerts/device-keys-differ.md
+          runbook: docs/operate/alerts/README.md#device-keys-differ
       - alert: CratonClockSkew
         expr: craton:alert_start_timestamp_seconds:min{id="clock-skew"}
         for: 5m
@@ -193,7 +193,7 @@ groups:
         annotations:
           summary: "The clock of a node is wrong: {{ $labels.subject }}"
           description: "Check the time synchronisation of the node's machine."
-          runbook: docs/operate/alerts/clock-skew.md
+          runbook: docs/operate/alerts/README.md#clock-skew
       - alert: CratonDiskSpaceLow
         expr: craton:alert_start_timestamp_seconds:min{id="disk-space-low"}
         for: 5m
@@ -201,7 +201,7 @@ groups:
         annotations:
           summary: "Disk space is low: {{ $labels.subject }}"
           description: "Move old backups off the node, or enlarge the volume."
-          runbook: docs/operate/alerts/disk-space-low.md
+          runbook: docs/operate/alerts/README.md#disk-space-low
       - alert: CratonAuditLogFilling
         expr: craton:alert_start_timestamp_seconds:min{id="audit-log-filling"}
         for: 5m
@@ -209,7 +209,7 @@ groups:
         annotations:
           summary: "An audit log is filling up: {{ $labels.subject }}"
           description: "Save its records with 'craton-admin audit export --confirm', or give the log more space."
-          runbook: docs/operate/alerts/audit-log-filling.md
+          runbook: docs/operate/alerts/README.md#audit-log-filling
       - alert: CratonMemoryLow
         expr: craton:alert_start_timestamp_seconds:min{id="memory-low"}
         for: 5m
@@ -217,7 +217,7 @@ groups:
         annotations:
           summary: "Memory is low: {{ $labels.subject }}"
           description: "Find the application that fills the budget, or give every node more memory."
-          runbook: docs/operate/alerts/memory-low.md
+          runbook: docs/operate/alerts/README.md#memory-low
       - alert: CratonStorageRepaired
         expr: craton:alert_start_timestamp_seconds:min{id="storage-repaired"}
         for: 5m
@@ -225,7 +225,7 @@ groups:
         annotations:
           summary: "A node has repaired damaged data: {{ $labels.subject }}"
           description: "Check the disk and the memory of the node's machine. Replace the node if this happens again."
-          runbook: docs/operate/alerts/storage-repaired.md
+          runbook: docs/operate/alerts/README.md#storage-repaired
       - alert: CratonCertificateExpiring
         expr: craton:alert_start_timestamp_seconds:min{id="certificate-expiring"}
         for: 5m
@@ -233,7 +233,7 @@ groups:
         annotations:
           summary: "A certificate or revocation list expires soon: {{ $labels.subject }}"
           description: "It does not renew itself. The runbook has the command for each kind."
-          runbook: docs/operate/alerts/certificate-expiring.md
+          runbook: docs/operate/alerts/README.md#certificate-expiring
       - alert: CratonCredentialExpiring
         expr: craton:alert_start_timestamp_seconds:min{id="credential-expiring"}
         for: 5m
@@ -241,7 +241,7 @@ groups:
         annotations:
           summary: "An API token or access key expires soon or has expired: {{ $labels.subject }}"
           description: "Run 'craton-admin application credential create', and deploy the new one."
-          runbook: docs/operate/alerts/credential-expiring.md
+          runbook: docs/operate/alerts/README.md#credential-expiring
       - alert: CratonKeyCertificateExpiring
         expr: craton:alert_start_timestamp_seconds:min{id="key-certificate-expiring"}
         for: 5m
@@ -249,7 +249,7 @@ groups:
         annotations:
           summary: "The certificate of a key expires soon: {{ $labels.subject }}"
           description: "Request a new certificate with 'craton-admin key csr', and import it."
-          runbook: docs/operate/alerts/key-certificate-expiring.md
+          runbook: docs/operate/alerts/README.md#key-certificate-expiring
       - alert: CratonKeyScheduleOverdue
         expr: craton:alert_start_timestamp_seconds:min{id="key-schedule-overdue"}
         for: 5m
@@ -257,7 +257,7 @@ groups:
         annotations:
           summary: "A scheduled key rotation or deletion is overdue: {{ $labels.subject }}"
           description: "Run 'craton-admin key versions' for the key, and remove the obstacle that the alert names."
-          runbook: docs/operate/alerts/key-schedule-overdue.md
+          runbook: docs/operate/alerts/README.md#key-schedule-overdue
       - alert: CratonTlsFilesRejected
         expr: craton:alert_start_timestamp_seconds:min{id="tls-files-rejected"}
         for: 5m
@@ -265,7 +265,7 @@ groups:
         annotations:
           summary: "A node has rejected new TLS files: {{ $labels.subject }}"
           description: "Correct the files before the node restarts. It cannot start with them."
-          runbook: docs/operate/alerts/tls-files-rejected.md
+          runbook: docs/operate/alerts/README.md#tls-files-rejected
       - alert: CratonBackupOverdue
         expr: craton:alert_start_timestamp_seconds:min{id="backup-overdue"}
         for: 5m
@@ -273,7 +273,7 @@ groups:
         annotations:
           summary: "A backup is overdue: {{ $labels.subject }}"
           description: "Run 'craton-admin backup create', and copy the file off the node."
-          runbook: docs/operate/alerts/backup-overdue.md
+          runbook: docs/operate/alerts/README.md#backup-overdue
       - alert: CratonBackupFailed
         expr: craton:alert_start_timestamp_seconds:min{id="backup-failed"}
         for: 5m
@@ -281,7 +281,7 @@ groups:
         annotations:
           summary: "A scheduled backup has failed: {{ $labels.subject }}"
           description: "Check the backup directory or bucket, and the credentials. The cluster retries by itself."
-          runbook: docs/operate/alerts/backup-failed.md
+          runbook: docs/operate/alerts/README.md#backup-failed
       - alert: CratonKeyUsageLimit
         expr: craton:alert_start_timestamp_seconds:min{id="key-usage-limit"}
         for: 5m
@@ -289,7 +289,7 @@ groups:
         annotations:
           summary: "A key is near its usage limit or blocked: {{ $labels.subject }}"
           description: "Run 'craton-admin key limit show'. Replace the key, or raise its limit."
-          runbook: docs/operate/alerts/key-usage-limit.md
+          runbook: docs/operate/alerts/README.md#key-usage-limit
       - alert: CratonPlainKeyFile
         expr: craton:alert_start_timestamp_seconds:min{id="plain-key-file"}
         for: 5m
@@ -297,7 +297,7 @@ groups:
         annotations:
           summary: "The cluster key is in a plain file: {{ $labels.subject }}"
           description: "Run 'craton-admin cluster key protect', or accept the risk with alerts.plain-key-file = false."
-          runbook: docs/operate/alerts/plain-key-file.md
+          runbook: docs/operate/alerts/README.md#plain-key-file
       - alert: CratonCallsRejected
         expr: craton:alert_start_timestamp_seconds:min{id="calls-rejected"}
         for: 5m
@@ -305,4 +305,4 @@ groups:
         annotations:
           summary: "An application has many rejected calls: {{ $labels.subject }}"
           description: "Look up its calls in the audit log. Correct its grants, limits or PIN, or revoke it."
-          runbook: docs/operate/alerts/calls-rejected.md
+          runbook: docs/operate/alerts/README.md#calls-rejected

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * How the module of a vendor differs from the standard. The helper process makes up for the differences, so its clients
- * use standard PKCS#11. See docs/reference/device-profiles.md.
+ * use standard PKCS#11. See docs/reference/devices.md.
  */
 public enum DeviceProfile {
     GENERIC(4, Cryptoki.CKM_AES_KEY_WRAP_KWP),

@@ -57,7 +57,7 @@ class DeviceClientTest {
 
     @Test
     void theReferenceListsEveryProfile() {
-        assertThat(Repository.resolve("docs/reference/device-profiles.md"))
+        assertThat(Repository.resolve("docs/reference/devices.md"))
                 .content()
                 .contains(Stream.of(DeviceProfile.values())
                         .map(it -> "| `%s`%s | %d |"

@@ -50,9 +50,9 @@ class DocumentsTest {
 
     @Test
     void theTableOfProgramsLeadsToEveryGuide() throws IOException {
-        String table = read("docs/integrate/programs.md");
+        String table = read("docs/integrate/README.md");
         try (Stream<Path> guides = Files.list(Repository.resolve("docs/integrate"))) {
-            assertThat(guides.map(guide -> guide.getFileName().toString()).filter(name -> !name.equals("programs.md")))
+            assertThat(guides.map(guide -> guide.getFileName().toString()).filter(name -> !name.equals("README.md")))
                     .isNotEmpty()
                     .allSatisfy(name -> assertThat(table).contains("](" + name));
         }

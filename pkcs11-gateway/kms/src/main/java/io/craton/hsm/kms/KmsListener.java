@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTPS listener for applications (docs/operate/kms.md), with a second port for KMIP. Each request runs on a virtual thread. {@code /healthz}
+ * The HTTPS listener for applications (docs/integrate/apis.md), with a second port for KMIP. Each request runs on a virtual thread. {@code /healthz}
  * answers 200 while the node can carry out requests, and 503 otherwise. Thread-safe.
  */
 public final class KmsListener implements AutoCloseable {

@@ -8,7 +8,7 @@ import io.craton.hsm.core.object.Attributes;
 import java.util.Optional;
 
 /**
- * The tenant to which an object belongs (docs/concepts/owners.md). An owner chooses its names freely, so a name says
+ * The tenant to which an object belongs (docs/concepts/access.md). An owner chooses its names freely, so a name says
  * nothing about such an object. An object without an owner is <em>shared</em>. As the reason of a refusal, this says
  * whose object the request has met.
  *

@@ -151,7 +151,7 @@ public record KeySpec(Family family, String size, KeyType type, Attributes param
                                             + String.join(" or ", sizes) + "."));
             if (!scheme.isSupported()) {
                 throw Refusal.malformed("Keys with the parameters " + scheme.name() + " are too slow or too large."
-                        + " Choose lower trees or fewer levels (docs/concepts/stateful-signatures.md).");
+                        + " Choose lower trees or fewer levels (docs/advanced/stateful-signatures.md).");
             }
             return new KeySpec(this, scheme.name(), scheme.keyType(), scheme.attributes());
         }

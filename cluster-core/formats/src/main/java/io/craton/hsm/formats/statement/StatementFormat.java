@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
 
-/** The X.509 profile of statements and of the attestation key; see docs/reference/attestation-format.md. */
+/** The X.509 profile of statements and of the attestation key; see docs/advanced/attestation.md. */
 public final class StatementFormat {
     /** A UUID in small numbers. Go and some versions of Python reject certificates with a UUID under 2.25. */
     private static final String ARC = "1.2.840.113556.1.8000.2554.14770.54114.31825.20474.48646.8429273.8212046";

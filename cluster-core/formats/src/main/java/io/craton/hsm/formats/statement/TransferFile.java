@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * A key on its way to another token; see docs/reference/transfer-format.md. Immutable.
+ * A key on its way to another token; see docs/advanced/key-transfer.md. Immutable.
  *
  * @param manifest DER; its digest is an input of the wrapping, so the key cannot be unwrapped with another manifest
  */

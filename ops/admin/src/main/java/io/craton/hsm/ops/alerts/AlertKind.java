@@ -355,6 +355,6 @@ public enum AlertKind {
 
     /** The path of the runbook in the documentation. */
     public String runbook() {
-        return "docs/operate/alerts/" + id + ".md";
+        return "docs/operate/alerts/README.md#" + id;
     }
 }

@@ -52,7 +52,7 @@ class AlertFilesTest {
                     annotations:
                       summary: "Prometheus cannot scrape any node: {{ $labels.job }}"
                       description: "Run 'craton-admin status'. The cluster may be down."
-                      runbook: docs/operate/alerts/not-scraped.md
+                      runbook: docs/operate/alerts/README.md#not-scraped
                   - alert: CratonNodeNotScraped
                     expr: up == 0 and on (job, namespace) craton:job:group
                     for: 5m
@@ -60,7 +60,7 @@ class AlertFilesTest {
                     annotations:
                       summary: "Prometheus cannot scrape a node: {{ $labels.instance }}"
                       description: "Read the error of the target in Prometheus, and run 'craton-admin status'."
-                      runbook: docs/operate/alerts/not-scraped.md
+                      runbook: docs/operate/alerts/README.md#not-scraped
             """;
 
     @ParameterizedTest

@@ -57,7 +57,7 @@ class TraceabilityTest {
 
     @Test
     void everyObjectionCitesTestsThatExist() throws IOException {
-        assertThat(Files.readAllLines(DOCUMENTS.resolve("fips/objections.md")).stream()
+        assertThat(Files.readAllLines(DOCUMENTS.resolve("fips/gap-analysis.md")).stream()
                         .filter(line -> line.startsWith("| "))
                         .skip(1)
                         .map(line -> line.split(" \\| ", -1)[2]))

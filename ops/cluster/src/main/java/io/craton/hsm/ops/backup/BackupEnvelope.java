@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * The encryption of cluster and token backups: a header, then records that are sealed under the file key
- * (docs/reference/backup-formats.md). Each record is bound to the header, to its position and to whether it is the
+ * (docs/internals/backup-formats.md). Each record is bound to the header, to its position and to whether it is the
  * last, so that a reader detects changed, reordered, foreign and missing records.
  */
 final class BackupEnvelope {

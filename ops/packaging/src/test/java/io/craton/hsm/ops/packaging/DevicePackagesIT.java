@@ -67,7 +67,7 @@ class DevicePackagesIT {
         try (RootFileSystem system =
                 RootFileSystem.named("hsm1").systemd().with("softhsm2").start()) {
             system.install(Packages.deb("node-deb"), Packages.deb("admin-deb"));
-            String page = Files.readString(Repository.resolve("docs/reference/craton-device.md"));
+            String page = Files.readString(Repository.resolve("docs/reference/devices.md"));
             String installation = page.split("```sh\n", -1)[1].split("```", -1)[0];
             system.shell("cd " + Packages.file(".tar.gz", "device").getParent() + "\n" + installation)
                     .succeeds();

@@ -72,7 +72,7 @@ class InstallAndSignIT {
                 .until(() -> node.run("craton-admin", "alerts").out(), text -> text.contains("Runbook:"));
         assertThat(node.file(alerts.replaceFirst("(?s).*Runbook: +(\\S+).*", "$1")))
                 .isNotEmptyFile();
-        String page = "https://127.0.0.1:7104/help/docs/operate/alerts/no-quorum.html";
+        String page = "https://127.0.0.1:7104/help/docs/operate/alerts/README.html#no-quorum";
         assertThat(Result.of("nsenter", "--net=" + node.network(), "curl", "-fsSk", "--noproxy", "*", page)
                         .succeeds()
                         .out())

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 public final class DocumentedPage {
     private static final Duration DEADLINE = Duration.ofMinutes(6);
 
-    /** Provides the installed commands, and the variables of docs/install/examples.md. */
+    /** Provides the installed commands, and the variables of docs/install/README.md. */
     public static final String ENVIRONMENT = "eval \"$('" + Repository.resolve("bin/craton") + "' env)\"\n";
 
     private DocumentedPage() {}

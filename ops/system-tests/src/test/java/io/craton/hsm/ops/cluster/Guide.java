@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cluster;
 
+import java.util.Locale;
 import io.craton.hsm.core.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,8 +32,24 @@ public record Guide(ProgramHost host, String text) {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```$");
     private static final Pattern FILE = Pattern.compile("(?:#|;|//) (/?[\\w./-]+\\.\\w+)\n");
 
+    /** @param page such as {@code nginx.md}, or {@code vpn.md#openvpn} for the section of one program */
     public static Guide read(ProgramHost host, String page) throws IOException {
-        return new Guide(host, host.place(Files.readString(PAGES.resolve(page))));
+        String[] parts = page.split("#", 2);
+        String text = Files.readString(PAGES.resolve(parts[0]));
+        return new Guide(host, host.place(parts.length == 1 ? text : asPage(text, parts[1])));
+    }
+
+    /** A section, with its headings one level higher. */
+    private static String asPage(String text, String anchor) {
+        return Stream.of(text.split("(?m)^(?=## )"))
+                .filter(section -> anchor.equals(anchor(section.lines().findFirst().orElse(""))))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("the page has no section " + anchor))
+                .replaceAll("(?m)^#(#+ )", "$1");
+    }
+
+    private static String anchor(String heading) {
+        return heading.replaceAll("^#+ |[^\\w -]", "").replace(' ', '-').toLowerCase(Locale.ROOT);
     }
 
     /** The same page with an example value replaced. */

@@ -65,7 +65,7 @@ public record GuideServer(Guide guide, int port, Process process, Launch launch)
     public static GuideServer stunnel(ProgramHost host, int mailPort) throws IOException {
         host.copy("/etc/stunnel");
         int port = FreePorts.take();
-        Guide guide = host.guide("stunnel.md")
+        Guide guide = host.guide("vpn.md#stunnel")
                 .with("connect = 127.0.0.1:143", "connect = 127.0.0.1:" + mailPort)
                 .with("accept = 993", "accept = " + port)
                 .with("127.0.0.1:993", "127.0.0.1:" + port);
@@ -86,7 +86,7 @@ public record GuideServer(Guide guide, int port, Process process, Launch launch)
         int port = FreePorts.take();
         Path configuration = host.copy("/etc/knot").resolve("knot.conf");
         prepareZone(host, "knot", "run/knot", "var/lib/knot");
-        Guide guide = host.guide("knot.md")
+        Guide guide = host.guide("dnssec.md#knot-dns")
                 .with("@127.0.0.1", "@127.0.0.1 -p " + port)
                 .with("knotc zone", "knotc -c " + configuration + " zone");
         guide.follow(Guide.SET_UP);

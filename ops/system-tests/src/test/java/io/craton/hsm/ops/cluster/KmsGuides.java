@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
 /**
- * Sets up HAProxy and the programs of {@code docs/integrate/kms.md} as their guides show. Each program has its own
+ * Sets up HAProxy and the programs of {@code docs/integrate/apis.md} as their guides show. Each program has its own
  * host and application, with only the grants of its guide. A method returns the guide's check, which calls the cluster
  * every time, and skips the test if the program is not installed.
  */
@@ -188,7 +188,7 @@ public final class KmsGuides {
 
     /** A host with the API token and the files that all guides expect. */
     public ProgramHost registered(String application, Path... programs) throws IOException {
-        return registered("kms.md", "Before you begin", application, programs);
+        return registered("apis.md", "Before you begin", application, programs);
     }
 
     /** The same with the credential of another page, which the section {@code setUp} installs. */

@@ -26,7 +26,7 @@ public final class KmsStreams {
 
     private final ProgramHost host;
 
-    /** @param host has the files of {@code docs/integrate/kms.md} */
+    /** @param host has the files of {@code docs/integrate/apis.md} */
     KmsStreams(ProgramHost host) {
         this.host = host;
     }

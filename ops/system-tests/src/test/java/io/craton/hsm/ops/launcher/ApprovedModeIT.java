@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Enables and inspects approved mode as described in docs/fips/approved-mode.md, using a copy of the installation. */
+/** Enables and inspects approved mode as described in docs/operate/approved-mode.md, using a copy of the installation. */
 @Timeout(500)
 @Tag("own-node")
 class ApprovedModeIT {

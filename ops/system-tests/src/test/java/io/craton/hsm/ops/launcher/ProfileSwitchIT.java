@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Switches a running cluster to approved mode as docs/fips/approved-mode.md describes, and protects its secrets there. */
+/** Switches a running cluster to approved mode as docs/operate/approved-mode.md describes, and protects its secrets there. */
 @Timeout(900)
 @Tag("own-cluster")
 @Tag("long")

@@ -245,7 +245,7 @@ public final class TokenAccess {
                         owner.fault(),
                         "The key or secret with this name belongs to the owner " + Wording.quote(owner.text())
                                 + ". Only applications with a grant for that owner can use it or add to it. Choose"
-                                + " another name, or rename it (docs/concepts/owners.md).")
+                                + " another name, or rename it (docs/concepts/access.md).")
                 .because(owner);
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Why a node refuses a call because it is, or is not, in approved mode. */
 public enum ModeRefusal implements Reason {
     NOT_IN_APPROVED_MODE(
-            "In approved mode, the cluster does not offer this algorithm, or not with this key size, curve or these parameters. See docs/fips/approved-mode.md."),
+            "In approved mode, the cluster does not offer this algorithm, or not with this key size, curve or these parameters. See docs/operate/approved-mode.md."),
     PREHASHED_IN_APPROVED_MODE(
             "In approved mode, sign the message instead of its digest. An operator can allow digests of SHA-2 and SHA-3 by adding the exemption prehashed-signing with 'craton-admin token policy'."),
     NO_KDF_IN_APPROVED_MODE(

@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refuses a new grant by label or ID that meets the key of a stranger (docs/concepts/owners.md). It has no PIN, and sees
+ * Refuses a new grant by label or ID that meets the key of a stranger (docs/concepts/access.md). It has no PIN, and sees
  * what {@link GrantHint} sees.
  */
 final class PlantedKeyCheck {

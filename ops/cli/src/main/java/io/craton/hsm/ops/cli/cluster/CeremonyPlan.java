@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The declarative file of a key ceremony ({@code docs/operate/key-ceremonies.md}).
+ * The declarative file of a key ceremony ({@code docs/advanced/key-ceremonies.md}).
  *
  * @param cluster the name of the cluster that the ceremony is meant for
  * @param sha256 the digest of the file

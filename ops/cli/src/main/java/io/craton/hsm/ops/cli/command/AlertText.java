@@ -58,8 +58,9 @@ public final class AlertText {
     /** The installed file. The image has no shell to read it, and a newer node may know further alerts. */
     private static String runbook(String page) {
         String directory = System.getProperty("craton.runbooks");
-        File file = new File(directory, page);
-        return directory != null && file.isFile() ? file.getPath() : "linked on the console's Alerts page";
+        return directory != null && new File(directory, page.replaceFirst("#.*", "")).isFile()
+                ? directory + "/" + page
+                : "linked on the console's Alerts page";
     }
 
     public static int exitCode(List<AlertView> alerts) {

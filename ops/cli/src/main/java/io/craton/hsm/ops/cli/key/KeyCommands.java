@@ -184,7 +184,7 @@ public final class KeyCommands {
             // A libp11 bug that affects every PKCS#11 module: it stops at the first public key that it cannot parse.
             if (hasEdwardsKey) {
                 note("The token has an Ed25519 key. OpenSSL's PKCS#11 engine (libp11) cannot find any key on such a"
-                        + " token. Keep Ed25519 keys on a separate token (docs/operate/clients.md).");
+                        + " token. Keep Ed25519 keys on a separate token (docs/integrate/pkcs11.md).");
             }
             return ExitCode.OK;
         }

@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The claims of a statement that this program shows or checks. {@code docs/reference/attestation-format.md} describes them.
+ * The claims of a statement that this program shows or checks. {@code docs/advanced/attestation.md} describes them.
  * A flag that is absent is false, so a requirement that needs it fails.
  */
 record StatementClaims(

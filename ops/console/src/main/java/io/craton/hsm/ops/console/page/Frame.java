@@ -125,7 +125,7 @@ public record Frame(
                 case APPROVALS -> "docs/operate/approvals.md";
                 case AUDIT -> "docs/concepts/audit.md";
                 case OPERATORS -> "docs/operate/operators.md";
-                case ATTESTATION -> "docs/operate/attestation.md";
+                case ATTESTATION -> "docs/advanced/attestation.md";
                 case NODES -> "docs/operate/cluster.md";
                 case BACKUPS -> "docs/operate/backups.md";
                 case MECHANISMS -> "docs/reference/mechanisms.md";

@@ -29,7 +29,7 @@ public final class ProfileOption {
             enterApprovedMode();
         } else if (approved) {
             throw new SetupException(
-                    "the cluster was created in standard mode; to switch it, see docs/fips/approved-mode.md");
+                    "the cluster was created in standard mode; to switch it, see docs/operate/approved-mode.md");
         }
     }
 

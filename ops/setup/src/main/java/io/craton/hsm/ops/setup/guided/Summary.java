@@ -27,7 +27,7 @@ final class Summary {
           Console:    %17$s
           User PIN:   %s
           SO PIN:     %s
-          KMS:        %15$s (gRPC, REST and the Vault API; see docs/operate/kms.md)
+          KMS:        %15$s (gRPC, REST and the Vault API; see docs/integrate/apis.md)
           KMIP:       %16$s (see docs/integrate/kmip.md)
           Guides:     %13$s
         %14$s
@@ -48,7 +48,7 @@ final class Summary {
           sudo craton-admin --profile security-officer application onboard --help
 
         The token is unattended: each application can have its own PIN, but the cluster key with a disk or
-        a backup opens its keys without one (see docs/operate/unattended-tokens.md).
+        a backup opens its keys without one (see docs/operate/tokens.md).
 
         Before you store keys that matter (see docs/install/cluster-setup.md):
 

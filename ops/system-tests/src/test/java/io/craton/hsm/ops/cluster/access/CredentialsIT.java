@@ -266,7 +266,7 @@ class CredentialsIT {
     }
 
     private void runDocumentedCommands() throws IOException {
-        List<String> commands = Files.readAllLines(Repository.resolve("docs/operate/credentials.md")).stream()
+        List<String> commands = Files.readAllLines(Repository.resolve("docs/operate/applications.md")).stream()
                 .filter(line -> line.startsWith("craton-admin "))
                 .toList();
         assertThat(commands).isNotEmpty();

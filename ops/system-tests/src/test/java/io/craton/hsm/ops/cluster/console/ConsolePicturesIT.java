@@ -252,7 +252,7 @@ class ConsolePicturesIT {
         picture(page, "dashboard-dark");
         follow(page, "Alerts");
         checks.checkAppearance(page, "alerts");
-        seen(page.locator("a[href='/help/docs/operate/alerts/node-unreachable.html']"));
+        seen(page.locator("a[href='/help/docs/operate/alerts/README.html#node-unreachable']"));
     }
 
     private void inspect(Page page, String name) {

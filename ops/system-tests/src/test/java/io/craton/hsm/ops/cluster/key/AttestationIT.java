@@ -40,7 +40,7 @@ class AttestationIT {
         cluster = TestCluster.up(1);
         admin = AdminProgram.demo(cluster, directory);
         awaitLevel(admin);
-        output = shell(DocumentedPage.commands("docs/operate/attestation.md") + "echo -n \"$nonce\" > nonce");
+        output = shell(DocumentedPage.commands("docs/advanced/attestation.md") + "echo -n \"$nonce\" > nonce");
         nonce = Files.readString(directory.resolve("nonce"));
     }
 
@@ -105,7 +105,7 @@ class AttestationIT {
                 .startsWith("found"));
         Files.writeString(
                 directory.resolve("verify.py"),
-                DocumentedPage.blocks("docs/reference/attestation-format.md", "python"));
+                DocumentedPage.blocks("docs/advanced/attestation.md", "python"));
         String command = "/usr/bin/python3 verify.py ca.pem statement.pem release.csr ";
 
         assertThat(shell(command + nonce)).contains("never extractable");
@@ -114,7 +114,7 @@ class AttestationIT {
 
     @Test
     void everyCommandOfThePageOnTransferWorks() throws IOException {
-        assertThat(shell(DocumentedPage.blocks("docs/operate/key-transfer.md", "")))
+        assertThat(shell(DocumentedPage.blocks("docs/advanced/key-transfer.md", "")))
                 .contains("Imported the key \"invoices\"", "Token \"standby\" has a copy of the key");
     }
 

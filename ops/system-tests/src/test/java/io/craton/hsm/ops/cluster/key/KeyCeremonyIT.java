@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests docs/operate/key-ceremonies.md and key-devices.md on one node. */
+/** Tests docs/advanced/key-ceremonies.md and key-devices.md on one node. */
 @Tag("long")
 @Tag("own-cluster")
 @Timeout(900)
@@ -71,7 +71,7 @@ class KeyCeremonyIT {
         try (TestCluster cluster = TestCluster.up(1)) {
             AdminProgram admin = admin(cluster);
 
-            assertThat(DocumentedPage.run("docs/operate/key-ceremonies.md", cluster, directory))
+            assertThat(DocumentedPage.run("docs/advanced/key-ceremonies.md", cluster, directory))
                     .contains("Nothing was changed", "carol has confirmed share 3", "Protection: shares (2 of 3");
             assertThat(directory.resolve("ceremony/transcript.json"))
                     .content()

@@ -16,7 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Sets up the programs of {@code docs/integrate/aws.md}, in the way of {@link KmsGuides}. */
+/** Sets up the programs of {@code docs/integrate/apis.md}, in the way of {@link KmsGuides}. */
 record AwsGuides(KmsGuides guides) {
     private static final String WITH_AWS = "With AWS KMS";
 
@@ -28,7 +28,7 @@ record AwsGuides(KmsGuides guides) {
             """.formatted(KmsGuides.PROXY_HOST);
 
     Request commandLine() throws IOException {
-        Guide guide = registered("aws-cli", CondaProgram.AWS.path()).guide("aws-cli.md");
+        Guide guide = registered("aws-cli", CondaProgram.AWS.path()).guide("aws.md#aws-cli");
         guide.follow(Guide.SET_UP);
         assertThat(guide.follow("Import a key")).containsSubsequence("PendingImport", "\"KeyState\": \"Enabled\"");
         return KmsGuides.check(guide, "\"SignatureValid\": true");
@@ -36,14 +36,14 @@ record AwsGuides(KmsGuides guides) {
 
     Request boto3() throws IOException {
         assumeTrue(Files.exists(Path.of("/usr/lib/python3/dist-packages/boto3")), "python3-boto3 is not installed");
-        Guide guide = registered("aws-boto3").guide("aws-boto3.md");
+        Guide guide = registered("aws-boto3").guide("aws.md#boto3");
         guide.follow(Guide.SET_UP);
         new AwsExceptions(guide.host(), guides.address(), "boto").assertInBoto3();
         return KmsGuides.check(guide, "decrypted: order 1001");
     }
 
     Request java() throws IOException {
-        Guide guide = registered("aws-java").guide("aws-java.md");
+        Guide guide = registered("aws-java").guide("aws.md#aws-sdk-for-java");
         KmsGuides.linkJars(
                 guide.host(),
                 jar -> jar.toString()
@@ -84,7 +84,7 @@ record AwsGuides(KmsGuides guides) {
     }
 
     Request externalKeyStore() throws IOException {
-        Guide guide = registered("aws-xks").guide("aws-xks.md");
+        Guide guide = registered("aws-xks").guide("external-keys.md#aws-external-key-store-xks");
         Request check = KmsGuides.check(guide, "ekmFleetDetails", "\"ENABLED\"", "{\"plaintext\":\"aGVsbG8=\"}");
         String disable = guide.adminCommands("Take the key away").getFirst();
         guide.host().operate(disable);
@@ -103,7 +103,7 @@ record AwsGuides(KmsGuides guides) {
     }
 
     ProgramHost registered(String application, Path... programs) throws IOException {
-        ProgramHost host = guides.registered("aws.md", Guide.SET_UP, application, programs);
+        ProgramHost host = guides.registered("apis.md#programs-written-for-aws-kms", Guide.SET_UP, application, programs);
         Files.writeString(host.root().resolve("etc/craton-hsm/aws.env"), ISOLATION, StandardOpenOption.APPEND);
         return host;
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AwsProgramsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final String SETTINGS = ". etc/craton-hsm/aws.env; ";
-    private static final String PROVISIONING = "aws-provisioning.md";
+    private static final String PROVISIONING = "aws.md#manage-keys-with-terraform-or-ansible";
 
     /** Beside the guide's key: statements for roles, a multi-Region key, imported material that expires, and a grant. */
     private static final String FURTHER_KEYS = """
@@ -124,7 +124,7 @@ class AwsProgramsIT {
         ProgramHost.needs("mvn");
         ProgramHost host = new AwsGuides(guides).registered("encryption");
         try (S3Server storage = new S3Server(root.resolve("storage"))) {
-            Guide guide = host.guide("aws-encryption.md")
+            Guide guide = host.guide("aws.md#aws-encryption-sdk-and-s3-encryption-client")
                     .with("example-bucket", storage.bucket().getFileName());
             guide.follow(Guide.SET_UP, PATIENCE);
             assertThat(guide.follow("With the Encryption SDK")).contains("decrypted: order 1001");

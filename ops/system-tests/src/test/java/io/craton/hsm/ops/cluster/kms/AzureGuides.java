@@ -22,7 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Function;
 
-/** Sets up the programs of {@code docs/integrate/azure.md}, as {@link KmsGuides} does for the others. */
+/** Sets up the programs of {@code docs/integrate/apis.md}, as {@link KmsGuides} does for the others. */
 record AzureGuides(TestCluster cluster, KmsGuides guides) {
     static final Path CHECKS =
             Repository.resolve("ops/system-tests/src/test/resources/io/craton/hsm/ops/cluster/kms/azure");
@@ -100,7 +100,7 @@ record AzureGuides(TestCluster cluster, KmsGuides guides) {
     Request ekm() throws IOException {
         String name = "azure-ekm";
         ProgramHost host = guides.host(name);
-        Guide guide = Guide.read(host, "azure-ekm.md");
+        Guide guide = Guide.read(host, "external-keys.md#external-keys-for-azure-managed-hsm-ekm");
         host.grants().register(guide);
         host.granted(guide);
         Function<String, Request> on = node -> check(
@@ -138,7 +138,7 @@ record AzureGuides(TestCluster cluster, KmsGuides guides) {
 
     ProgramHost host(String application, Path... programs) throws IOException {
         ProgramHost host = guides.registered(application, programs);
-        guides.addressed(Guide.read(host, "azure.md")).follow(SET_UP);
+        guides.addressed(Guide.read(host, "apis.md#programs-for-azure-key-vault")).follow(SET_UP);
         return host;
     }
 }

@@ -54,7 +54,7 @@ class AzureProgramsIT {
         assumeTrue(
                 Files.exists(Path.of("/usr/lib/python3/dist-packages/azure/keyvault")),
                 "python3-azure is not installed");
-        Guide guide = azure.host("azure-python").guide("azure-python.md");
+        Guide guide = azure.host("azure-python").guide("azure.md#azure-sdk-for-python");
         guide.follow(SET_UP);
 
         assertThat(guide.follow(CHECK)).contains(AzureGuides.OUTPUT);
@@ -78,7 +78,7 @@ class AzureProgramsIT {
                 gcc -nostdlib -shared -Wl,-e,start -o program.so program.c
                 objcopy -j .text -j .dynamic -j .dynsym -O efi-app-x86_64 program.so program.exe
                 """.formatted(Repository.resolve("ops/system-tests/target/test-programs/jsign.jar")));
-        Guide guide = host.guide("azure-jsign.md");
+        Guide guide = host.guide("azure.md#jsign-with-azure-key-vault");
         guide.follow(SET_UP);
         host.grants().keepOnlyUse(guide);
 

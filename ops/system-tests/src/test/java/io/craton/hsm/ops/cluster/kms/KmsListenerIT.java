@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the KMS listeners of running nodes, and docs/operate/kms.md. The client follows no redirects. */
+/** Tests the KMS listeners of running nodes, and docs/integrate/apis.md. The client follows no redirects. */
 @Tag("cluster")
 @Timeout(300)
 class KmsListenerIT {
@@ -104,7 +104,7 @@ class KmsListenerIT {
 
         assertThat(post("n1", path, PLAINTEXT, apiToken).body())
                 .contains("serves only unattended tokens", "token unattended on");
-        assertThat(DocumentedPage.run("docs/operate/kms.md", attended, directory))
+        assertThat(DocumentedPage.run("docs/integrate/apis.md", attended, directory))
                 .contains("vault:v1:", "{\"serving\":true}");
         assertThat(post("n1", path, PLAINTEXT, apiToken).body()).contains("vault:v1:");
     }

@@ -60,7 +60,7 @@ class VaultProgramsIT {
     void terraformsProviderAppliesFindsNoDriftAndDestroys() throws IOException {
         ProgramHost host = guides.registered("terraform", CondaProgram.OPENTOFU.path());
         TerraformProvider.VAULT.mirrorIn(host.root());
-        Guide guide = host.guide("vault-terraform.md");
+        Guide guide = host.guide("vault.md#terraforms-vault-provider");
 
         assertThat(guide.follow(SET_UP)).contains("4 added");
         assertThat(guide.follow(CHECK)).contains("No changes.");
@@ -72,7 +72,7 @@ class VaultProgramsIT {
     @Test
     void vaultAgentSignsInAtANestedKubernetesPathAndRenewsItsToken() throws IOException, JOSEException {
         ProgramHost host = guides.registered("agent", CondaProgram.VAULT.path());
-        Guide guide = guides.addressed(host.guide("vault-agent.md")).with("\"www\"", "\"agent\"");
+        Guide guide = guides.addressed(host.guide("vault.md#vault-agent")).with("\"www\"", "\"agent\"");
         host.operate("application grant www --token " + cluster.token() + " --key web/database --allow create");
         host.run(". etc/craton-hsm/kms.env; vault kv put secret/web/database password=correct-horse");
         String jwt = new RegisteredIssuer(AdminProgram.demo(cluster, host.root()), "agent", host.root())
@@ -104,7 +104,7 @@ class VaultProgramsIT {
     @Test
     void theVaultCommandSignsInWithAClientCertificate() throws IOException {
         ProgramHost host = guides.registered("certified", CondaProgram.VAULT.path());
-        Guide guide = host.guide("vault-cli.md").with("n1.example.org:7110", "127.0.0.1:" + cluster.kmsPort("n1"));
+        Guide guide = host.guide("vault.md#the-vault-command").with("n1.example.org:7110", "127.0.0.1:" + cluster.kmsPort("n1"));
         guide.follow(SET_UP);
         assertThat(guide.follow("With a child token")).contains("token_duration", "Success");
         AdminProgram.demo(cluster, host.root())
@@ -127,7 +127,7 @@ class VaultProgramsIT {
                 gcc -nostdlib -shared -Wl,-e,start -o program.so program.c
                 objcopy -j .text -j .dynamic -j .dynsym -O efi-app-x86_64 program.so program.exe
                 """.formatted(Repository.resolve("ops/system-tests/target/test-programs/jsign.jar")));
-        Guide guide = host.guide("vault-jsign.md");
+        Guide guide = host.guide("vault.md#jsign-with-the-vault-api");
         guide.follow(SET_UP);
         host.grants().keepOnlyUse(guide);
 

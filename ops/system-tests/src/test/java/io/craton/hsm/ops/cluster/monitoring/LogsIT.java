@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests docs/operate/logs.md on a running node. */
+/** Tests docs/operate/running-nodes.md on a running node. */
 @Tag("cluster")
 @Tag("full")
 class LogsIT {

@@ -220,7 +220,7 @@ class GuidesIT {
                 "zone \"example.org\" { type master; file \"" + root + "/var/lib/powerdns/example.org.zone\"; };\n",
                 StandardOpenOption.APPEND);
         ProgramHost packaged = host.withRealPaths();
-        Guide guide = packaged.guide("powerdns.md")
+        Guide guide = packaged.guide("dnssec.md#powerdns")
                 .with("-- pdnsutil", "-- pdnsutil --config-dir=" + configuration)
                 .with("@127.0.0.1", "@127.0.0.1 -p " + port);
         assertThat(guide.follow(SET_UP)).contains("DS = example.org.");
@@ -240,7 +240,7 @@ class GuidesIT {
         needs("ods-hsmutil");
         needsRoot();
         Path installed = host.copy("/etc/opendnssec");
-        Guide guide = guide("opendnssec.md")
+        Guide guide = guide("dnssec.md#opendnssec")
                 .with("-- ods-hsmutil", "-- ods-hsmutil -c " + installed + "/conf.xml")
                 .with(
                         "runuser -u opendnssec -- ods-hsmspeed",
@@ -261,7 +261,7 @@ class GuidesIT {
     void strongswanIssuesCertificates() throws IOException {
         needs("pki");
         host.run("cp -a /etc/strongswan.conf /etc/strongswan.d etc/");
-        Guide guide = guide("strongswan.md");
+        Guide guide = guide("vpn.md#strongswan");
         guide.follow(SET_UP);
         assertThat(guide.follow(CHECK)).contains("certificate trusted");
     }
@@ -276,7 +276,7 @@ class GuidesIT {
                 openssl req -newkey rsa:2048 -nodes -keyout vpn.key -out vpn.csr -subj /CN=server
                 openssl x509 -req -days 2 -in vpn.csr -CA vpn-ca.pem -CAkey vpn-ca.key -out vpn.pem
                 """);
-        Guide guide = guide("openvpn.md").with("7505", FreePorts.take());
+        Guide guide = guide("vpn.md#openvpn").with("7505", FreePorts.take());
         guide.follow("Make a key and a request");
         host.run("openssl x509 -req -days 2 -in openvpn.csr -CA vpn-ca.pem -CAkey vpn-ca.key -out openvpn.pem");
         Matcher id = Pattern.compile("Serialized id: *(\\S+/0C)")
@@ -305,7 +305,7 @@ class GuidesIT {
         needs("wpa_supplicant", "hostapd");
         needsRoot();
         ProgramHost packaged = host.withRealPaths();
-        Guide guide = packaged.guide("wpa_supplicant.md");
+        Guide guide = packaged.guide("vpn.md#wpa_supplicant");
         guide.follow("Make a key and a request");
         host.run("""
                 new="openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests docs/concepts/stateful-signatures.md, and what happens to a key in a restart, a recovery and a restore. */
+/** Tests docs/advanced/stateful-signatures.md, and what happens to a key in a restart, a recovery and a restore. */
 @Tag("own-cluster")
 @Tag("long")
 class StatefulSignaturesIT {
@@ -31,7 +31,7 @@ class StatefulSignaturesIT {
     void aKeySurvivesARestartButNeverSignsAfterARecoveryOrARestore() throws Exception {
         try (TestCluster cluster = TestCluster.up(1);
                 ApiClient api = ApiClient.demo(cluster.home(), "n1")) {
-            assertThat(DocumentedPage.run("docs/concepts/stateful-signatures.md", cluster, directory))
+            assertThat(DocumentedPage.run("docs/advanced/stateful-signatures.md", cluster, directory))
                     .contains("HSS H10/W4+H10/W4", "one-time keys");
             List<String> before = leaves(sign(cluster));
             ApiClient.Reply made = api.post("/api/v1/backups", "{}");
