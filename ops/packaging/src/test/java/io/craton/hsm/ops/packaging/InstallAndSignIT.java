@@ -70,7 +70,7 @@ class InstallAndSignIT {
     private static void servesItsRunbooks(RootFileSystem node) {
         String alerts = await().atMost(Duration.ofMinutes(2))
                 .until(() -> node.run("craton-admin", "alerts").out(), text -> text.contains("Runbook:"));
-        assertThat(node.file(alerts.replaceFirst("(?s).*Runbook: +(\\S+).*", "$1")))
+        assertThat(node.file(alerts.replaceFirst("(?s).*Runbook: +([^#]+).*", "$1")))
                 .isNotEmptyFile();
         String page = "https://127.0.0.1:7104/help/docs/operate/alerts/README.html#no-quorum";
         assertThat(Result.of("nsenter", "--net=" + node.network(), "curl", "-fsSk", "--noproxy", "*", page)

@@ -42,7 +42,7 @@ class DocumentedCommandsTest {
 
     /** The first steps, and the pages for developers and for vendors who prepare a submission. */
     private static final Pattern FOR_THE_SOURCE_TREE = Pattern.compile("(README|docs/(\\w+/getting-started"
-            + "|architecture|internals/.*|reference/(dependencies|performance)|fips/(?!approved-mode).*))\\.md");
+            + "|architecture|internals/.*|reference/(dependencies|performance)|fips/.*))\\.md");
 
     private final CommandLine admin = AdminCli.commandLine().setExpandAtFiles(false);
     private final CommandLine setup = SetupMain.commandLine();
