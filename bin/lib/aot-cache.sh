@@ -1,5 +1,5 @@
 # Creates the cache of parsed and linked classes and method profiles (JEP 483, 514, 515) that lets a node start in about
-# half the CPU time. The cache is optional; see docs/internals/start-up.md. Sourced by bin/craton.
+# half the CPU time. The cache is optional; see docs/internals/extending.md. Sourced by bin/craton.
 
 readonly AOT_TRAINING_SECONDS=120
 # The workload runs for a fixed time, so that a slow machine trains less instead of longer.

@@ -7,6 +7,7 @@ build_device() {
     stage_jars "$root/lib" "${jars[@]}"
     install -D -m 644 -t "$root/jvm" "$packaging"/jvm/{base,device}.args
     install -D -m 755 -t "$root/bin" "$packaging/device/craton-device"
-    install -m 644 -t "$root" "$packaging/device/craton-device.service" "$repo"/docs/reference/{craton-device,device-profiles}.md
+    install -m 644 -t "$root" "$packaging/device/craton-device.service"
+    install -m 644 "$repo/docs/reference/devices.md" "$root/craton-device.md"
     make_tarball "$root"
 }

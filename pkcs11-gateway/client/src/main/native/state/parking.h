@@ -1,5 +1,5 @@
 /*
- * Opens and closes sessions in the cluster, and reuses closed ones (ADR 18). A session that the application closes is
+ * Opens and closes sessions in the cluster, and reuses closed ones (ADR 15). A session that the application closes is
  * parked if the node agrees: it stays open in the cluster, and the next C_OpenSession resumes it without a commit.
  */
 #ifndef CRATON_PARKING_H

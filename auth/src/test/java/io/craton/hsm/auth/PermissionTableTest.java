@@ -23,7 +23,7 @@ final class PermissionTableTest {
                 + ":-:|".repeat(Role.values().length) + "\n";
         String rows =
                 Arrays.stream(Permission.values()).map(PermissionTableTest::row).collect(Collectors.joining());
-        Path page = Repository.resolve("docs/operate/sign-in.md");
+        Path page = Repository.resolve("docs/operate/operators.md");
         if (Boolean.getBoolean("craton.golden.update")) {
             Files.writeString(
                     page,

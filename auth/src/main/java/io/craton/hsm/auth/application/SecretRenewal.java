@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One request to renew an API token or an access key ({@code docs/adr/0069}). The next secret is a digest of the shown
+ * One request to renew an API token or an access key ({@code docs/adr/0043}). The next secret is a digest of the shown
  * one and a random salt that the registry keeps. So a client that has lost the reply, and every other holder of the same
  * secret, gets it again for as long as the shown one is valid.
  */

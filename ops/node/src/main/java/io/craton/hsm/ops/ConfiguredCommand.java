@@ -18,9 +18,7 @@ abstract class ConfiguredCommand implements Callable<Integer> {
             names = "--config",
             required = true,
             paramLabel = "FILE",
-            description =
-                    "The node's configuration (docs/reference/configuration.md). The command that the node package"
-                            + " installs uses /etc/craton-hsm/node.conf if this is left out.")
+            description = "The node's configuration file. The installed command fills in /etc/craton-hsm/node.conf.")
     private Path config = Path.of("");
 
     @Spec

@@ -28,8 +28,8 @@ import picocli.CommandLine.Option;
         description = "Run one node in the foreground, for example as a system service.",
         footer = {
             "",
-            "Exit codes: 0 the configuration is valid (--check); 1 the node failed; 2 the configuration is invalid;",
-            "4 the node was removed from the cluster; 143 stopped gracefully by SIGTERM (130 by SIGINT)."
+            "Exit codes: 0 valid configuration (--check); 1 the node failed; 2 invalid configuration; 4"
+                    + " the node was removed from the cluster; 143 stopped gracefully by SIGTERM (130 by SIGINT)."
         })
 final class NodeCommand extends ConfiguredCommand {
     /** The exit code of a node that was removed from its cluster. A service manager should not restart it. */

@@ -13,8 +13,9 @@ import picocli.CommandLine.Option;
         name = "recover",
         mixinStandardHelpOptions = true,
         description = {
-            "Create a single-node cluster from this node's data after a majority of nodes is permanently lost.",
-            "First stop the node and change cluster.name in its configuration, so that nodes of the old cluster cannot join."
+            "Rebuild the cluster from this node, after most nodes are lost for good.",
+            "The result is a new single-node cluster. First stop the node and change cluster.name in its"
+                    + " configuration, so that old nodes cannot join."
         },
         footer = {"", "Without --accept-loss this is a dry run. See docs/operate/disasters.md for the full procedure."})
 final class RecoverCommand extends ConfiguredCommand {

@@ -20,33 +20,30 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         mixinStandardHelpOptions = true,
         description = {
-            "Create a single-node cluster from a backup. The node must have no data.",
-            "Requires the cluster key file of the cluster that was backed up.",
-            "With audit logs of that cluster, list what changed after the backup, and repeat the revocations."
+            "Restore a backup as a new single-node cluster.",
+            "You need a node without data, and the old cluster's key file. If you have the old audit logs,"
+                    + " the command lists the changes made after the backup, and repeats any revocations among them."
         },
         footer = {"", "See docs/operate/disasters.md for the full procedure."})
 final class RestoreCommand extends ConfiguredCommand {
-    @Option(
-            names = "--check",
-            description = "Verify the backup, list its contents and exit. The node can keep running.")
+    @Option(names = "--check", description = "Only verify the backup and list its contents. The node can keep running.")
     private boolean check;
 
     @Option(
             names = "--stored",
-            description =
-                    "Fetch the backup from the directory or bucket in the configuration. BACKUP is then the name of"
-                            + " a backup, or the name of the old cluster for its newest backup.")
+            description = "Fetch the backup from the configured directory or bucket. BACKUP is then a backup's"
+                    + " name, or a cluster's name for its newest backup.")
     private boolean stored;
 
     @Option(
             names = "--audit-log",
             paramLabel = "DIRECTORY",
-            description =
-                    "An audit directory of a node of the old cluster, or an audit export. Repeat it for each node."
-                            + " The log in this node's data directory is read too.")
+            description = "An old node's audit directory, or an audit export. Repeat it for each node.")
     private List<Path> auditLogs = new ArrayList<>();
 
-    @Option(names = "--no-audit-log", description = "Do not read the log in this node's data directory.")
+    @Option(
+            names = "--no-audit-log",
+            description = "Ignore the audit log in this node's data directory, which is otherwise read too.")
     private boolean ignoresOwnLog;
 
     @Parameters(paramLabel = "BACKUP", description = "A file created by craton-admin backup create.")

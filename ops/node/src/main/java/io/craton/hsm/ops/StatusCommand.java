@@ -37,19 +37,16 @@ final class StatusCommand implements Callable<Integer> {
     @Option(
             names = "--socket",
             paramLabel = "FILE",
-            description = "The status socket of a node. Can be repeated. Default: all installed nodes.")
+            description = "A node's status socket. Repeatable (default: all installed nodes).")
     private List<Path> sockets = new ArrayList<>();
 
-    @Option(
-            names = "--home",
-            paramLabel = "DIRECTORY",
-            description = "The directory of a demo cluster, which has one subdirectory per node.")
+    @Option(names = "--home", paramLabel = "DIRECTORY", description = "The directory of a demo cluster.")
     private @Nullable Path home;
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
+            description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private Format output = Format.table;
 
     @Option(names = "--wait", paramLabel = "SECONDS", description = "Wait up to SECONDS until every node is serving.")

@@ -29,9 +29,8 @@ final class UnsealOptions {
     @Option(
             names = OPTION,
             paramLabel = "FILE",
-            description = "If the cluster key file is protected: read the passphrase or a share from FILE, - (standard"
-                    + " input) or fd:N. Repeat it for each share. If omitted, the node's device is used, or you are"
-                    + " prompted.")
+            description = "Read the cluster key's passphrase or a share from FILE, - (standard input) or fd:N."
+                    + " Repeat it for each share. Otherwise the node's device is used, or you are prompted.")
     private List<String> sources = new ArrayList<>();
 
     KeyFileAccess open(NodeConfiguration configuration) throws NodeStartException {

@@ -30,14 +30,14 @@ final class ApplicationOptions {
             names = "--state-directory",
             paramLabel = "DIRECTORY",
             defaultValue = "${env:STATE_DIRECTORY}",
-            description = "Where to keep the renewed API token (STATE_DIRECTORY). Default: the directory of its file.")
+            description = "Where to save the API token after renewal (STATE_DIRECTORY). Default: next to the original.")
     private @Nullable Path state;
 
     @Option(
             names = "--certificate",
             paramLabel = "FILE",
             defaultValue = "${env:CRATON_CLIENT_CERTIFICATE}",
-            description = "Its certificate, instead of an API token (CRATON_CLIENT_CERTIFICATE).")
+            description = "A client certificate, instead of an API token (CRATON_CLIENT_CERTIFICATE).")
     private @Nullable Path certificate;
 
     @Option(

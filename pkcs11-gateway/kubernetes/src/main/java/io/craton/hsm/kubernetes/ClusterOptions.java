@@ -18,7 +18,7 @@ final class ClusterOptions {
             split = ",",
             paramLabel = "URL",
             defaultValue = "${env:CRATON_KMS_NODES}",
-            description = "The KMS listeners of all nodes, as https://HOST:PORT or HOST:PORT (CRATON_KMS_NODES).")
+            description = "The KMS addresses of all nodes, as HOST:PORT (CRATON_KMS_NODES).")
     private List<String> nodes = new ArrayList<>();
 
     @Option(

@@ -22,14 +22,12 @@ import picocli.CommandLine.ScopeType;
         description = "Connect Kubernetes to keys in Craton HSM.",
         footer = {
             "",
-            "The names in parentheses are environment variables that set the options.",
-            "Certificates and API tokens can be replaced without a restart.",
+            "You can also set options with the environment variables in parentheses. Certificates and API"
+                    + " tokens can be replaced without a restart.",
             "",
-            "Examples:",
+            "Example:",
             "  export CRATON_KMS_NODES=hsm1:7110,hsm2:7110,hsm3:7110 CRATON_KMS_CA=ca.pem",
             "  craton-kubernetes kms-plugin --token prod --api-token-file api.token",
-            "  craton-kubernetes token-signer --token prod --api-token-file api.token",
-            "  craton-kubernetes csi-provider",
             "",
             "See docs/integrate/kubernetes.md."
         })
@@ -85,7 +83,7 @@ public final class KubernetesMain {
         serve(socket, new KmsPlugin(checked(application.key(key)), System::nanoTime));
     }
 
-    @Command(name = "token-signer", description = "Sign the API server's service-account tokens.")
+    @Command(name = "token-signer", description = "Sign Kubernetes service-account tokens (JWTs).")
     void tokenSigner(
             @Mixin ApplicationOptions application,
             @Option(
@@ -111,7 +109,7 @@ public final class KubernetesMain {
                             names = "--audience",
                             paramLabel = "TEXT",
                             defaultValue = "craton",
-                            description = "The audience of the pods' tokens. Default: ${DEFAULT-VALUE}")
+                            description = "The audience of the pods' JWTs. Default: ${DEFAULT-VALUE}")
                     String audience,
             @Option(
                             names = "--socket",

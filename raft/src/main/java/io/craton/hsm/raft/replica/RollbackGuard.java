@@ -36,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a replica whose files were replaced by an older copy out of its group (ADR 35). Such a voter has forgotten what
+ * Keeps a replica whose files were replaced by an older copy out of its group (ADR 34). Such a voter has forgotten what
  * it acknowledged, and can form a majority that lacks committed entries. Nodes therefore tell each other what they
  * remember ({@link ReplicaHistory}), and a replica takes part only after it has been compared. Thread-safe.
  */

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The rights that approvers have given to applications, and the requests for them (ADR 71). The caller has checked that
+ * The rights that approvers have given to applications, and the requests for them (ADR 36). The caller has checked that
  * the application may ask. Methods block, and refuse with NO_MAJORITY if the cluster does not answer. Thread-safe.
  */
 public interface TemporaryRights {

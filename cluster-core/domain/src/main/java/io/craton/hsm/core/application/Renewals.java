@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /**
  * Whether an application may renew its own credentials, and for how long its certificates were renewed ({@code
- * docs/adr/0069}). Immutable.
+ * docs/adr/0043}). Immutable.
  *
  * @param certificates until when each renewed {@linkplain Credential.Enrolled self-signed certificate} is accepted, in
  *     milliseconds since the epoch, by its fingerprint

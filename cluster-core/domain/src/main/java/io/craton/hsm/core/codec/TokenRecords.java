@@ -41,7 +41,7 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The snapshot format of a {@link TokenState}: a head, and one record for each entry of its tables (ADR 53). A record
+ * The snapshot format of a {@link TokenState}: a head, and one record for each entry of its tables (ADR 33). A record
  * is checked when it is read, which then throws {@link CorruptRecordException}. Stateless.
  */
 public final class TokenRecords {

@@ -1,4 +1,4 @@
-/** Decides from the reports of the nodes which of them are unhealthy (ADR 58). */
+/** Decides from the reports of the nodes which of them are unhealthy (ADR 54). */
 @NullMarked
 package io.craton.hsm.core.health;
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * The sessions that applications have closed on one node and may soon reuse (ADR 18). For the token they are still
+ * The sessions that applications have closed on one node and may soon reuse (ADR 15). For the token they are still
  * open. A parked session is either resumed or expires, never both, so the node never closes a session that is in use.
  *
  * <p>Times are on the node's monotonic clock and must not decrease. Not thread-safe.

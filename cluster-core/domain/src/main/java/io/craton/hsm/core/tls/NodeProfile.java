@@ -12,7 +12,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps nodes in approved mode and nodes in standard mode from connecting to each other (ADR 50). A node in approved mode
+ * Keeps nodes in approved mode and nodes in standard mode from connecting to each other (ADR 49). A node in approved mode
  * repeats its own certificate at the end of its chain, which TLS allows (RFC 8446, section 4.4.2) and signs. The chain is
  * the only part of a handshake that all transports between nodes let both sides set and check. Thread-safe.
  */

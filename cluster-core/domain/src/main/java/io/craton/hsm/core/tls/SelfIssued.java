@@ -28,7 +28,7 @@ import javax.security.auth.x500.X500Principal;
 
 /**
  * A short-lived server certificate that a node has issued to itself, with a key that exists only in memory ({@code
- * docs/adr/0066}). The cluster's CA allows this by making the node's own certificate an issuer for the node's names.
+ * docs/adr/0037}). The cluster's CA allows this by making the node's own certificate an issuer for the node's names.
  *
  * @param chain the new certificate, followed by the node's own chain
  */

@@ -30,7 +30,7 @@ import org.pcollections.TreePMap;
 
 /**
  * The replicated state of the token in one slot. Immutable; only {@link TokenMachine#evolve} creates new states.
- * What grows with the number of objects is in {@link Table}s, so reading it may block on the disk (ADR 53).
+ * What grows with the number of objects is in {@link Table}s, so reading it may block on the disk (ADR 33).
  *
  * @param identity empty until the token is initialised
  * @param catalog follows from the objects, like {@code outlines} and {@code counts}

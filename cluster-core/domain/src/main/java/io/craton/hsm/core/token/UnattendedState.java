@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 import org.pcollections.PSortedMap;
 
 /**
- * The additional state of an unattended token (ADR 41). It is part of the token's identity, so it ends when the token
+ * The additional state of an unattended token (ADR 38). It is part of the token's identity, so it ends when the token
  * is initialised or deleted, and no token backup contains it. Immutable.
  *
  * @param dataKey the data key, sealed under the cluster key alone

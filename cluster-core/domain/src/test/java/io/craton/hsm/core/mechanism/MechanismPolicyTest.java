@@ -19,7 +19,7 @@ class MechanismPolicyTest {
     private static final String HEAD = """
             # Mechanisms in approved mode
 
-            This page lists the mechanisms that [approved mode](approved-mode.md) allows, and explains why it
+            This page lists the mechanisms that [approved mode](../operate/approved-mode.md) allows, and explains why it
             refuses the others. A refused mechanism is not in the mechanism list and returns
             `CKR_MECHANISM_INVALID`. `MechanismPolicyTest` generates this page; do not edit it.
 

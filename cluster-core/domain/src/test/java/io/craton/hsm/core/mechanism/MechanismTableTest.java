@@ -209,7 +209,7 @@ final class MechanismTableTest {
             - Key sizes are those that `C_GetMechanismInfo` reports, in the unit that PKCS#11 specifies.
             - *Approved* says whether FIPS 140-3 approves the mechanism (SP 800-140C, SP 800-131A). An operation
               is not approved if the caller computes the hash or chooses the IV of an AES-GCM encryption. This
-              column is for information only. [Approved mode](../fips/approved-mode.md) allows
+              column is for information only. [Approved mode](../operate/approved-mode.md) allows
               [fewer mechanisms](../fips/mechanisms.md), and only approved mode uses the backend `bcfips`.
               `libcrypto` is used only [if you select it](../fips/libcrypto.md), and its library may lack mechanisms.
             - Generated RSA keys have 2048, 3072, 4096, 6144 or 8192 bits.
@@ -225,7 +225,7 @@ final class MechanismTableTest {
             - `CKA_PARAMETER_SET` accepts every parameter set of FIPS 203, 204 and 205. Post-quantum, Edwards
               and Montgomery keys need the backend `bc`.
             - `CKM_CRATON_XWING` is X-Wing, a hybrid of X25519 and ML-KEM-768 ([constants](../deviations.md)).
-            - HSS and XMSS keys are [stateful](../concepts/stateful-signatures.md), and need the backend `bc`.
+            - HSS and XMSS keys are [stateful](../advanced/stateful-signatures.md), and need the backend `bc`.
             - AES keys have 16, 24 or 32 bytes.
             - Each HMAC also accepts keys of its own type, such as `CKK_SHA256_HMAC`. HKDF also accepts
               `CKK_HKDF`.

@@ -25,7 +25,7 @@ import javax.crypto.spec.PSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The algorithms that protect stored secrets in this process (ADR 50). They come from the JDK, or in approved mode from
+ * The algorithms that protect stored secrets in this process (ADR 49). They come from the JDK, or in approved mode from
  * the validated module, which performs each as a whole. Both read what the other wrote. Thread-safe.
  */
 public final class StorageCrypto {

@@ -65,12 +65,17 @@ class AlertFilesTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyAlertHasARunbook(AlertKind kind) {
-        assertThat(Repository.resolve(kind.runbook()))
-                .content()
-                .startsWith("# " + kind.title() + "\n")
-                .contains("the " + kind.severity().word() + " [alert](README.md) `" + kind.id() + "`")
-                .contains("## Meaning", "## Impact", "## What to do", "The alert ends");
+    void everyAlertHasARunbook(AlertKind kind) throws IOException {
+        String[] pageAndAnchor = kind.runbook().split("#");
+        String[] sections =
+                Files.readString(Repository.resolve(pageAndAnchor[0])).split("\n## ");
+
+        assertThat(sections)
+                .filteredOn(section -> section.startsWith(pageAndAnchor[1] + "\n"))
+                .singleElement()
+                .asString()
+                .startsWith(kind.id() + "\n\n**" + kind.title() + ".**")
+                .contains("\n1. ");
     }
 
     @Test
@@ -83,7 +88,7 @@ class AlertFilesTest {
     void theIndexListsEveryAlert() throws IOException {
         Path index = DOCS.resolve("README.md");
         String page = Files.readString(index);
-        String table = "\n| Alert | Severity | Meaning | Subject | Delay |\n|---|---|---|---|---|\n"
+        String table = "\n| Alert | Severity | Meaning |\n|---|---|---|\n"
                 + Stream.of(AlertKind.values()).map(AlertFilesTest::row).collect(joining()) + "\n";
 
         Golden.verify(
@@ -92,14 +97,7 @@ class AlertFilesTest {
     }
 
     private static String row(AlertKind kind) {
-        int delaySeconds = 10 * kind.delay().factor();
-        return "| [`%s`](%1$s.md) | %s | %s | %s | %s |\n"
-                .formatted(
-                        kind.id(),
-                        kind.severity().word(),
-                        kind.title(),
-                        kind.subjectType().word(),
-                        delaySeconds == 0 ? "none" : delaySeconds + " s");
+        return "| [`%s`](#%1$s) | %s | %s |\n".formatted(kind.id(), kind.severity().word(), kind.title());
     }
 
     @Test

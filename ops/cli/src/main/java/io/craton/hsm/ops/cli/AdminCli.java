@@ -65,7 +65,11 @@ import picocli.CommandLine.UnmatchedArgumentException;
         mixinStandardHelpOptions = true,
         versionProvider = ProgramVersion.class,
         scope = ScopeType.INHERIT,
-        description = "Administers a Craton HSM cluster through its administration API.",
+        description = {
+            "Manage a Craton HSM cluster: its nodes, tokens, keys, applications and operators.",
+            "Start with 'craton-admin login'. Options that read a PIN or password from FILE also accept -"
+                    + " for standard input, and fd:N for a file descriptor."
+        },
         footerHeading = "%n",
         footer = {
             "Exit codes: 0 success; 1 failed; 2 usage error; 3 denied; 4 no quorum or no node reachable; 5 approval"
@@ -79,15 +83,14 @@ public final class AdminCli implements GlobalOptions {
             names = "--profile",
             scope = ScopeType.INHERIT,
             paramLabel = "NAME",
-            description =
-                    "Saved cluster and operator to use (default: " + PROFILE_VARIABLE + ", or the current profile).")
+            description = "Saved connection to use (default: " + PROFILE_VARIABLE + ", or the current profile).")
     private @Nullable String profile;
 
     @Option(
             names = "--endpoint",
             scope = ScopeType.INHERIT,
             paramLabel = "URL",
-            description = "API addresses of the nodes (https://HOST:PORT), with commas, in order of preference.")
+            description = "Addresses of the nodes (https://HOST:PORT), separated by commas and tried in order.")
     private @Nullable String endpoint;
 
     @Option(
@@ -115,8 +118,8 @@ public final class AdminCli implements GlobalOptions {
             names = "--config",
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
-            description = "Settings file, with its own profiles. It replaces the CRATON_ADMIN_* variables"
-                    + " (default: ~/.config/craton/admin.conf).")
+            description = "Settings file to use (default: ~/.config/craton/admin.conf). The CRATON_ADMIN_*"
+                    + " variables are then ignored.")
     private @Nullable Path config;
 
     @Option(

@@ -37,19 +37,18 @@ import picocli.CommandLine.Spec;
         abbreviateSynopsis = true,
         usageHelpWidth = 100,
         description = {
-            "Run Craton HSM in the foreground, with a token and well-known credentials, to test applications against it."
-                    + " It is not for real keys.",
-            "It prints the settings for PKCS#11, Vault, AWS, Azure and KMIP clients when it is ready.",
+            "Run a development server, to test applications against Craton HSM.",
+            "Its credentials are publicly known, so never use it for real keys. When it is ready, it"
+                    + " prints the settings for PKCS#11, Vault, AWS, Azure and KMIP clients.",
             ""
         },
         footer = {
             "",
-            "Each option is also an environment variable: CRATON_DEV_API_TOKEN for --api-token, and so on.",
+            "Each option has an environment variable, such as CRATON_DEV_API_TOKEN for --api-token.",
             "",
             "Examples:",
-            "  craton-hsm dev --plain-http                  in place of vault server -dev",
-            "  craton-hsm dev --plain-http --port 4566      in place of LocalStack's KMS",
-            "  craton-hsm dev --port 0 --env-file hsm.env   on free ports, for a script that reads hsm.env"
+            "  craton-hsm dev --plain-http               # replaces vault server -dev",
+            "  craton-hsm dev --plain-http --port 4566   # replaces LocalStack's KMS"
         })
 public final class DevMain implements Callable<Integer> {
     /** Longer than a start and a stop together, on any machine that is not stuck. */

@@ -30,8 +30,8 @@ final class DevOptions {
             names = "--port",
             paramLabel = "PORT",
             defaultValue = "8200",
-            description =
-                    "Port of the Vault, AWS, Azure and native APIs (default: ${DEFAULT-VALUE}). With 0, all ports are chosen freely.")
+            description = "Port of the Vault, AWS, Azure and native APIs (default: ${DEFAULT-VALUE}). 0 picks free"
+                    + " ports for everything.")
     int port;
 
     @Option(names = "--console-port", paramLabel = "PORT", description = "Port of the web console (default: PORT + 1).")
@@ -64,7 +64,7 @@ final class DevOptions {
             names = "--tls-name",
             paramLabel = "HOST",
             split = ",",
-            description = "A further host name for the TLS certificate, besides localhost and 127.0.0.1.")
+            description = "An extra host name for the TLS certificate, besides localhost and 127.0.0.1.")
     List<String> tlsNames = new ArrayList<>();
 
     @Option(names = "--plain-http", description = "Also accept HTTP without TLS on PORT, and print http:// addresses.")
@@ -115,26 +115,25 @@ final class DevOptions {
     @Option(
             names = "--apply",
             paramLabel = "FILE",
-            description = "Create the tokens, keys and applications in this file of craton-admin apply.")
+            description = "Create tokens, keys and applications from this YAML file, as craton-admin apply does.")
     @Nullable
     Path apply;
 
     @Option(
             names = "--data",
             paramLabel = "DIRECTORY",
-            description = "Keep the keys in this directory, for the next start. Without it, they are only in memory.")
+            description = "Keep the keys in this directory. Without it, they are lost when the server stops.")
     @Nullable
     Path data;
 
     @Option(
             names = "--env-file",
             paramLabel = "FILE",
-            description =
-                    "Write the settings for clients to this file when the server is ready, and delete it at the end.")
+            description = "Write the client settings to this file when the server is ready. It is deleted on exit.")
     @Nullable
     Path envFile;
 
-    @Option(names = "--verbose", description = "Print the node's whole log, and not only its warnings.")
+    @Option(names = "--verbose", description = "Print the whole log instead of only warnings.")
     boolean verbose;
 
     /** The environment variable that replaces the default of an option, such as CRATON_DEV_API_TOKEN. */

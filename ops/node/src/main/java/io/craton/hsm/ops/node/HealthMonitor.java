@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the rounds of the {@link HealthTracker} on its own thread, and replaces the leaders that it finds unhealthy or
- * badly connected (ADR 58). Thread-safe; no method blocks.
+ * badly connected (ADR 54). Thread-safe; no method blocks.
  */
 final class HealthMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);

@@ -30,6 +30,6 @@ class ClusterKeyPagesIT extends PackagedPages {
     @Test
     @Order(2)
     void aCeremonyIsHeld() throws IOException {
-        assertThat(run(commands(page("key-ceremonies")))).contains("carol has confirmed share 3");
+        assertThat(run(commands("docs/advanced/key-ceremonies.md"))).contains("carol has confirmed share 3");
     }
 }

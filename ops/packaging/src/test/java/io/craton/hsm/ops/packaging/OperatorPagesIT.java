@@ -43,21 +43,25 @@ class OperatorPagesIT extends PackagedPages {
     @Test
     void keysAreAttestedTransferredAndFoundInTheAuditLog() throws IOException {
         String searches = without("--verify", examples(page("who-used-a-key"))).replace("--month last", "--since 1h");
+        String transfer = blocks("docs/advanced/key-transfer.md", "");
 
-        assertThat(run(commands(page("attestation")) + blocks(page("key-transfer"), "") + searches))
+        assertThat(run(commands("docs/advanced/attestation.md") + transfer + searches))
                 .contains("Signed by", "Imported the key \"invoices\"");
     }
 
     @Test
     void tokensAreManaged() throws IOException {
         // The page renames the token, but continues with the first label.
-        String script = examples(page("tokens"))
+        String script = (examples(page("tokens")) + examples(page("pins")))
                 .replace("--label billing", "--label payments")
+                .replaceAll("token unattended \\w+", "$0 --yes --pin-file \\$CRATON_USER_PIN_FILE")
+                .replace(
+                        "pin reset", "pin reset --so-pin-file $CRATON_SO_PIN_FILE --new-pin-file $CRATON_USER_PIN_FILE")
                 .replace(
                         "token create",
                         "token create --so-pin-file $CRATON_SO_PIN_FILE --pin-file $CRATON_USER_PIN_FILE");
 
-        assertThat(run(without("force-init|token delete|change-so|Continue", script)))
+        assertThat(run(without("force-init|token delete|change-so|--application", script)))
                 .contains("payments");
     }
 
@@ -85,8 +89,9 @@ class OperatorPagesIT extends PackagedPages {
     @Test
     void backupsLogsAndSupportBundlesAreWritten() throws IOException {
         String backups = without("token ", blocks(page("backups"), "sh"));
+        String logs = blocks(page("running-nodes"), "sh");
 
-        assertThat(run(backups + blocks(page("logs"), "sh") + "craton-admin support-bundle --out support.zip; ls"))
+        assertThat(run(backups + logs + "craton-admin support-bundle --out support.zip; ls"))
                 .contains("demo.backup", "support.zip");
     }
 }

@@ -26,7 +26,8 @@ class WireCompatibilityTest {
 
     /** Until then, the protocol may change in any way, if the handshake refuses an older peer. */
     private static boolean isReleased() throws IOException {
-        return Files.readString(Repository.resolve("CHANGELOG.md")).contains("\n## 1.0.0 (");
+        // The heading gets its date at the release.
+        return Files.readString(Repository.resolve("CHANGELOG.md")).contains("\n## 1.0.0 (20");
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SecretSource {
     /** The end of the help text of every option that takes a secret. */
-    public static final String HELP = " from FILE, - (standard input) or fd:N. If omitted, you are prompted.";
+    public static final String HELP = " from FILE instead of prompting.";
 
     private static final int MAX_BYTES = 1_024;
 

@@ -32,7 +32,7 @@ import picocli.CommandLine.ScopeType;
         mixinStandardHelpOptions = true,
         versionProvider = ProgramVersion.class,
         scope = ScopeType.INHERIT,
-        description = "Creates and extends a Craton HSM cluster.")
+        description = "Set up, run and repair the nodes of a Craton HSM cluster.")
 public final class SetupMain {
     /** The commands that the script craton-hsm does not pass to this program. */
     private static final List<String> LAUNCHER_COMMANDS =

@@ -65,7 +65,7 @@ public final class KmsGuides {
     }
 
     public Request vaultCommand() throws IOException {
-        Guide guide = guide("vault-cli", CondaProgram.VAULT.path());
+        Guide guide = registered("vault-cli", CondaProgram.VAULT.path()).guide("vault.md#the-vault-command");
         assertThat(guide.follow(SET_UP)).contains("shop-orders\nshop-receipts", "----\ndatabase");
         return check(guide, "order 1001", "valid    true", "correct horse");
     }
@@ -105,13 +105,13 @@ public final class KmsGuides {
 
     public Request hvac() throws IOException {
         assumeTrue(Files.exists(Path.of("/usr/lib/python3/dist-packages/hvac")), "python3-hvac is not installed");
-        Guide guide = guide("hvac");
+        Guide guide = registered("hvac").guide("vault.md#hvac");
         guide.follow(SET_UP);
         return check(guide, "decrypted: order 1001", "password: correct horse");
     }
 
     public Request springVault() throws IOException {
-        Guide guide = guide("spring-vault");
+        Guide guide = registered("spring-vault").guide("vault.md#spring-vault");
         linkJars(
                 guide.host(),
                 jar -> SPRING_VAULT_JAR
@@ -188,7 +188,7 @@ public final class KmsGuides {
 
     /** A host with the API token and the files that all guides expect. */
     public ProgramHost registered(String application, Path... programs) throws IOException {
-        return registered("apis.md", "Before you begin", application, programs);
+        return registered("apis.md", "Install the API token", application, programs);
     }
 
     /** The same with the credential of another page, which the section {@code setUp} installs. */

@@ -71,9 +71,9 @@ public final class ProgramHost {
         ProgramHost host = empty(cluster, root, application);
         host.run("cp " + cluster.pinFile() + " .");
         host.installClientPackage();
-        Guide preparations = Guide.read(host, "README.md");
+        Guide preparations = Guide.read(host, "pkcs11.md");
         host.grants.register(preparations);
-        preparations.follow("Before you begin");
+        preparations.follow("Install the files");
         return host;
     }
 

@@ -21,7 +21,7 @@ import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the changes of a token from the heap to its records (ADR 53). Snapshots are frequent and small, which bounds the
+ * Moves the changes of a token from the heap to its records (ADR 33). Snapshots are frequent and small, which bounds the
  * heap, the pause between two writes and a new leader's replay. Not thread-safe: the {@link TokenWriter} uses it during
  * the recovery and a write, and the token actor in between.
  */

@@ -35,13 +35,9 @@ import picocli.CommandLine.Parameters;
 /** The {@code application} commands: who may use which keys. */
 @Command(
         name = "application",
-        description = "Onboard applications, grant them keys and revoke them.",
-        footerHeading = "%nExamples:%n",
-        footer = {
-            "  craton-admin application onboard web --for pkcs11 --token payments --key tls --out web",
-            "  craton-admin application grant ci --token release --key signer --allow sign,verify",
-            "  craton-admin application revoke web"
-        },
+        description = "Register the programs that use keys, and control their access.",
+        footerHeading = "%nExample:%n",
+        footer = {"  craton-admin application onboard web --for pkcs11 --token first --key tls \\", "      --out web"},
         subcommands = {
             ApplicationCommands.ListAll.class,
             ApplicationCommands.Show.class,
@@ -58,7 +54,7 @@ import picocli.CommandLine.Parameters;
 public final class ApplicationCommands {
     private static final String EXAMPLES = "%nExamples:%n";
     static final String CREDENTIALS =
-            "cn:NAME or subject:SUBJECT of a certificate, user:NAME or group:NAME on a node's machine,"
+            "cn:NAME or subject:SUBJECT (a certificate), user:NAME or group:NAME (a Unix account on a node),"
                     + " or jwt:ISSUER,CLAIM=VALUE. Repeatable.";
 
     private ApplicationCommands() {}
@@ -92,37 +88,31 @@ public final class ApplicationCommands {
                 split = ",",
                 paramLabel = "CLIENT",
                 completionCandidates = OnboardCommand.Clients.class,
-                description = "All its interfaces, or its KMIP product: ${COMPLETION-CANDIDATES}. It changes no grant.")
+                description = "Replace its interfaces or KMIP product: ${COMPLETION-CANDIDATES}. Its grants stay.")
         private List<String> clients = new ArrayList<>();
 
-        @Option(
-                names = "--signatures-per-second",
-                paramLabel = "N",
-                description = "Rate limit of signatures; 0 for none.")
+        @Option(names = "--signatures-per-second", paramLabel = "N", description = "Signature rate limit (0: none).")
         private @Nullable Integer signatures;
 
         @Option(
                 names = "--operations-per-second",
                 paramLabel = "N",
-                description = "Rate limit of other operations; 0 for none.")
+                description = "Rate limit for other operations (0: none).")
         private @Nullable Integer operations;
 
         @Option(
                 names = "--connections",
                 paramLabel = "N",
-                description = "Connections to each node; 0 for the node's default.")
+                description = "Maximum connections per node (0: the default).")
         private @Nullable Integer connections;
 
-        @Option(
-                names = "--sessions",
-                paramLabel = "N",
-                description = "Sessions on each node; 0 for the node's default.")
+        @Option(names = "--sessions", paramLabel = "N", description = "Maximum sessions per node (0: the default).")
         private @Nullable Integer sessions;
 
         @Option(
                 names = "--request-megabytes",
                 paramLabel = "N",
-                description = "Memory for long requests on each node; 0 for the node's default.")
+                description = "Memory for large requests per node (0: the default).")
         private @Nullable Integer requestMegabytes;
 
         @Option(
@@ -155,8 +145,8 @@ public final class ApplicationCommands {
 
     @Command(
             name = "list",
-            footerHeading = EXAMPLES,
-            footer = {"  craton-admin application list", "  craton-admin application list --token payments --key tls"})
+            footerHeading = "%nExample:%n",
+            footer = {"  craton-admin application list --token payments --key tls"})
     static final class ListAll extends OperationCommand {
         @Mixin
         private TokenOption token = new TokenOption();
@@ -164,10 +154,10 @@ public final class ApplicationCommands {
         @Option(
                 names = "--key",
                 paramLabel = "LABEL",
-                description = "Only grants that may cover a key with this label.")
+                description = "Only applications that may have access to this key.")
         private @Nullable String label;
 
-        @Option(names = "--key-id", paramLabel = "HEX", description = "Only grants that may cover a key with this ID.")
+        @Option(names = "--key-id", paramLabel = "HEX", description = "Like --key, but by ID.")
         private @Nullable String id;
 
         ListAll() {
@@ -199,17 +189,16 @@ public final class ApplicationCommands {
             footerHeading = EXAMPLES,
             footer = {
                 "  craton-admin application set web --signatures-per-second 500",
-                "  craton-admin application set web --add-credential cn:web2",
-                "  craton-admin application set shop --for vault,native"
+                "  craton-admin application set web --add-credential cn:web2"
             })
     static final class Change extends Named {
-        @Option(names = "--add-credential", paramLabel = "CREDENTIAL", description = CREDENTIALS)
+        @Option(names = "--add-credential", paramLabel = "CREDENTIAL", description = "Add a credential: " + CREDENTIALS)
         private List<String> added = new ArrayList<>();
 
         @Option(
                 names = "--remove-credential",
                 paramLabel = "CREDENTIAL",
-                description = "Block a credential and end the sessions of its processes. Repeatable.")
+                description = "Block a credential and end its sessions. Repeatable.")
         private List<String> removed = new ArrayList<>();
 
         @Mixin
@@ -234,8 +223,7 @@ public final class ApplicationCommands {
             footerHeading = "%nWithout --allow, the application may use the keys, but not export them.%n" + EXAMPLES,
             footer = {
                 "  craton-admin application grant web --token payments --key tls",
-                "  craton-admin application grant ca --token pki --key 'ca-*' --allow use,create",
-                "  craton-admin application grant ca --grant 'slot=all keys=all allow=use'"
+                "  craton-admin application grant ca --token pki --key 'ca-*' --allow use,create"
             })
     static final class AddGrant extends Named {
         @Mixin

@@ -44,26 +44,24 @@ final class CredentialCommands {
     @Command(
             name = "create",
             description = {
-                "Create an API token or an access key for an application, which is shown once.",
-                "An application can have two valid ones of each kind, so that you can replace one without an interruption.",
+                "Create an API token or an AWS access key for an application.",
+                "The secret is shown only once. An application can have two of each kind, so you can"
+                        + " replace one without downtime.",
                 "",
-                "Example: craton-admin application credential create web --days 30 --out web.token",
-                "Example: craton-admin application credential create web --access-key --out web.env"
+                "Example:",
+                "  craton-admin application credential create web --days 30 --out web.token"
             })
     static final class Create extends AdminCommand {
         @Parameters(paramLabel = "NAME", description = "Name of the application.")
         private String name = "";
 
-        @Option(
-                names = "--access-key",
-                description =
-                        "Create an access key for AWS clients. The output sets AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.")
+        @Option(names = "--access-key", description = "Create an AWS access key instead of an API token.")
         private boolean isAccessKey;
 
         @Option(names = "--days", paramLabel = "N", description = "Days until expiry (default: 90).")
         private @Nullable Integer days;
 
-        @Option(names = "--out", paramLabel = "FILE", description = "A new file for the secret, instead of the output.")
+        @Option(names = "--out", paramLabel = "FILE", description = "Write the secret to this new file.")
         private @Nullable Path out;
 
         @Override
@@ -106,9 +104,7 @@ final class CredentialCommands {
         }
     }
 
-    @Command(
-            name = "list",
-            description = "List the API tokens and access keys of all applications, and when they expire.")
+    @Command(name = "list", description = "List all API tokens and access keys, with their expiry dates.")
     static final class ListAll extends AdminCommand {
         record Entry(String application, String kind, String id, ApplicationEntry.Validity state, Instant expiresAt) {}
 
@@ -132,9 +128,7 @@ final class CredentialCommands {
         }
     }
 
-    @Command(
-            name = "revoke",
-            description = "Revoke an API token or an access key, and any sign-ins that were made with it.")
+    @Command(name = "revoke", description = "Revoke an API token or access key, and end its sign-ins.")
     static final class Revoke extends AdminCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "Name of the application.")
         private String name = "";

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 
 /** The options that describe a grant: a token, its keys and the operations. */
 final class GrantOptions extends TokenOption {
-    @Option(names = "--key", paramLabel = "LABEL", description = "Keys with this label. It may end in * for a prefix.")
+    @Option(names = "--key", paramLabel = "LABEL", description = "Keys with this label. A final * matches any ending.")
     private @Nullable String label;
 
     @Option(names = "--key-id", paramLabel = "HEX", description = "Keys with this ID.")
@@ -32,27 +32,24 @@ final class GrantOptions extends TokenOption {
             description = "Keys with this attribute, such as key-type=ec. Repeatable.")
     private Map<String, String> attributes = new LinkedHashMap<>();
 
-    @Option(names = "--all-keys", description = "All objects of the token that have no owner.")
+    @Option(names = "--all-keys", description = "All keys of the token, except those with an owner.")
     private boolean allKeys;
 
     @Option(
             names = "--owner",
             paramLabel = "NAME",
-            description = "Objects of this owner, or of every owner with *. No other grant covers them.")
+            description = "Keys with this owner (* for any). Only this option covers keys that have an owner.")
     private @Nullable String owner;
 
     @Option(
             names = "--allow",
             split = ",",
             paramLabel = "OPERATION",
-            description = "Operations: use (or some of encrypt, decrypt, sign, verify, derive, wrap, unwrap), export,"
-                    + " create, destroy, lifecycle, so, on-approval.")
+            description = "What to allow: encrypt, decrypt, sign, verify, derive, wrap, unwrap, use (all seven),"
+                    + " export, create, destroy, lifecycle, so, on-approval.")
     private List<String> allow = new ArrayList<>();
 
-    @Option(
-            names = "--grant",
-            paramLabel = "TEXT",
-            description = "The whole grant as 'application show' prints it, instead of the options above.")
+    @Option(names = "--grant", paramLabel = "TEXT", description = "The whole grant, as 'application show' prints it.")
     private @Nullable String text;
 
     /** @param byDefault the operations if the command line names none; {@code so} counts only for all keys */

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code application jwt-issuer} commands. */
 @Command(
         name = "jwt-issuer",
-        description = "Manage the issuers whose JWTs applications can present.",
+        description = "Let applications sign in with JWTs, for example from GitLab.",
         subcommands = {JwtIssuerCommands.ListAll.class, JwtIssuerCommands.Store.class, JwtIssuerCommands.Remove.class})
 final class JwtIssuerCommands {
     private JwtIssuerCommands() {}
@@ -50,23 +50,24 @@ final class JwtIssuerCommands {
     @Command(
             name = "set",
             footer = {
+                "Without --jwks-url or --jwks-file, the nodes find the issuer's keys by OpenID Connect Discovery.",
                 "",
-                "Without --jwks-url and --jwks-file, the nodes find the keys by OpenID Connect Discovery.",
-                "",
-                "Example: craton-admin application jwt-issuer set gitlab --issuer https://gitlab.com --audience craton"
+                "Example:",
+                "  craton-admin application jwt-issuer set gitlab --issuer https://gitlab.com \\",
+                "      --audience craton"
             })
     static final class Store extends OperationCommand {
-        @Parameters(paramLabel = "NAME", description = "Name of the issuer in credentials.")
+        @Parameters(paramLabel = "NAME", description = "Your name for the issuer.")
         private String name = "";
 
-        @Option(names = "--issuer", required = true, paramLabel = "URL", description = "Value of the claim iss.")
+        @Option(names = "--issuer", required = true, paramLabel = "URL", description = "Expected 'iss' claim.")
         private String issuer = "";
 
         @Option(
                 names = "--audience",
                 required = true,
                 paramLabel = "TEXT",
-                description = "Value that the claim aud must have. Use one that no other service accepts.")
+                description = "Expected 'aud' claim. Choose a value that no other service accepts.")
         private String audience = "";
 
         @Option(names = "--jwks-url", paramLabel = "URL", description = "Where the nodes fetch the issuer's keys.")

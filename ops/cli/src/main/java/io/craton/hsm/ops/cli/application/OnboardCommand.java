@@ -56,18 +56,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "onboard",
         description = {
-            "Register an application, grant it keys, and write its credential and settings.",
-            "Without --allow, it may use the keys, but not export them. A KMIP product gets the operations that it"
-                    + " needs, by default on the objects that it creates.",
-            "After a failure or an approval, repeat the command. It fails if the application exists with other"
-                    + " settings."
+            "Register an application, grant it keys, and write its client files.",
+            "By default, the application may use the keys but not export them. A KMIP product gets the"
+                    + " operations that it needs. If the command fails or needs approval, run it again."
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  craton-admin application onboard web --for pkcs11 --token first --key tls --out web",
-            "  craton-admin application onboard dns --for pkcs11-local --credential user:knot",
-            "  craton-admin application onboard shop --for vault --token first --key 'shop-*' --out shop",
-            "  craton-admin application onboard vcenter --for vsphere --token vms --out vcenter"
+            "  craton-admin application onboard web --for pkcs11 --token first --key tls \\",
+            "      --out web",
+            "  craton-admin application onboard vcenter --for vsphere --token vms \\",
+            "      --out vcenter"
         })
 final class OnboardCommand extends AdminCommand {
     private static final String PIN_FILE = "user.pin";
@@ -97,9 +95,8 @@ final class OnboardCommand extends AdminCommand {
             split = ",",
             paramLabel = "CLIENT",
             completionCandidates = Clients.class,
-            description =
-                    "The interfaces or the KMIP product: ${COMPLETION-CANDIDATES}. Its credentials work nowhere else."
-                            + " With several, the first gets the credential and the settings.")
+            description = "How the application connects: ${COMPLETION-CANDIDATES}. Its credentials work nowhere"
+                    + " else. If you give several, the files are for the first.")
     private List<String> clients = new ArrayList<>();
 
     @Option(names = "--description", paramLabel = "TEXT", description = "What the application is, and who runs it.")
@@ -111,13 +108,14 @@ final class OnboardCommand extends AdminCommand {
     @Option(
             names = "--credential",
             paramLabel = "CREDENTIAL",
-            description = "Instead of a new credential: none, " + ApplicationCommands.CREDENTIALS)
+            description =
+                    "Do not generate a credential. Give 'none', or an existing one: " + ApplicationCommands.CREDENTIALS)
     private List<String> credentials = new ArrayList<>();
 
     @Option(
             names = "--own-pin",
-            description = "Give a PKCS#11 application a random PIN of its own, in user.pin. Needs the user PIN of an"
-                    + " unattended token.")
+            description = "Give a PKCS#11 application its own random PIN, in user.pin. Needs an unattended token"
+                    + " and its user PIN.")
     private boolean ownPin;
 
     @Option(names = "--pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code session} commands: sessions and applications of a token. */
 @Command(
         name = "session",
-        description = "List and close sessions; list and evict applications.",
+        description = "List and close the PKCS#11 sessions of applications.",
         subcommands = {
             SessionCommands.List.class,
             SessionCommands.Applications.class,
@@ -37,7 +37,7 @@ public final class SessionCommands {
         @Mixin
         private TokenOption token = new TokenOption();
 
-        @Option(names = "--process", paramLabel = "ID", description = "List only the sessions of this process.")
+        @Option(names = "--process", paramLabel = "ID", description = "Only the sessions of this process.")
         private @Nullable String application;
 
         @Mixin
@@ -132,15 +132,14 @@ public final class SessionCommands {
 
     @Command(
             name = "evict",
-            footer = {"", "Example:", "  craton-admin session evict --token payments billing"})
+            footer = {"Example:", "  craton-admin session evict --token payments billing"})
     static final class Evict extends OperationCommand {
         @Mixin
         private TokenOption token = new TokenOption();
 
         @Parameters(
                 paramLabel = "APPLICATION",
-                description =
-                        "The name of an application, for all its processes, or the ID of one process. 'session applications' shows both.")
+                description = "An application name or one process ID, as shown by 'session applications'.")
         private String application = "";
 
         Evict() {

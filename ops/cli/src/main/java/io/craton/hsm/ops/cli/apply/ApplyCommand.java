@@ -39,15 +39,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "apply",
         description = {
-            "Make tokens, keys, applications, roles and other settings match a file.",
-            "It shows the difference and asks first. What the file leaves out stays as it is, and no key or token is"
-                    + " ever destroyed. After a failure or an approval, repeat the command."
+            "Configure tokens, keys, applications and roles from a YAML file.",
+            "The command shows the changes and asks first. It never destroys a key or token, and keeps"
+                    + " whatever the file does not mention. If it fails or needs approval, run it again."
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  craton-admin apply hsm.yaml --dry-run",
             "  craton-admin apply hsm.yaml --pin-directory /run/secrets/pins --yes",
-            "  craton-admin apply --export --only applications,roles",
             "",
             "A file:",
             "  tokens:",
@@ -58,10 +57,7 @@ import picocli.CommandLine.Parameters;
             "    web:",
             "      interfaces: [pkcs11]",
             "      credentials: [\"user:www-data\"]",
-            "      grants: [{token: shop, key: tls, allow: [sign]}]",
-            "  roles: [{group: ou=shop, roles: [auditor], tokens: [shop]}]",
-            "  approvals: {preset: standard}",
-            "  backups: {every: 6h, keep-days: 30}"
+            "      grants: [{token: shop, key: tls, allow: [sign]}]"
         })
 public final class ApplyCommand extends AdminCommand {
     private static final int INVENTORY_PAGE_KEYS = 1_000;
@@ -73,13 +69,12 @@ public final class ApplyCommand extends AdminCommand {
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "The desired state, in YAML.")
     private @Nullable Path file;
 
-    @Option(names = "--export", description = "Print the state of the cluster as such a file, without any secret.")
+    @Option(names = "--export", description = "Print the current configuration as YAML, without secrets.")
     private boolean export;
 
     @Option(
             names = "--dry-run",
-            description = "Only show the difference, which any role may do. Exits with " + ExitCode.DIFFERENT
-                    + " if there is one.")
+            description = "Only show the changes. Exits with code " + ExitCode.DIFFERENT + " if there are any.")
     private boolean dryRun;
 
     @Option(
@@ -91,16 +86,15 @@ public final class ApplyCommand extends AdminCommand {
 
     @Option(
             names = "--prune",
-            description =
-                    "Also remove the applications, providers, roles and approval rules that are not in the file, if it"
-                            + " has their section.")
+            description = "Also remove applications, providers, roles and approval rules that the file does not"
+                    + " list. Sections missing from the file are skipped.")
     private boolean prune;
 
     @Option(
             names = "--pin-directory",
             paramLabel = "DIRECTORY",
-            description = "Read PINs and secrets from the files TOKEN.user.pin, TOKEN.so.pin and PROVIDER.secret. If"
-                    + " omitted, you are prompted.")
+            description = "Read secrets from the files TOKEN.user.pin, TOKEN.so.pin and PROVIDER.secret instead of"
+                    + " prompting.")
     private @Nullable Path pinDirectory;
 
     @Mixin

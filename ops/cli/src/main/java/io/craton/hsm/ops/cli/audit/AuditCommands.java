@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code audit} commands. */
 @Command(
         name = "audit",
-        description = "Inspect, export and verify audit logs.",
+        description = "Search, export and verify the audit log.",
         subcommands = {
             AuditCommands.Status.class,
             AuditCommands.Keys.class,
@@ -36,8 +36,7 @@ public final class AuditCommands {
 
     @Command(
             name = "status",
-            description =
-                    "Show how far each node's audit log is protected against changes, and any integrity problems.")
+            description = "Show whether each node's audit log is intact and protected against changes.")
     static final class Status extends AdminCommand {
         @Override
         public Integer call() throws CliException {
@@ -56,8 +55,9 @@ public final class AuditCommands {
     @Command(
             name = "keys",
             description = {
-                "Print the nodes' public audit keys, one per line.",
-                "Save them outside the cluster right after you create it, for use with 'audit verify --audit-keys'."
+                "Print the public keys that verify the audit log.",
+                "Save them outside the cluster as soon as you create it. 'audit verify' needs them to"
+                        + " check signatures."
             })
     static final class Keys extends AdminCommand {
         @Override
@@ -71,8 +71,8 @@ public final class AuditCommands {
     @Command(
             name = "renew",
             description = {
-                "Allow a node to start a new audit log after an integrity failure or the loss of its" + " disk.",
-                "The earlier failure remains on record in the audit tree."
+                "Let a node start a new audit log, after its old one was lost or damaged.",
+                "Auditors will still see that this happened."
             })
     static final class Renew extends AdminCommand {
         @Parameters(paramLabel = "NODE", description = "Node name.")

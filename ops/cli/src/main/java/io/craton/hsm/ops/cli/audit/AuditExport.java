@@ -19,8 +19,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "export",
         description = {
-            "Copy the audit log of each node listed in --endpoint to DIRECTORY/NODE.",
-            "Later runs copy only new records."
+            "Copy the audit logs to this machine.",
+            "The log of each node in --endpoint goes to DIRECTORY/NODE. Later runs copy only new records.",
+            "",
+            "Example:",
+            "  craton-admin audit export --out logs"
         })
 final class AuditExport extends AdminCommand {
     private static final long FOLLOW_INTERVAL_SECONDS = 5;
@@ -33,10 +36,8 @@ final class AuditExport extends AdminCommand {
 
     @Option(
             names = "--confirm",
-            description = {
-                "Verify each copy and confirm to its node that the records are safely stored.",
-                "If audit.keep-unconfirmed is set, a node deletes only confirmed records."
-            })
+            description = "Verify each copy and tell the node that it is safely stored. With"
+                    + " audit.keep-unconfirmed, nodes delete only confirmed records.")
     private boolean confirm;
 
     /** Whether the log of a node has failed a check. */

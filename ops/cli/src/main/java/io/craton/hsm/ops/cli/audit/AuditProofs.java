@@ -26,8 +26,7 @@ import picocli.CommandLine.Parameters;
 
 /** Creates and verifies proofs that can be checked with the nodes' public keys alone. These commands work offline. */
 final class AuditProofs {
-    private static final String FILES =
-            "Audit log and audit tree files (plain or compressed), or directories that contain them.";
+    private static final String FILES = "Files or directories from 'audit export'.";
 
     private AuditProofs() {}
 
@@ -51,7 +50,12 @@ final class AuditProofs {
 
     @Command(
             name = "prove",
-            description = "Print a proof that a record is in the cluster's audit tree. Reads local files only.")
+            description = {
+                "Print a proof that one record is part of the audit log. Works offline.",
+                "",
+                "Example:",
+                "  craton-admin audit prove n1 42 logs/n1 > proof"
+            })
     static final class OfRecord extends ProofCommand {
         @Parameters(index = "0", paramLabel = "NODE", description = "Node that wrote the record.")
         private String node = "";
@@ -70,8 +74,11 @@ final class AuditProofs {
 
     @Command(
             name = "prove-growth",
-            description = "Print a proof that the audit tree was only appended to since an older checkpoint. Reads"
-                    + " local files only.")
+            description = {
+                "Print a proof that older records were not changed. Works offline.",
+                "A checkpoint is a signed hash of the audit log. The proof shows that records were only"
+                        + " added since then."
+            })
     static final class OfGrowth extends ProofCommand {
         @Parameters(index = "0", paramLabel = "CHECKPOINT", description = "File with the older checkpoint.")
         private Path from = Path.of("");
@@ -79,7 +86,7 @@ final class AuditProofs {
         @Option(
                 names = "--new-checkpoint",
                 paramLabel = "FILE",
-                description = "File with the newer checkpoint (default: the latest checkpoint in the files).")
+                description = "File with the newer checkpoint (default: the latest).")
         private @Nullable Path to;
 
         @Parameters(index = "1..*", arity = "1..*", paramLabel = "FILE", description = FILES)
@@ -100,8 +107,11 @@ final class AuditProofs {
     @Command(
             name = "check-proof",
             description = {
-                "Verify a proof using only the nodes' public keys. Reads local files only.",
-                "Exits with code 1 if the proof is invalid."
+                "Verify a proof from 'audit prove' or 'audit prove-growth'. Works offline.",
+                "Exits with code 1 if the proof is invalid.",
+                "",
+                "Example:",
+                "  craton-admin audit check-proof --audit-keys keys proof"
             })
     static final class Check extends AdminCommand {
         @Parameters(paramLabel = "PROOF", description = "File with the proof.")

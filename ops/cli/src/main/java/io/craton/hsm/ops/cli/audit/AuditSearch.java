@@ -43,18 +43,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "search",
         description = {
-            "Search the audit logs of all nodes, newest records first. With FILE, search exported logs instead,"
-                    + " oldest records first and without contacting a node.",
-            "With --format, prints one record per line for import into other tools.",
-            "If a node does not answer, prints the records of the others and exits with code " + ExitCode.UNAVAILABLE
-                    + "."
+            "Search the audit logs of all nodes, newest records first.",
+            "If a node does not answer, its records are missing and the exit code is " + ExitCode.UNAVAILABLE + "."
         },
         footer = {
-            "",
             "Examples:",
             "  craton-admin audit search --application billing --since 12h",
-            "  craton-admin audit search --changes --since 7d",
-            "  craton-admin audit search --key release --result refused",
             "  craton-admin audit search --month last --format csv > audit.csv"
         })
 final class AuditSearch extends AdminCommand {
@@ -68,7 +62,7 @@ final class AuditSearch extends AdminCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE",
-            description = "Audit log files (plain or compressed), or directories that contain them.")
+            description = "Search these exported files or directories offline, oldest records first.")
     private List<Path> files = List.of();
 
     @Mixin
@@ -92,7 +86,7 @@ final class AuditSearch extends AdminCommand {
     @Option(
             names = "--result",
             paramLabel = "RESULT",
-            description = "Result, for example Success or PIN_INCORRECT; 'refused' for all but Success.")
+            description = "Result, such as Success or PIN_INCORRECT. 'refused' matches every failure.")
     private @Nullable String result;
 
     @Option(names = "--token", paramLabel = "LABEL", description = "Token label at the time of the record.")
@@ -104,7 +98,7 @@ final class AuditSearch extends AdminCommand {
     @Option(
             names = "--key",
             paramLabel = "LABEL",
-            description = "Key label at the time of the record, or the key's ID in hexadecimal.")
+            description = "Key label at the time of the record, or its ID in hexadecimal.")
     private @Nullable String key;
 
     @Option(names = "--handle", paramLabel = "HANDLE", description = "Handle of a key or other object.")
@@ -112,7 +106,7 @@ final class AuditSearch extends AdminCommand {
 
     @Option(
             names = "--changes",
-            description = "Only changes, also refused ones: no uses of keys, reads, sign-ins or session objects.")
+            description = "Only changes, including refused ones. Hides key use, reads and sign-ins.")
     private boolean changes;
 
     @Option(
@@ -125,7 +119,7 @@ final class AuditSearch extends AdminCommand {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "Export format: ${COMPLETION-CANDIDATES}. jsonl prints the records unchanged.")
+            description = "Print one record per line, for other tools: ${COMPLETION-CANDIDATES}.")
     private @Nullable RecordFormat format;
 
     private final Set<String> gaps = new LinkedHashSet<>();

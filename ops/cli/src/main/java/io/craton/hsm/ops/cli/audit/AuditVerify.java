@@ -21,24 +21,23 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         description = {
-            "Verify that no record in exported audit logs is missing, modified or out of order. Reads"
-                    + " local files only.",
-            "Exits with code 1 if verification fails."
+            "Check exported audit logs for missing, changed or reordered records.",
+            "Works offline. Exits with code 1 if verification fails.",
+            "",
+            "Example:",
+            "  craton-admin audit verify --audit-keys keys logs"
         })
 final class AuditVerify extends AdminCommand {
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE",
-            description =
-                    "Audit log and audit tree files of any nodes (plain or compressed), directories that contain them,"
-                            + " or the directory of 'audit export' or 'key usage --copy'.")
+            description = "Files or directories from 'audit export' or 'key usage --copy'.")
     private List<Path> files = List.of();
 
     @Option(
             names = "--audit-keys",
             paramLabel = "FILE",
-            description = "The nodes' public keys, as printed by 'audit keys' when the cluster was created. Without"
-                    + " this option, signatures are not verified.")
+            description = "The saved output of 'audit keys'. Without it, signatures are not verified.")
     private @Nullable Path keyFile;
 
     @Override

@@ -40,15 +40,20 @@ public final class ClientCertificateCommands {
     @Command(
             name = "renew",
             description = {
-                "Renew the certificate that you sign in with, before it expires, and replace its file. The key stays the same.",
+                "Renew your own certificate before it expires.",
+                "This replaces the certificate file. Your private key stays the same.",
                 "",
-                "Example: craton-admin operator certificate renew --days 180"
+                "Example:",
+                "  craton-admin operator certificate renew --days 180"
             })
     public static final class RenewOwn extends AdminCommand {
         @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 365).")
         private @Nullable Integer days;
 
-        @Option(names = "--pkcs12-file", paramLabel = "FILE", description = "Also write this file for a browser.")
+        @Option(
+                names = "--pkcs12-file",
+                paramLabel = "FILE",
+                description = "Also write this PKCS#12 file for a browser.")
         private @Nullable Path pkcs12;
 
         @Option(
@@ -108,10 +113,11 @@ public final class ClientCertificateCommands {
     @Command(
             name = "certificate",
             description = {
-                "Renew the certificate of an application, or give it a further one. The key is generated on this"
-                        + " machine. This needs no CA, and the key is never sent. Earlier certificates stay valid.",
+                "Create a new client certificate for an application.",
+                "Its private key is generated on this machine and never sent. Earlier certificates stay valid.",
                 "",
-                "Example: craton-admin application certificate web --out web-2027"
+                "Example:",
+                "  craton-admin application certificate web --out web-2027"
             })
     public static final class EnrolApplication extends AdminCommand {
 

@@ -47,28 +47,25 @@ public final class ClientFiles {
             description = "Lifetime of the credential (default: 365 for a certificate, otherwise 90).")
     private @Nullable Integer days;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIRECTORY",
-            description = "Where to write the files. It is created if it is missing.")
+    @Option(names = "--out", paramLabel = "DIRECTORY", description = "Where to write the files.")
     private @Nullable Path out;
 
     @Option(
             names = "--readable-by",
             paramLabel = "GROUP",
-            description = "Let this Unix group read new files and directories (default: only you).")
+            description = "Let this Unix group read the files (default: only you).")
     private @Nullable String group;
 
     @Option(
             names = "--csr",
             paramLabel = "FILE",
-            description = "Certify the key of this certificate request (PEM), instead of generating one.")
+            description = "Use this certificate request (PEM) instead of generating a key.")
     private @Nullable Path request;
 
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "If the product needs a PKCS#12 file, read its password" + SecretSource.HELP)
+            description = "Read the password for the product's PKCS#12 file" + SecretSource.HELP)
     private @Nullable String passwordFile;
 
     public @Nullable Integer days() {

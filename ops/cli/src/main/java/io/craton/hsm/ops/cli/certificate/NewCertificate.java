@@ -31,7 +31,7 @@ public final class NewCertificate {
     @Option(
             names = "--group",
             paramLabel = "GROUP",
-            description = "A group that has roles as ou=NAME, such as auditors. Can be repeated.")
+            description = "The operator's group, such as auditors, which decides the roles. Repeatable.")
     private List<String> groups = new ArrayList<>();
 
     @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 365).")
@@ -43,7 +43,7 @@ public final class NewCertificate {
             description = "Where to write NAME.pem and NAME.key (default: the current directory).")
     private @Nullable Path out;
 
-    @Option(names = "--pkcs12", description = "Also write NAME.p12 for a browser. It needs a password.")
+    @Option(names = "--pkcs12", description = "Also write NAME.p12 for a browser.")
     private boolean pkcs12;
 
     @Option(

@@ -13,10 +13,11 @@ import picocli.CommandLine.Command;
 @Command(
         name = "alerts",
         description = {
-            "Show the active alerts of the whole cluster, with start time, recommended action and runbook.",
+            "Show the active alerts and what to do about each.",
             AlertText.EXIT_CODES,
             "",
-            "Example: craton-admin alerts -o json"
+            "Example:",
+            "  craton-admin alerts -o json"
         })
 public final class AlertsCommand extends AdminCommand {
     @Override

@@ -30,7 +30,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The {@code backup} commands. */
 @Command(
         name = "backup",
-        description = "Create, schedule, list, download, verify and expire backups.",
+        description = "Create, schedule and check backups of the whole cluster.",
         subcommands = {
             BackupCommands.Create.class,
             BackupCommands.Schedule.class,
@@ -51,10 +51,10 @@ public final class BackupCommands {
     @Command(
             name = "create",
             description = {
-                "Back up tokens, objects, sessions and operators. The node that handles the request"
-                        + " (--endpoint) encrypts the backup and writes it to its backup directory or bucket.",
-                "To restore it, use 'craton-hsm restore'. You also need the cluster key file, which is"
-                        + " not in the backup."
+                "Back up the cluster now.",
+                "The node encrypts the backup and writes it to its backup directory or bucket. To restore"
+                        + " it with 'craton-hsm restore', you also need the cluster key file, which is not in the"
+                        + " backup."
             })
     static final class Create extends AdminCommand {
         @Option(names = "--local", description = "Keep the backup on the node, for example if the bucket is down.")
@@ -85,24 +85,24 @@ public final class BackupCommands {
     @Command(
             name = "schedule",
             description = {
-                "Change when the cluster makes backups and how long it keeps them. Values that you leave out stay as"
-                        + " they are. Without options, show the schedule.",
+                "Show or change the schedule and retention of automatic backups.",
                 "",
-                "Example: craton-admin backup schedule --every 1h --keep-count 24 --keep-days 14"
+                "Example:",
+                "  craton-admin backup schedule --every 1h --keep-count 24 --keep-days 14"
             })
     static final class Schedule extends AdminCommand {
         @Option(
                 names = "--every",
                 paramLabel = "PERIOD",
                 converter = Seconds.class,
-                description = "Time between backups, for example 6h or 1d; 0 for none.")
+                description = "Time between backups, such as 6h or 1d. 0 turns them off.")
         private @Nullable Integer intervalSeconds;
 
         @Option(
                 names = "--offset",
                 paramLabel = "PERIOD",
                 converter = Seconds.class,
-                description = "Shift the backups from multiples of the interval, in UTC.")
+                description = "Shift the start time: --every 1d --offset 2h runs at 02:00 UTC.")
         private @Nullable Integer offsetSeconds;
 
         @Option(names = "--keep-count", paramLabel = "N", description = "Keep the newest N intact backups.")
@@ -111,7 +111,7 @@ public final class BackupCommands {
         @Option(
                 names = "--keep-days",
                 paramLabel = "N",
-                description = "Keep all backups of this many days. If both are 0, none is deleted.")
+                description = "Keep all backups of the last N days. If both limits are 0, nothing is deleted.")
         private @Nullable Integer keepDays;
 
         @Override
@@ -128,7 +128,7 @@ public final class BackupCommands {
         }
     }
 
-    @Command(name = "list", description = "List the backups, the newest first, and show the schedule.")
+    @Command(name = "list", description = "List the backups, newest first, and show the schedule.")
     static final class ListAll extends AdminCommand {
         @Override
         public Integer call() throws CliException {
@@ -166,7 +166,10 @@ public final class BackupCommands {
 
     /** A command for one backup. */
     private abstract static class OfBackup extends AdminCommand {
-        @Parameters(arity = "0..1", paramLabel = "NAME", description = "From 'backup list' (default: the newest).")
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "NAME",
+                description = "The backup, as shown by 'backup list' (default: the newest).")
         private @Nullable String name;
 
         final String name(AdminClient client) throws CliException {
@@ -189,9 +192,10 @@ public final class BackupCommands {
     @Command(
             name = "download",
             description = {
-                "Save a backup on this machine. It stays encrypted under the cluster key.",
+                "Download a backup. It stays encrypted with the cluster key.",
                 "",
-                "Example: craton-admin backup download --out prod.backup"
+                "Example:",
+                "  craton-admin backup download --out prod.backup"
             })
     static final class Download extends OfBackup {
         record Saved(String name, String file, long bytes) {}
@@ -210,13 +214,7 @@ public final class BackupCommands {
         }
     }
 
-    @Command(
-            name = "verify",
-            description = {
-                "Let the node read a backup from its destination, decrypt it and read every record in it.",
-                "",
-                "Example: craton-admin backup verify prod-20261121T222501.113Z.backup"
-            })
+    @Command(name = "verify", description = "Check that a stored backup can be decrypted and read.")
     static final class Verify extends OfBackup {
         @Override
         public Integer call() throws CliException {
@@ -231,16 +229,17 @@ public final class BackupCommands {
     @Command(
             name = "expire",
             description = {
-                "Delete the backups that neither --keep-count nor --keep-days keeps. Without both, those of"
-                        + " 'backup schedule' apply. The newest intact backup and other files are never deleted.",
+                "Delete old backups now.",
+                "By default, the limits of 'backup schedule' apply. The newest intact backup is never deleted.",
                 "",
-                "Example: craton-admin backup expire --keep-count 10 --keep-days 30 --dry-run"
+                "Example:",
+                "  craton-admin backup expire --keep-count 10 --keep-days 30 --dry-run"
             })
     static final class Expire extends AdminCommand {
         @Option(names = "--keep-count", paramLabel = "N", description = "Keep the newest N backups.")
         private @Nullable Integer keepCount;
 
-        @Option(names = "--keep-days", paramLabel = "N", description = "Keep all backups of this many days.")
+        @Option(names = "--keep-days", paramLabel = "N", description = "Keep all backups of the last N days.")
         private @Nullable Integer keepDays;
 
         @Option(names = "--dry-run", description = "Only show what would be deleted.")

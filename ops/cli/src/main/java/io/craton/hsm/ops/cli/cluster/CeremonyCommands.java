@@ -28,7 +28,11 @@ import picocli.CommandLine.Parameters;
 /** The {@code ceremony} commands. */
 @Command(
         name = "ceremony",
-        description = "Split the protection of the cluster key among custodians, with a signed transcript.",
+        description = {
+            "Run a key ceremony, with a signed transcript.",
+            "A ceremony gives each of several people, the custodians, one share. A minimum number of"
+                    + " shares unlocks the cluster key."
+        },
         subcommands = {
             CeremonyRunCommand.class,
             CeremonyCommands.Confirm.class,
@@ -46,7 +50,7 @@ public final class CeremonyCommands {
         @Option(
                 names = "--key-file",
                 paramLabel = "FILE",
-                description = "Your private key (PEM, PKCS#8). Without it, the share must be decrypted already.")
+                description = "Your private key (PEM, PKCS#8). Omit it if the share is already decrypted.")
         private @Nullable Path key;
 
         /** The caller closes the share. */
@@ -88,13 +92,13 @@ public final class CeremonyCommands {
     @Command(
             name = "confirm",
             description = {
-                "Decrypt your share, and print a code that shows that you can. Needs no cluster.",
-                "The code is not secret. Give it to the operator who runs the ceremony."
+                "Prove that you can decrypt your share. Works offline.",
+                "Give the printed code to the operator who runs the ceremony. It is not secret."
             },
             footer = {
-                "",
                 "Example:",
-                "  craton-admin ceremony confirm alice.share --key-file alice.key > alice.confirmation"
+                "  craton-admin ceremony confirm alice.share --key-file alice.key \\",
+                "      > alice.confirmation"
             })
     static final class Confirm extends AdminCommand {
         @Mixin
@@ -112,11 +116,11 @@ public final class CeremonyCommands {
 
     @Command(
             name = "open",
-            description = "Decrypt your share and print it. Needs no cluster.",
+            description = "Decrypt your share and print it. Works offline.",
             footer = {
-                "",
                 "Example:",
-                "  craton-admin ceremony open alice.share --key-file alice.key | craton-admin unseal --unseal-file -"
+                "  craton-admin ceremony open alice.share --key-file alice.key \\",
+                "      | craton-admin unseal --unseal-file -"
             })
     static final class Open extends AdminCommand {
         @Mixin
@@ -130,10 +134,7 @@ public final class CeremonyCommands {
         }
     }
 
-    @Command(
-            name = "transcript",
-            description = "Get the signed transcript of a ceremony that was interrupted. Fails if its shares are not"
-                    + " in use.")
+    @Command(name = "transcript", description = "Fetch the signed transcript after an interrupted ceremony.")
     static final class Transcript extends AdminCommand {
         @Parameters(paramLabel = "DIRECTORY", description = "The directory of the ceremony.")
         private Path directory = Path.of("");

@@ -35,12 +35,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "run",
         description = {
-            "Protect the cluster key with new shares, as described in FILE.",
-            "Encrypts each share to its custodian, waits until all have confirmed that they can decrypt it,"
-                    + " switches the protection, and writes a signed transcript."
+            "Protect the cluster key with new shares, following a plan.",
+            "The command encrypts each share for its custodian. Once everyone has confirmed, it activates"
+                    + " the shares and writes a signed transcript."
         },
         footer = {
-            "",
             "Examples:",
             "  craton-admin ceremony run ceremony.json --dry-run",
             "  craton-admin ceremony run ceremony.json --out ceremony-2027"
@@ -56,7 +55,7 @@ final class CeremonyRunCommand extends AdminCommand {
     @Option(names = "--out", paramLabel = "DIRECTORY", description = "New directory for the shares and the transcript.")
     private @Nullable Path out;
 
-    @Option(names = "--dry-run", description = "Check the file, the keys and the cluster. Change nothing.")
+    @Option(names = "--dry-run", description = "Only check the plan, the keys and the cluster.")
     private boolean dryRun;
 
     @Option(

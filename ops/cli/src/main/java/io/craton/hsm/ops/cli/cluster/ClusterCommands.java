@@ -21,8 +21,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code cluster} commands: Raft groups, leadership, certificates and upgrades. */
 @Command(
         name = "cluster",
-        description =
-                "Show replicas and certificates, transfer leadership, finish upgrades and" + " rotate the cluster key.",
+        description = "Manage replication, upgrades and the cluster key.",
         subcommands = {
             ClusterCommands.Status.class,
             ClusterCommands.Certificates.class,
@@ -36,8 +35,10 @@ public final class ClusterCommands {
 
     @Command(
             name = "status",
-            description =
-                    "Show the Raft groups, and each node's role and replication lag in them. Exits with code 4 if there is no quorum.")
+            description = {
+                "Show the leader and replication lag of each Raft group.",
+                "A Raft group replicates one part of the cluster's data. Exits with code 4 if there is no quorum."
+            })
     static final class Status extends AdminCommand {
         @Override
         public Integer call() throws CliException {
@@ -49,13 +50,12 @@ public final class ClusterCommands {
 
     @Command(
             name = "certificates",
-            description = "Show the certificates that each node presents to other nodes and to operators. Exits"
-                    + " with code 1 if a node rejected new certificate files.")
+            description = {
+                "Show the TLS certificates of the nodes.",
+                "Exits with code 1 if a node rejected new certificate files."
+            })
     static final class Certificates extends AdminCommand {
-        @Option(
-                names = "--clients",
-                description =
-                        "List the certificates of operators and applications instead. One of a CA is listed once it has been used.")
+        @Option(names = "--clients", description = "List the known certificates of operators and applications instead.")
         private boolean ofClients;
 
         @Override
@@ -69,9 +69,11 @@ public final class ClusterCommands {
         }
     }
 
-    @Command(name = "transfer")
+    @Command(
+            name = "transfer",
+            footer = {"Example:", "  craton-admin cluster transfer g1 n2"})
     static final class Transfer extends OperationCommand {
-        @Parameters(index = "0", paramLabel = "GROUP", description = "Raft group, for example g1 or meta.")
+        @Parameters(index = "0", paramLabel = "GROUP", description = "Raft group, as shown by 'cluster status'.")
         private String group = "";
 
         @Parameters(index = "1", paramLabel = "NODE", description = "The new leader.")
@@ -90,7 +92,7 @@ public final class ClusterCommands {
         }
     }
 
-    @Command(name = "upgrade")
+    @Command(name = "upgrade", footer = "This cannot be undone: you can no longer roll back to the previous release.")
     static final class Upgrade extends OperationCommand {
         @Mixin
         private Confirmation confirmation = new Confirmation();

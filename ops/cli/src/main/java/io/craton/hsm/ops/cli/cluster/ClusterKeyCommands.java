@@ -21,7 +21,11 @@ import picocli.CommandLine.Option;
 /** The {@code cluster key} commands, which rotate the cluster key. */
 @Command(
         name = "key",
-        description = "Show, rotate and protect the cluster key. A rotation has three steps: begin, activate, finish.",
+        description = {
+            "Rotate and protect the cluster key.",
+            "The cluster key is the master key that encrypts the cluster's data. To rotate it, run begin,"
+                    + " activate and finish."
+        },
         subcommands = {
             ClusterKeyCommands.Status.class,
             ClusterKeyCommands.Begin.class,
@@ -35,8 +39,7 @@ final class ClusterKeyCommands {
 
     @Command(
             name = "status",
-            description = "Show the key IDs, which nodes store and use each key, and how much data is still sealed"
-                    + " with an old key.")
+            description = "Show which cluster keys each node has, and how much data still uses an old one.")
     static final class Status extends AdminCommand {
         @Override
         public Integer call() throws CliException {
@@ -105,9 +108,8 @@ final class ClusterKeyCommands {
     @Command(
             name = "finish",
             description = {
-                "Wait until no data depends on the old cluster keys, then delete them.",
-                "In a small cluster, this takes about two minutes after 'activate'.",
-                "The sessions of a node that has crashed can add 15 minutes."
+                "Delete the old cluster keys once no data needs them.",
+                "Expect about two minutes in a small cluster, or 15 more if a node has crashed."
             })
     static final class Finish extends AdminCommand {
         private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);

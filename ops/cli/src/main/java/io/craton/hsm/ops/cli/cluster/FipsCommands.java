@@ -13,14 +13,17 @@ import picocli.CommandLine.Command;
 /** The {@code fips} commands: backends and self-tests. */
 @Command(
         name = "fips",
-        description = "Show the cryptographic backends, and show or rerun their self-tests.",
+        description = "Show and rerun the cryptographic self-tests.",
         subcommands = {FipsCommands.Status.class, FipsCommands.Test.class})
 public final class FipsCommands {
     private FipsCommands() {}
 
     @Command(
             name = "status",
-            description = "Show backends and self-test results for all nodes. Exits with code 1 if a test failed.")
+            description = {
+                "Show each node's cryptographic modules and self-test results.",
+                "Exits with code 1 if a test failed."
+            })
     static final class Status extends AdminCommand {
         @Override
         public Integer call() throws CliException {
@@ -32,8 +35,8 @@ public final class FipsCommands {
 
     @Command(
             name = "test",
-            description = "Rerun the self-tests on the node that handles the request (--endpoint). Exits with code"
-                    + " 1 if a test fails.")
+            description = {"Rerun the self-tests on the node that you connect to.", "Exits with code 1 if a test fails."
+            })
     static final class Test extends AdminCommand {
         @Override
         public Integer call() throws CliException {

@@ -88,21 +88,21 @@ final class KeyProtectionCommands {
     @Command(
             name = "protect",
             description = {
-                "Change how the nodes protect their cluster key files. The cluster keeps serving.",
-                "Once the key is protected, another operator must approve each change.",
-                "A TPM or a PKCS#11 module also needs a passphrase or shares, for recovery when the device is lost."
+                "Protect the cluster key with a passphrase, shares or hardware.",
+                "The cluster keeps serving. With tpm or pkcs11 (auto-unseal), you also need a passphrase"
+                        + " or shares, in case the device is lost. Once the key is protected, changes need another"
+                        + " operator's approval."
             },
             footer = {
-                "",
                 "Examples:",
-                "  craton-admin cluster key protect passphrase",
-                "  craton-admin cluster key protect shares --threshold 2 --shares 3 --share-directory shares",
+                "  craton-admin cluster key protect shares --threshold 2 --shares 3 \\",
+                "      --share-directory shares",
                 "  craton-admin cluster key protect tpm --passphrase-file recovery.txt",
                 "",
-                "The exit code is 1 if a node has not applied the change in time. It does so later."
+                "If a node does not apply the change in time, the exit code is 1. That node applies it later."
             })
     static final class Protect extends AdminCommand {
-        @Parameters(paramLabel = "METHOD", description = "file, passphrase, shares, tpm or pkcs11.")
+        @Parameters(paramLabel = "METHOD", description = "file (no protection), passphrase, shares, tpm or pkcs11.")
         private String methodWord = "";
 
         @Option(
@@ -114,13 +114,16 @@ final class KeyProtectionCommands {
         @Option(
                 names = "--share-directory",
                 paramLabel = "DIRECTORY",
-                description = "Where to write the new shares. If it has a set of shares already, this set is used.")
+                description = "Where to write the new shares. Shares that are already there are reused.")
         private @Nullable Path shareDirectory;
 
         @Option(names = "--shares", paramLabel = "N", description = "Number of shares to create (default: 5).")
         private @Nullable Integer shares;
 
-        @Option(names = "--threshold", paramLabel = "M", description = "Number of shares that unseal (default: 3).")
+        @Option(
+                names = "--threshold",
+                paramLabel = "M",
+                description = "Number of shares needed to unseal (default: 3).")
         private @Nullable Integer threshold;
 
         @Option(

@@ -15,25 +15,20 @@ import picocli.CommandLine.Parameters;
 /** The {@code log} commands: the log levels of one node. */
 @Command(
         name = "log",
-        description = "Show and change the log levels of the node that handles the request (--endpoint).",
+        description = "Control logging on the node that you connect to.",
         subcommands = LogCommands.Level.class)
 public final class LogCommands {
     private LogCommands() {}
 
     @Command(
             name = "level",
-            description = "Show the log levels of this node, or change one for a limited time.",
-            footer = {
-                "Examples:",
-                "  craton-admin log level",
-                "  craton-admin log level debug --component gateway --minutes 5",
-                "  craton-admin log level normal --component gateway"
-            })
+            description = "Show the log levels, or change one temporarily.",
+            footer = {"Example:", "  craton-admin log level debug --component gateway --minutes 5"})
     static final class Level extends AdminCommand {
         @Parameters(
                 arity = "0..1",
                 paramLabel = "LEVEL",
-                description = "debug, info, warn, or normal to end a change early (default: only show the levels).")
+                description = "debug, info, warn, or normal to undo a change.")
         private @Nullable String level;
 
         @Option(

@@ -14,14 +14,14 @@ import picocli.CommandLine.Option;
 /** The {@code mechanism} commands. */
 @Command(
         name = "mechanism",
-        description = "Show mechanisms and their usage.",
+        description = "Show the PKCS#11 mechanisms (algorithms) and their usage.",
         subcommands = MechanismCommands.List.class)
 public final class MechanismCommands {
     private MechanismCommands() {}
 
     @Command(name = "list")
     static final class List extends OperationCommand {
-        @Option(names = "--in-use", description = "Show only mechanisms that were used since the nodes started.")
+        @Option(names = "--in-use", description = "Only mechanisms used since the nodes started.")
         private boolean inUse;
 
         List() {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code node} commands, which change the cluster's membership. */
 @Command(
         name = "node",
-        description = "Add, remove, replace, drain and wait for nodes. 'status' lists them.",
+        description = "Add, remove, replace and drain nodes. To list them, use 'status'.",
         subcommands = {
             NodeCommands.Add.class,
             NodeCommands.Remove.class,
@@ -43,14 +43,18 @@ public final class NodeCommands {
                 description = "Address at which the other nodes reach the new node.")
         private String host = "";
 
-        @Option(names = "--raft-port", required = true, paramLabel = "PORT", description = "Raft port of the new node.")
+        @Option(
+                names = "--raft-port",
+                required = true,
+                paramLabel = "PORT",
+                description = "Raft port of the new node, usually 7101.")
         private int raftPort;
 
         @Option(
                 names = "--actor-port",
                 required = true,
                 paramLabel = "PORT",
-                description = "Actor port of the new node.")
+                description = "Actor port of the new node, usually 7102.")
         private int actorPort;
     }
 
@@ -86,8 +90,11 @@ public final class NodeCommands {
     @Command(
             name = "add",
             description = {
-                "Add a running node. It first copies all data, then becomes a voter in each group.",
-                "It is safe to run this command again."
+                "Add a running node to the cluster.",
+                "The node first copies all data. You can safely repeat the command.",
+                "",
+                "Example:",
+                "  craton-admin node add n4 --host 192.0.2.14 --raft-port 7101 --actor-port 7102"
             })
     static final class Add extends MembershipChange {
         @Parameters(paramLabel = "NODE", description = "Node name.")
@@ -107,9 +114,8 @@ public final class NodeCommands {
     @Command(
             name = "remove",
             description = {
-                "Remove a running or stopped node. A running node disconnects its applications, hands"
-                        + " over leadership and shuts down.",
-                "It is safe to run this command again."
+                "Remove a running or stopped node from the cluster.",
+                "A running node disconnects its applications and shuts down. You can safely repeat the command."
             })
     static final class Remove extends MembershipChange {
         @Parameters(paramLabel = "NODE", description = "Node name.")
@@ -117,7 +123,7 @@ public final class NodeCommands {
 
         @Option(
                 names = "--force",
-                description = "Remove the node even if the remaining cluster cannot tolerate a node failure.")
+                description = "Proceed even if the remaining cluster cannot tolerate a node failure.")
         private boolean force;
 
         @Mixin
@@ -138,8 +144,12 @@ public final class NodeCommands {
     @Command(
             name = "replace",
             description = {
-                "Add a running node, wait until it is a voter, then remove the old node.",
-                "If interrupted, run this command again to resume."
+                "Add a running node, then remove an old one.",
+                "If the command is interrupted, run it again.",
+                "",
+                "Example:",
+                "  craton-admin node replace n2 n5 --host 192.0.2.15 --raft-port 7101 \\",
+                "      --actor-port 7102"
             })
     static final class Replace extends MembershipChange {
         @Parameters(index = "0", paramLabel = "OLD", description = "Node to remove.")
@@ -168,7 +178,7 @@ public final class NodeCommands {
         }
     }
 
-    @Command(name = "drain", description = "Move all leadership away from a node, for example before you stop it.")
+    @Command(name = "drain", description = "Prepare a node for maintenance by moving all leadership to other nodes.")
     static final class Drain extends AdminCommand {
         @Parameters(paramLabel = "NODE", description = "Node name.")
         private String node = "";

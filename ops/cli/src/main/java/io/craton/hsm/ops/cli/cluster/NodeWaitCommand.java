@@ -17,16 +17,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "wait",
         description = {
-            "Wait until a node is serving, is drained, or is safe to stop.",
-            "The command keeps waiting while nodes restart. It exits with 0 when the condition is met, with 1 if it"
-                    + " is not met in time or cannot be met, and with 4 if no node answers in time."
+            "Wait until a node is serving, drained or safe to stop.",
+            "Exit codes: 0 the state is reached; 1 it is not; 4 no node answered."
         },
-        footerHeading = "%nExamples:%n",
-        footer = {
-            "  craton-admin node wait n1 --state safe-to-stop",
-            "  craton-admin node wait n1 --state drained",
-            "  craton-admin node wait n1 --timeout 600"
-        })
+        footerHeading = "%nExample:%n",
+        footer = {"  craton-admin node wait n1 --state safe-to-stop"})
 final class NodeWaitCommand extends AdminCommand {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -37,9 +32,9 @@ final class NodeWaitCommand extends AdminCommand {
             names = "--state",
             paramLabel = "STATE",
             description = {
-                "serving (default): it serves applications, has caught up and is not draining.",
-                "drained: it is draining and leads no group.",
-                "safe-to-stop: every group has a serving majority without it."
+                "serving (default): it has caught up and serves applications.",
+                "drained: 'node drain' has finished.",
+                "safe-to-stop: the cluster keeps its quorum without it."
             })
     private String wanted = "serving";
 

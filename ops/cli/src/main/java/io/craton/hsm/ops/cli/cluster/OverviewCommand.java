@@ -14,7 +14,10 @@ import picocli.CommandLine.Command;
 /** The {@code status} command: a one-screen overview of the cluster. */
 @Command(
         name = "status",
-        description = {"Show the alerts, nodes, leaders, replication lag and self-test results.", AlertText.EXIT_CODES})
+        description = {
+            "Show the health of the cluster: alerts, nodes, replication and self-tests.",
+            AlertText.EXIT_CODES
+        })
 public final class OverviewCommand extends AdminCommand {
     @Override
     public Integer call() throws CliException {

@@ -33,22 +33,18 @@ import picocli.CommandLine.Option;
 @Command(
         name = "support-bundle",
         description = {
-            "Collect diagnostics from all nodes into a ZIP file that contains no secrets.",
-            "Asks every node in --endpoint for its status, alerts, self-tests, certificates, metrics, settings,"
-                    + " recent log and threads. Works without a quorum. If a node does not answer, the file says why.",
-            "The file contains host names, addresses and the names of operators, applications and tokens. Review it"
-                    + " before you share it.",
+            "Collect diagnostics from the nodes in --endpoint into a ZIP file.",
+            "This works without a quorum. The file contains no secrets, but it has host names, addresses"
+                    + " and the names of operators, applications and tokens. Review it before you share it.",
             "",
-            "Example: craton-admin support-bundle --out outage.zip"
+            "Example:",
+            "  craton-admin support-bundle --out outage.zip"
         })
 public final class SupportBundleCommand extends AdminCommand {
     /** Several nodes are asked at once, so that the timeouts of nodes that are down do not add up. */
     private static final int CONCURRENT_NODES = 4;
 
-    @Option(
-            names = "--out",
-            paramLabel = "FILE",
-            description = "File to create (default: craton-support-TIME.zip in the current directory).")
+    @Option(names = "--out", paramLabel = "FILE", description = "File to create (default: craton-support-TIME.zip).")
     private @Nullable Path file;
 
     @Override

@@ -16,9 +16,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "traffic",
         footerHeading = "%n",
-        footer = {"Example:", "  craton-admin cluster traffic --hours 6"})
+        footer = {"  craton-admin cluster traffic --hours 6"})
 final class TrafficCommand extends OperationCommand {
-    @Option(names = "--hours", paramLabel = "N", description = "Length of the range, 1 to 24. Default: 1.")
+    @Option(names = "--hours", paramLabel = "N", description = "Hours to show, 1 to 24 (default: 1).")
     private int hours = 1;
 
     TrafficCommand() {

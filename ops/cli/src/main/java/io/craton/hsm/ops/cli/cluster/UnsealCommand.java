@@ -26,18 +26,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "unseal",
         description = {
-            "Submit the passphrase or one share to unseal all sealed nodes.",
-            "Any node accepts it, and shares that are submitted on different nodes add up. No sign-in is required.",
-            "The command first shows which nodes can receive it."
+            "Unlock the cluster key, so that sealed nodes can start serving.",
+            "Enter the passphrase or one share. Each share holder can use any node, and nobody has to sign in."
         },
-        footer = {
-            "",
-            "Examples:",
-            "  craton-admin unseal",
-            "  craton-admin unseal --recipients",
-            "  craton-admin unseal --unseal-file share-2.txt",
-            "  " + UnsealCommand.FROM_CEREMONY
-        })
+        footer = {"Examples:", "  craton-admin unseal", "  craton-admin unseal --unseal-file share-2.txt"})
 public final class UnsealCommand extends AdminCommand {
     static final String FROM_CEREMONY =
             "craton-admin ceremony open NAME.share --key-file NAME.key | craton-admin unseal --unseal-file -";
@@ -48,7 +40,7 @@ public final class UnsealCommand extends AdminCommand {
             description = "Read the passphrase or share" + SecretSource.HELP)
     private @Nullable String file;
 
-    @Option(names = "--recipients", description = "Only show which nodes can receive the secret.")
+    @Option(names = "--recipients", description = "Only show which nodes would receive the secret.")
     private boolean onlyRecipients;
 
     @Override

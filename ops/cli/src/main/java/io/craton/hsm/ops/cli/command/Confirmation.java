@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 public final class Confirmation {
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask for confirmation. Required if there is no terminal.")
+            description = "Do not ask for confirmation. Required in scripts.")
     private boolean given;
 
     /** Says what a command would do. It may call the API. */

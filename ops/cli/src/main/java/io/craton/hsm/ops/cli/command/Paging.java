@@ -19,10 +19,10 @@ public final class Paging {
     @Option(names = "--limit", paramLabel = "N", description = "Maximum number of entries (default: ${DEFAULT-VALUE}).")
     private int limit = PAGE;
 
-    @Option(names = "--all", description = "List all entries, without a limit.")
+    @Option(names = "--all", description = "List all entries.")
     private boolean isUnlimited;
 
-    @Option(names = "--cursor", paramLabel = "TEXT", description = "Continue an earlier listing from this cursor.")
+    @Option(names = "--cursor", paramLabel = "TEXT", description = "Continue an earlier listing.")
     private @Nullable String cursor;
 
     /** Reads one page of a list. */

@@ -23,17 +23,13 @@ public final class PeriodOptions {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Start of the period: 30d, 12h or 15m ago, a date (2026-12-18, UTC), or a time"
-                    + " (2026-12-18T19:00:00Z).")
+            description = "Start time: an age (30d, 12h, 15m), a date in UTC (2026-12-18) or 2026-12-18T19:00:00Z.")
     private @Nullable String since;
 
-    @Option(names = "--until", paramLabel = "TIME", description = "End of the period, exclusive.")
+    @Option(names = "--until", paramLabel = "TIME", description = "End time, exclusive.")
     private @Nullable String until;
 
-    @Option(
-            names = "--month",
-            paramLabel = "MONTH",
-            description = "A calendar month in UTC, for example 2026-11, or 'last' for the previous one.")
+    @Option(names = "--month", paramLabel = "MONTH", description = "A month in UTC, such as 2026-11 or 'last'.")
     private @Nullable String month;
 
     public Period period(Instant now) throws CliException {

@@ -14,12 +14,13 @@ public class TokenLogin extends TokenOption {
     @Option(
             names = "--pin-file",
             paramLabel = "FILE",
-            description = "For an attended token: read the user PIN" + SecretSource.HELP)
+            description = "Read the user PIN from FILE (- for standard input) instead of prompting. Only attended"
+                    + " tokens need it.")
     private @Nullable String pinFile;
 
     /** For commands that can also work on public objects, without the PIN. */
     public static final class OrPublic extends TokenLogin {
-        @Option(names = "--public", description = "Do not log in; access public objects only.")
+        @Option(names = "--public", description = "Use only public objects, which need no PIN.")
         private boolean withoutPin;
 
         @Override

@@ -15,10 +15,10 @@ import picocli.CommandLine.Option;
 
 /** Selects a token by its label or by its slot. */
 public class TokenOption {
-    @Option(names = "--token", paramLabel = "LABEL", description = "Token label.")
+    @Option(names = "--token", paramLabel = "LABEL", description = "The token's label, as shown by 'token list'.")
     private @Nullable String label;
 
-    @Option(names = "--slot", paramLabel = "N", description = "Slot number, instead of --token.")
+    @Option(names = "--slot", paramLabel = "N", description = "Select the token by its slot number instead.")
     private @Nullable Integer slot;
 
     private @Nullable SlotView known;

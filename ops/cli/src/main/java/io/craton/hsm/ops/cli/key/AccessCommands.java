@@ -14,33 +14,37 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The temporary use of keys. The commands of {@code approval} show, approve and end the requests. */
-@Command(
-        name = "access",
-        description = "Ask approvers to let an application use a key for a while.",
-        subcommands = AccessCommands.Request.class)
+@Command(name = "access", description = "Request temporary use of a key.", subcommands = AccessCommands.Request.class)
 public final class AccessCommands {
     private AccessCommands() {}
 
     @Command(
             name = "request",
             description = {
-                "Ask approvers to let an application use a key. The application needs a grant with 'on-approval', or a"
-                        + " grant for a key that requires approval. Follow the request with 'approval show'.",
+                "Ask approvers to let an application use a key for a limited time.",
+                "The application needs an 'on-approval' grant, or a grant for a key that requires"
+                        + " approval. Track the request with 'approval show'.",
                 "",
-                "Example: craton-admin access request --token signing --application ci --key release --uses 3 --for 1h --reason 'Release 2.4'"
+                "Example:",
+                "  craton-admin access request --token signing --application ci --key release \\",
+                "      --uses 3 --for 1h --reason 'Release 2.4'"
             })
     static final class Request extends AdminCommand {
         @Mixin
         private TokenLogin login = new TokenLogin();
 
-        @Option(names = "--application", required = true, paramLabel = "NAME", description = "Who may use the key.")
+        @Option(
+                names = "--application",
+                required = true,
+                paramLabel = "NAME",
+                description = "The application that will use the key.")
         private String application = "";
 
         @Option(
                 names = "--key",
                 required = true,
                 paramLabel = "LABEL",
-                description = "The key, or LABEL.vN for an earlier or staged version.")
+                description = "The key, or LABEL.vN for version N.")
         private String key = "";
 
         @Option(
@@ -53,22 +57,26 @@ public final class AccessCommands {
         @Option(
                 names = "--uses",
                 paramLabel = "N",
-                description = "The most signatures or other calls (default: 1, or the number of digests).")
+                description = "Maximum number of uses (default: 1, or one per digest).")
         private @Nullable Integer uses;
 
         @Option(
                 names = "--for",
                 paramLabel = "PERIOD",
-                description = "How long the right lasts after the last approval, at most 24h (default: 1h).")
+                description = "How long access lasts once approved, at most 24h (default: 1h).")
         private @Nullable String period;
 
         @Option(
                 names = "--digest",
                 paramLabel = "HEX",
-                description = "Allow only signatures of the data with this SHA-256. Repeatable.")
+                description = "Only allow signing the data with this SHA-256 hash. Repeatable.")
         private List<String> digests = new ArrayList<>();
 
-        @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why, for the approvers.")
+        @Option(
+                names = "--reason",
+                required = true,
+                paramLabel = "TEXT",
+                description = "Your explanation for the approvers.")
         private String reason = "";
 
         @Override

@@ -28,7 +28,11 @@ import picocli.CommandLine.Parameters;
 /** The cluster's attestation key, and the statements that it signs. */
 @Command(
         name = "attest",
-        description = "Set up the attestation key, and verify statements about keys.",
+        description = {
+            "Set up and verify key attestation.",
+            "An attestation is a signed statement of how a key was created and is protected. 'key attest'"
+                    + " creates one."
+        },
         subcommands = {
             AttestCommands.Status.class,
             AttestCommands.Csr.class,
@@ -62,9 +66,7 @@ public final class AttestCommands {
         return client.call(AttestationApi.SHOW, new Empty());
     }
 
-    @Command(
-            name = "status",
-            description = {"Show the attestation key and its certificate.", "", "Example: craton-admin attest status"})
+    @Command(name = "status", description = "Show the key that signs attestations, and its certificate.")
     static final class Status extends AdminCommand {
         @Override
         public Integer call() throws CliException {
@@ -80,9 +82,10 @@ public final class AttestCommands {
     @Command(
             name = "ca",
             description = {
-                "Print the root certificate that verifiers need, as PEM.",
+                "Print the root certificate that verifies attestations (PEM).",
                 "",
-                "Example: craton-admin attest ca > attestation-ca.pem"
+                "Example:",
+                "  craton-admin attest ca > attestation-ca.pem"
             })
     static final class Authority extends AdminCommand {
         @Override
@@ -98,10 +101,11 @@ public final class AttestCommands {
     @Command(
             name = "csr",
             description = {
-                "Generate the next attestation key, and print its certificate request as PEM.",
-                "The current key stays in use until 'attest certify'. If a key is waiting already, the request is for that key.",
+                "Generate a new attestation key and print its certificate request (PEM).",
+                "Have your CA sign the request, then run 'attest certify'.",
                 "",
-                "Example: craton-admin attest csr > attestation.csr"
+                "Example:",
+                "  craton-admin attest csr > attestation.csr"
             })
     static final class Csr extends AdminCommand {
         @Option(
@@ -120,10 +124,11 @@ public final class AttestCommands {
     @Command(
             name = "certify",
             description = {
-                "Install the certificate for the request of 'attest csr'. Its key then signs all statements, and the previous key is deleted.",
+                "Install the certificate for the key from 'attest csr'.",
+                "The new key signs all further attestations, and the previous key is deleted.",
                 "",
-                "Example: craton-admin attest certify attestation.pem ca.pem",
-                "Example: craton-admin attest certify --self-signed"
+                "Example:",
+                "  craton-admin attest certify attestation.pem ca.pem"
             })
     static final class Certify extends AdminCommand {
         @Parameters(
@@ -133,7 +138,7 @@ public final class AttestCommands {
 
         @Option(
                 names = "--self-signed",
-                description = "Use no CA: generate a key with a self-signed certificate for ten years.")
+                description = "Generate a key with a self-signed, ten-year certificate instead.")
         private boolean selfSigned;
 
         @Mixin
@@ -168,20 +173,20 @@ public final class AttestCommands {
     @Command(
             name = "attest",
             description = {
-                "Print a signed statement about the origin and protection of a key, as PEM.",
+                "Print a signed statement of how a key was created and is protected.",
                 "",
-                "Example: craton-admin key attest --token payments signing --nonce 5f0c27d1 > statement.pem"
+                "Example:",
+                "  craton-admin key attest --token payments signing --nonce 5f0c27d1 \\",
+                "      > statement.pem"
             })
     static final class Attest extends SelectedKeyCommand.WithPin {
-        @Option(
-                names = "--with-usage",
-                description = "Print a usage statement, which also has the limits and counters of the key.")
+        @Option(names = "--with-usage", description = "Include the key's usage limits and counters.")
         private boolean withUsage;
 
         @Option(
                 names = "--nonce",
                 paramLabel = "TEXT",
-                description = "The verifier's nonce: 8 to 256 ASCII characters without spaces.")
+                description = "A random value from the verifier: 8 to 256 ASCII characters, no spaces.")
         private @Nullable String nonce;
 
         @Override

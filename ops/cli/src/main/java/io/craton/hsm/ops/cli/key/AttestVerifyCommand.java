@@ -20,10 +20,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         description = {
-            "Verify a statement of a cluster, and show what it says. Contacts no node, and checks no revocation lists.",
-            "A statement is the assertion of the cluster's software, not a guarantee of hardware.",
+            "Verify an attestation and show its contents.",
+            "This works offline and does not check revocation lists. The statement comes from the"
+                    + " cluster's software; no hardware guarantees it.",
             "",
-            "Example: craton-admin attest verify --trusted-ca ca.pem --nonce 5f0c27d1 --public-key signing.csr --require generated,non-extractable statement.pem"
+            "Example:",
+            "  craton-admin attest verify --trusted-ca ca.pem --nonce 5f0c27d1 statement.pem"
         })
 final class AttestVerifyCommand extends AdminCommand {
     @Parameters(paramLabel = "STATEMENT", description = "PEM file with the statement and its chain.")
@@ -49,22 +51,26 @@ final class AttestVerifyCommand extends AdminCommand {
             names = "--require",
             split = ",",
             paramLabel = "NAME",
-            description = "What the key must be: ${COMPLETION-CANDIDATES}.")
+            description = "Properties that the key must have: ${COMPLETION-CANDIDATES}.")
     private List<KeyRequirement> requirements = new ArrayList<>();
 
     @Option(
             names = "--type",
             paramLabel = "TYPE",
-            description = "The expected type, such as key-attestation or key-usage.")
+            description = "The expected statement type, such as key-attestation or key-usage.")
     private @Nullable String type;
 
-    @Option(names = "--document", paramLabel = "FILE", description = "The file that the statement must be about.")
+    @Option(
+            names = "--document",
+            paramLabel = "FILE",
+            description = "The file that the statement must cover, such as a ceremony transcript.")
     private @Nullable Path document;
 
     @Option(
             names = "--audit-keys",
             paramLabel = "FILE",
-            description = "The output of 'audit keys'. Most of these keys must have signed the audit checkpoint.")
+            description = "The output of 'audit keys'. A majority of these keys must have signed the audit"
+                    + " checkpoint in the statement.")
     private @Nullable Path auditKeys;
 
     @Option(

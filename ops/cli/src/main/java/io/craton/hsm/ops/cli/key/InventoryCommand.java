@@ -28,12 +28,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "inventory",
         description = {
-            "List the keys of all tokens, and check them against policies.",
-            "The private keys of an attended token are described only while an application is logged in. Otherwise,"
-                    + " give --token and --pin-file.",
+            "List the keys of all tokens, and find weak, old or unused ones.",
+            "To be sure to include the private keys of an attended token, give --token and --pin-file.",
             "",
-            "Example: craton-admin key inventory --policy nist,post-quantum --fail-on violation",
-            "Example: craton-admin key inventory --cbom > cbom.json"
+            "Example:",
+            "  craton-admin key inventory --policy nist,post-quantum --fail-on violation"
         })
 final class InventoryCommand extends AdminCommand {
 
@@ -50,25 +49,23 @@ final class InventoryCommand extends AdminCommand {
             names = "--policy",
             paramLabel = "POLICY",
             split = ",",
-            description =
-                    "nist, post-quantum, cnsa-2, age or unused, or several with commas (default: all but cnsa-2).")
+            description = "The checks, with commas: nist, post-quantum, cnsa-2, age, unused (default: all but cnsa-2).")
     private List<String> policies = new ArrayList<>();
 
-    @Option(names = "--max-age-days", paramLabel = "N", description = "The limit of the policy 'age' (default: 730).")
+    @Option(names = "--max-age-days", paramLabel = "N", description = "Report keys older than this (default: 730).")
     private @Nullable Integer maxAgeDays;
 
-    @Option(names = "--unused-days", paramLabel = "N", description = "The limit of the policy 'unused' (default: 90).")
+    @Option(names = "--unused-days", paramLabel = "N", description = "Report keys unused for this long (default: 90).")
     private @Nullable Integer unusedDays;
 
-    @Option(names = "--cbom", description = "Print a cryptographic bill of materials in CycloneDX 1.6 JSON.")
+    @Option(names = "--cbom", description = "Print a cryptographic bill of materials (CycloneDX 1.6 JSON).")
     private boolean asCbom;
 
     @Option(
             names = "--fail-on",
             paramLabel = "SEVERITY",
-            description =
-                    "warning or violation. Exit with 10 if a key has such a finding or a worse one, and with 4 if some"
-                            + " keys could not be checked.")
+            description = "warning or violation. Exit with code 10 for such a finding or worse, and 4 if keys"
+                    + " could not be checked.")
     private @Nullable Severity failOn;
 
     private final InventorySummary summary = new InventorySummary();

@@ -24,7 +24,7 @@ final class KeyCertificateCommands {
         @Option(
                 names = "--san",
                 paramLabel = "NAME",
-                description = "Subject alternative name: a DNS name, IP address, email address or URI. Repeatable.")
+                description = "Subject alternative name: DNS name, IP address, email address or URI. Repeatable.")
         private List<String> names = new ArrayList<>();
 
         final String subject() {
@@ -40,9 +40,10 @@ final class KeyCertificateCommands {
     @Command(
             name = "csr",
             description = {
-                "Sign a certificate signing request with a key, and print it as PEM.",
+                "Print a certificate signing request (CSR) for a key, as PEM.",
                 "",
-                "Example: craton-admin key csr --token payments signing --subject CN=pay.example.com --san pay.example.com > signing.csr"
+                "Example:",
+                "  craton-admin key csr --token payments signing --subject CN=pay.example.com"
             })
     static final class Csr extends Signing {
         @Override
@@ -54,9 +55,11 @@ final class KeyCertificateCommands {
     @Command(
             name = "self-sign",
             description = {
-                "Issue a self-signed certificate for a key, store it with the key, and print it as PEM.",
+                "Create, store and print a self-signed certificate for a key.",
                 "",
-                "Example: craton-admin key self-sign --token payments signing --subject CN=pay.example.com --days 90 > signing.pem"
+                "Example:",
+                "  craton-admin key self-sign --token payments signing \\",
+                "      --subject CN=pay.example.com"
             })
     static final class SelfSign extends Signing {
         @Option(
@@ -65,7 +68,7 @@ final class KeyCertificateCommands {
                 description = "Lifetime of the certificate (default: ${DEFAULT-VALUE}).")
         private int days = 365;
 
-        @Option(names = "--authority", description = "Make it the certificate of a root CA.")
+        @Option(names = "--authority", description = "Create a root CA certificate.")
         private boolean authority;
 
         @Override

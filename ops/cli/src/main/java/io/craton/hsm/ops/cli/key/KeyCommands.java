@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
 /** Keys as operators see them: a key pair and its certificates are one key. */
 @Command(
         name = "key",
-        description = "List, inspect, generate, import and destroy keys, and see who uses them.",
+        description = "Create, list, rotate and delete keys, and see who uses them.",
         subcommands = {
             KeyCommands.ListKeys.class,
             KeyCommands.Find.class,
@@ -72,9 +72,10 @@ public final class KeyCommands {
     @Command(
             name = "list",
             description = {
-                "List the keys of a token, with their use.",
+                "List the keys of a token, and how much they are used.",
                 "",
-                "Example: craton-admin key list --token payments --unused-days 90"
+                "Example:",
+                "  craton-admin key list --token payments --unused-days 90"
             })
     static final class ListKeys extends AdminCommand {
         private static final String EDWARDS = "ec-edwards";
@@ -85,7 +86,7 @@ public final class KeyCommands {
         @Option(names = "--search", paramLabel = "TEXT", description = "Part of the label, or a whole ID.")
         private @Nullable String search;
 
-        @Option(names = "--label", paramLabel = "LABEL", description = "The whole label. Fast in a token of any size.")
+        @Option(names = "--label", paramLabel = "LABEL", description = "The exact label. Fast even in large tokens.")
         private @Nullable String label;
 
         @Option(
@@ -97,39 +98,32 @@ public final class KeyCommands {
         @Option(names = "--type", paramLabel = "TYPE", description = "Key type, for example rsa, ec or aes.")
         private @Nullable String keyType;
 
-        @Option(names = "--usage", paramLabel = "USAGE", description = "A usage, for example sign or decrypt.")
+        @Option(names = "--usage", paramLabel = "USAGE", description = "A purpose, such as sign or decrypt.")
         private @Nullable String usage;
 
         @Option(
                 names = "--state",
                 paramLabel = "STATE",
-                description = "enabled, decrypt-only or disabled, or a reason such as suspended, expired, exhausted or"
-                        + " lost-in-device.")
+                description = "enabled, decrypt-only, disabled, or a cause such as suspended or expired.")
         private @Nullable String state;
 
-        @Option(
-                names = "--unused-days",
-                paramLabel = "N",
-                description = "Only keys without a recorded use in the last N days.")
+        @Option(names = "--unused-days", paramLabel = "N", description = "Only keys not used in the last N days.")
         private @Nullable Integer unusedDays;
 
         @Option(
                 names = "--tags",
                 paramLabel = "LIST",
-                description = "Only keys with all these tags: NAME=VALUE, or NAME for any value, with commas.")
+                description = "Only keys with all these tags: NAME=VALUE or NAME, with commas.")
         private @Nullable String tags;
 
         @Option(
                 names = "--sort",
                 paramLabel = "COLUMN",
-                description =
-                        "label (default), algorithm, id, state, created, last-used or uses. A leading minus reverses"
-                                + " the order: --sort=-uses. Large tokens have only the order handle (oldest first).")
+                description = "label (default), algorithm, id, state, created, last-used or uses. Reverse it with"
+                        + " --sort=-uses. Large tokens sort only by handle.")
         private @Nullable String sort;
 
-        @Option(
-                names = "--objects",
-                description = "List each PKCS#11 object, oldest first. --kind is then an object class.")
+        @Option(names = "--objects", description = "List the individual PKCS#11 objects instead of keys.")
         private boolean asObjects;
 
         @Mixin
@@ -193,9 +187,10 @@ public final class KeyCommands {
     @Command(
             name = "find",
             description = {
-                "Find out which tokens have a key. Needs no PIN.",
+                "Search all tokens for a key. Needs no PIN.",
                 "",
-                "Example: craton-admin key find --search billing"
+                "Example:",
+                "  craton-admin key find --search billing"
             })
     static final class Find extends AdminCommand {
         @Option(
@@ -218,20 +213,16 @@ public final class KeyCommands {
     @Command(
             name = "show",
             description = {
-                "Show a key: its usage, who created it, who may use it and who did.",
+                "Show a key's details, who may use it and who has used it.",
                 "",
-                "Example: craton-admin key show --token payments signing"
+                "Example:",
+                "  craton-admin key show --token payments signing"
             })
     static final class Show extends SelectedKeyCommand.OrPublic {
-        @Option(
-                names = "--attributes",
-                description = "Show the PKCS#11 attributes of its objects instead, except sensitive values.")
+        @Option(names = "--attributes", description = "Show its PKCS#11 attributes instead, except sensitive values.")
         private boolean asAttributes;
 
-        @Option(
-                names = "--certificates",
-                description =
-                        "Print its own certificates as PEM instead. For the issuers too, use 'key export --certificates-only'.")
+        @Option(names = "--certificates", description = "Print its certificates as PEM instead, without their issuers.")
         private boolean asCertificates;
 
         @Override
@@ -260,10 +251,11 @@ public final class KeyCommands {
             description = {
                 "Print the public key as PEM, or for OpenSSH.",
                 "",
-                "Example: craton-admin key public-key --token payments --public signing > signing.pem"
+                "Example:",
+                "  craton-admin key public-key --token payments --public signing > signing.pem"
             })
     static final class PublicKey extends SelectedKeyCommand.OrPublic {
-        @Option(names = "--openssh", description = "Print a line for authorized_keys, with the label as its comment.")
+        @Option(names = "--openssh", description = "Print a line for authorized_keys.")
         private boolean forOpenSsh;
 
         @Override
@@ -287,21 +279,22 @@ public final class KeyCommands {
     @Command(
             name = "busiest",
             description = {
-                "Show the most used keys and the most active applications of all tokens.",
+                "Show the most used keys and the most active applications.",
                 "",
-                "Example: craton-admin key busiest --days 7"
+                "Example:",
+                "  craton-admin key busiest --days 7"
             })
     static final class Busiest extends AdminCommand {
         @Option(
                 names = "--days",
                 paramLabel = "N",
-                description = "Days in UTC including today, up to 30 (default: ${DEFAULT-VALUE}).")
+                description = "Days to include, up to 30 (default: ${DEFAULT-VALUE}).")
         private int days = 2;
 
         @Option(
                 names = "--limit",
                 paramLabel = "N",
-                description = "Maximum number of keys and of applications (default: ${DEFAULT-VALUE}).")
+                description = "Maximum length of each list (default: ${DEFAULT-VALUE}).")
         private int limit = 10;
 
         @Override

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 /** The constraints of keys. With {@code --handle}, no PIN is needed. */
 @Command(
         name = "constraint",
-        description = "Remove a constraint from a key.",
+        description = "Lift restrictions on a key, such as deletion protection.",
         subcommands = KeyConstraintCommands.Remove.class)
 final class KeyConstraintCommands {
     private KeyConstraintCommands() {}
@@ -19,11 +19,12 @@ final class KeyConstraintCommands {
     @Command(
             name = "require-approval",
             description = {
-                "Let a key be used only after people have approved that, whatever the grants. It can then no longer be"
-                        + " copied or exported. First set the number of approvals with 'approval require use N'.",
-                "Undoing this, with 'key constraint remove --kind approval', needs the same approvals.",
+                "Require approval whenever a key is used, regardless of grants.",
+                "First set the number of approvals with 'approval require use N'. The key can no longer be"
+                        + " copied or exported. Undoing this with 'key constraint remove' needs the same approvals.",
                 "",
-                "Example: craton-admin key require-approval --token signing release"
+                "Example:",
+                "  craton-admin key require-approval --token signing release"
             })
     static final class RequireApproval extends SelectedKeyCommand.WithPin {
         @Override
@@ -35,9 +36,11 @@ final class KeyConstraintCommands {
     @Command(
             name = "remove",
             description = {
-                "Remove a constraint from a key or secret. 'key show' lists the constraints.",
+                "Remove a restriction from a key or secret. 'key show' lists them.",
                 "",
-                "Example: craton-admin key constraint remove --token payments orders --kind deletion-protection"
+                "Example:",
+                "  craton-admin key constraint remove --token payments orders \\",
+                "      --kind deletion-protection"
             })
     static final class Remove extends KeyStateCommands.OfKey {
         @Option(

@@ -27,20 +27,20 @@ final class KeyDeletionCommands {
     @Command(
             name = "destroy",
             description = {
-                "Destroy one version of a key permanently, with its public key and certificates.",
-                "The current version can only be destroyed last, or with --all-versions.",
+                "Delete a key version permanently, with its public key and certificates.",
+                "If the key has several versions, delete the current one last or use --all-versions.",
                 "",
-                "Example: craton-admin key destroy --token payments old-signing --all-versions",
-                "Example: craton-admin key destroy --token payments signing --only certificate"
+                "Example:",
+                "  craton-admin key destroy --token payments old-signing --all-versions"
             })
     static final class Destroy extends SelectedKeyCommand.OrPublic {
-        @Option(names = "--all-versions", description = "Destroy the other versions of the key too.")
+        @Option(names = "--all-versions", description = "Delete all versions of the key.")
         private boolean allVersions;
 
         @Option(
                 names = "--only",
                 paramLabel = "PART",
-                description = "Destroy one object of the key: certificate, public-key, private-key, or its handle.")
+                description = "Delete only one part: certificate, public-key, private-key, or an object handle.")
         private @Nullable String only;
 
         @Mixin
@@ -99,9 +99,11 @@ final class KeyDeletionCommands {
     @Command(
             name = "schedule",
             description = {
-                "Destroy all versions of a key after a waiting period. Until then the key can be used.",
+                "Delete all versions of a key after a waiting period.",
+                "The key stays usable until then.",
                 "",
-                "Example: craton-admin key deletion schedule --token payments old-signing --after 30d"
+                "Example:",
+                "  craton-admin key deletion schedule --token payments old-signing --after 30d"
             })
     static final class Schedule extends SelectedKeyCommand.WithPin {
         @Option(
@@ -127,7 +129,8 @@ final class KeyDeletionCommands {
             description = {
                 "Cancel the scheduled deletion of a key.",
                 "",
-                "Example: craton-admin key deletion cancel --token payments old-signing"
+                "Example:",
+                "  craton-admin key deletion cancel --token payments old-signing"
             })
     static final class Cancel extends SelectedKeyCommand.WithPin {
         @Override

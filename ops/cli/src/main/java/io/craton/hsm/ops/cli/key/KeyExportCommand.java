@@ -23,10 +23,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "export",
         description = {
-            "Export a key and its certificate chain to a file that a password protects.",
-            "The key must be active, extractable and not sensitive, and must not have usage limits.",
+            "Export a key and its certificate chain to a password-protected file.",
+            "The key must be active, extractable, not sensitive, and without usage limits.",
             "",
-            "Example: craton-admin key export --token payments signing --format pkcs12 --out signing.p12"
+            "Example:",
+            "  craton-admin key export --token payments signing --format pkcs12 \\",
+            "      --out signing.p12"
         })
 final class KeyExportCommand extends SelectedKeyCommand.WithPin {
     enum Format {
@@ -36,7 +38,7 @@ final class KeyExportCommand extends SelectedKeyCommand.WithPin {
         jks
     }
 
-    @Option(names = "--out", required = true, paramLabel = "FILE", description = "File to create. It must not exist.")
+    @Option(names = "--out", required = true, paramLabel = "FILE", description = "A new file.")
     private Path file = Path.of("");
 
     @Option(
@@ -48,7 +50,7 @@ final class KeyExportCommand extends SelectedKeyCommand.WithPin {
     @Option(names = "--password-file", paramLabel = "FILE", description = "Read the new password" + SecretSource.HELP)
     private @Nullable String passwordFile;
 
-    @Option(names = "--certificates-only", description = "Export only the certificate chain, which any key allows.")
+    @Option(names = "--certificates-only", description = "Export only the certificate chain. This works for every key.")
     private boolean certificatesOnly;
 
     @Override

@@ -22,11 +22,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "generate",
         description = {
-            "Generate a key or key pair (private, sensitive, by default not extractable).",
+            "Generate a key or key pair.",
+            "By default, the secret or private key is not extractable.",
             "",
-            "Example: craton-admin key generate --token payments --type ec --label signing",
-            "Example: craton-admin key generate --token payments --type ml-dsa-87 --label firmware --valid-until"
-                    + " 2035-12-31"
+            "Example:",
+            "  craton-admin key generate --token payments --type ec --label signing"
         })
 final class KeyGenerateCommand extends AdminCommand {
     @Mixin
@@ -36,7 +36,7 @@ final class KeyGenerateCommand extends AdminCommand {
             names = "--type",
             required = true,
             paramLabel = "TYPE",
-            description = "A type from the list below, optionally with its size, as in rsa-4096.")
+            description = "A type from the list below. You can add the size, as in rsa-4096.")
     private String type = "";
 
     @Option(names = "--label", required = true, paramLabel = "LABEL", description = "Name of the key in its token.")
@@ -54,7 +54,7 @@ final class KeyGenerateCommand extends AdminCommand {
     @Option(
             names = "--parameters",
             paramLabel = "SET",
-            description = "Parameter set of a post-quantum key. For HSS and XMSS, it fixes how often the key can sign.")
+            description = "Parameter set of a post-quantum key. For HSS and XMSS, it limits the number of signatures.")
     private @Nullable String parameters;
 
     @Option(names = "--usage", paramLabel = "USAGE", description = KeyCommands.USAGE_HELP)
@@ -63,7 +63,9 @@ final class KeyGenerateCommand extends AdminCommand {
     @Option(names = "--extractable", description = "Allow the key to be wrapped and transferred to other tokens.")
     private boolean extractable;
 
-    @Option(names = "--bound", description = "Allow only the mechanisms of its usage, such as AES-GCM for encrypt.")
+    @Option(
+            names = "--bound",
+            description = "Allow only the standard mechanisms for the key's purpose, such as AES-GCM for encrypt.")
     private boolean bound;
 
     @Option(names = "--valid-from", paramLabel = "DATE", description = "First day of use in UTC, as YYYY-MM-DD.")

@@ -35,16 +35,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Import keys and certificates from PEM, DER, PKCS#7, PKCS#8, PKCS#12, OpenSSH or a Java keystore, or"
-                    + " migrate a whole token with --from.",
-            "A key becomes private, sensitive and not extractable, and a private key gets a public key object. A"
-                    + " certificate gets the label and ID of its key. Aliases become labels.",
+            "Import keys and certificates from a file, or migrate another HSM's token.",
+            "The file can be PEM, DER, PKCS#7, PKCS#8, PKCS#12, OpenSSH or a Java keystore. By default,"
+                    + " imported keys cannot be exported again.",
             "",
-            "Example: craton-admin key import --token payments --label signing key.pem",
-            "Example: craton-admin key import --token payments --label signing --as-new-version next.pem",
-            "Example: craton-admin key import --token payments --from softhsm /var/lib/softhsm/tokens --dry-run",
-            "Example: craton-admin key import --token payments --from pkcs11 /opt/vendor/lib/pkcs11.so --source-token"
-                    + " old"
+            "Examples:",
+            "  craton-admin key import --token payments --label signing key.pem",
+            "  craton-admin key import --token payments \\",
+            "      --from softhsm /var/lib/softhsm/tokens"
         })
 final class KeyImportCommand extends AdminCommand {
     /** In Base64, it leaves room for the other fields in a request of 64 KiB. */
@@ -55,13 +53,16 @@ final class KeyImportCommand extends AdminCommand {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "File to import, or - for standard input. With --from: the directory or module.")
+            description = "File to import, or - for standard input. With --from: the directory or library.")
     private String file = "";
 
     @Mixin
     private TokenMigration migration = new TokenMigration();
 
-    @Option(names = "--label", paramLabel = "LABEL", description = "Label. Required for a new key without an alias.")
+    @Option(
+            names = "--label",
+            paramLabel = "LABEL",
+            description = "Name of the key (default: its alias in the keystore).")
     private @Nullable String label;
 
     @Option(names = "--id", paramLabel = "HEX", description = "Object ID (CKA_ID; default: random for a new key).")
@@ -82,7 +83,7 @@ final class KeyImportCommand extends AdminCommand {
     @Option(
             names = "--key-password-file",
             paramLabel = "FILE",
-            description = "Read the password of the keys from FILE, if it differs from that of the keystore.")
+            description = "Read the key password from FILE, if it differs from the keystore password.")
     private @Nullable String keyPasswordFile;
 
     @Option(names = "--exportable", description = "Allow every user of the token to read and export the keys.")
@@ -90,15 +91,13 @@ final class KeyImportCommand extends AdminCommand {
 
     @Option(
             names = "--as-new-version",
-            description =
-                    "Rotate the key that --label or --id selects, with the key in the file as its next version. It"
-                            + " keeps the usage and the protection.")
+            description = "Import it as the next version of the key that --label or --id selects.")
     private boolean asNewVersion;
 
     @Mixin
     private RotationCommands.Terms terms = new RotationCommands.Terms();
 
-    @Option(names = "--dry-run", description = "Show what would be imported, and change nothing.")
+    @Option(names = "--dry-run", description = "Only show what would be imported.")
     private boolean dryRun;
 
     @Override

@@ -23,16 +23,18 @@ import picocli.CommandLine.Option;
         subcommands = {KeyLimitCommands.Show.class, KeyLimitCommands.SetLimit.class, KeyLimitCommands.Remove.class})
 final class KeyLimitCommands {
     private static final String OPERATION_HELP =
-            "sign, verify, encrypt, decrypt, wrap, unwrap, derive, encapsulate or decapsulate; protect or protect-bytes for all operations that protect data.";
+            "sign, verify, encrypt, decrypt, wrap, unwrap, derive, encapsulate or decapsulate. 'protect' counts"
+                    + " sign, encrypt, wrap, derive and encapsulate together, and 'protect-bytes' counts their bytes.";
 
     private KeyLimitCommands() {}
 
     @Command(
             name = "show",
             description = {
-                "Show the usage limits of a key, and how much of them is used.",
+                "Show a key's usage limits and current counts.",
                 "",
-                "Example: craton-admin key limit show --token payments signing"
+                "Example:",
+                "  craton-admin key limit show --token payments signing"
             })
     static final class Show extends SelectedKeyCommand.OrPublic {
         @Override
@@ -44,11 +46,14 @@ final class KeyLimitCommands {
     @Command(
             name = "set",
             description = {
-                "Set a usage limit of a key, or unblock the key after a restore.",
-                "A key with a limit on a single operation cannot be copied, wrapped or read.",
+                "Limit how often a key can be used, or unblock it after a restore.",
+                "Once you limit an individual operation such as sign, the key cannot be copied, wrapped or read.",
                 "",
-                "Example: craton-admin key limit set --token payments signing --operation sign --total 10000 --per-day 500",
-                "Example: craton-admin key limit set --token payments signing --operation sign --used 7200 --used-today 90"
+                "Examples:",
+                "  craton-admin key limit set --token payments signing --operation sign \\",
+                "      --per-day 500",
+                "  craton-admin key limit set --token payments signing --operation sign \\",
+                "      --used 7200"
             })
     static final class SetLimit extends SelectedKeyCommand.WithPin {
         @Mixin
@@ -60,22 +65,22 @@ final class KeyLimitCommands {
         @Option(
                 names = "--total",
                 paramLabel = "N",
-                description = "Maximum for the life of the key, including the uses counted so far.")
+                description = "Maximum over the key's lifetime, including uses already counted.")
         private @Nullable Long total;
 
-        @Option(names = "--per-day", paramLabel = "N", description = "Maximum for each day in UTC.")
+        @Option(names = "--per-day", paramLabel = "N", description = "Maximum per day (UTC).")
         private @Nullable Long perDay;
 
         @Option(
                 names = "--used",
                 paramLabel = "N",
-                description = "Raise the total count. Required for a total limit after a restore.")
+                description = "Raise the total count. After a restore, this unblocks a total limit.")
         private @Nullable Long used;
 
         @Option(
                 names = "--used-today",
                 paramLabel = "N",
-                description = "Raise today's count. Required for a daily limit after a restore.")
+                description = "Raise today's count. After a restore, this unblocks a daily limit.")
         private @Nullable Long usedToday;
 
         @Override
@@ -99,9 +104,10 @@ final class KeyLimitCommands {
     @Command(
             name = "remove",
             description = {
-                "Remove a usage limit of a key. Its count is kept, but uses without a limit are not counted.",
+                "Remove a usage limit. Counting stops, and the count so far is kept.",
                 "",
-                "Example: craton-admin key limit remove --token payments signing --operation sign --period day"
+                "Example:",
+                "  craton-admin key limit remove --token payments signing --operation sign"
             })
     static final class Remove extends SelectedKeyCommand.WithPin {
         @Mixin
@@ -110,7 +116,7 @@ final class KeyLimitCommands {
         @Option(names = "--operation", required = true, paramLabel = "NAME", description = OPERATION_HELP)
         private String operation = "";
 
-        @Option(names = "--period", paramLabel = "total|day", description = "total or day (default: both).")
+        @Option(names = "--period", paramLabel = "total|day", description = "Which limit to remove (default: both).")
         private @Nullable String period;
 
         @Override

@@ -13,16 +13,18 @@ import picocli.CommandLine.Option;
 @Command(
         name = "rename",
         description = {
-            "Rename all versions of a key, with their public keys and certificates.",
-            "Aliases and ciphertexts follow the key. Programs and grants that use the old name do not.",
+            "Rename a key, with all its versions and certificates.",
+            "Aliases and existing ciphertexts keep working. You must update programs and grants that use"
+                    + " the old name.",
             "",
-            "Example: craton-admin key rename --token payments card-data --to cards"
+            "Example:",
+            "  craton-admin key rename --token payments card-data --to cards"
         })
 final class KeyRenameCommand extends SelectedKeyCommand.WithPin {
     @Option(names = "--to", required = true, paramLabel = "NAME", description = "The new name.")
     private String label = "";
 
-    @Option(names = "--force", description = "Even if an application loses access, because its grant has the old name.")
+    @Option(names = "--force", description = "Rename it even if an application loses access.")
     private boolean force;
 
     @Mixin

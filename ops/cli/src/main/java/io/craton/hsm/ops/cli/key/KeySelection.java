@@ -16,22 +16,19 @@ import picocli.CommandLine.Parameters;
 
 /** The arguments that select one key of a token. */
 final class KeySelection {
-    @Parameters(
-            paramLabel = "NAME",
-            arity = "0..1",
-            description = "Name of the key, or NAME.vN for an earlier or staged version.")
+    @Parameters(paramLabel = "NAME", arity = "0..1", description = "Name of the key, or NAME.vN for version N.")
     private @Nullable String label;
 
-    @Option(names = "--secret", description = "NAME is that of a secret, and not of a key.")
+    @Option(names = "--secret", description = "NAME refers to a secret instead of a key.")
     private boolean isSecret;
 
-    @Option(names = "--id", paramLabel = "HEX", description = "Select the key by its ID (CKA_ID).")
+    @Option(names = "--id", paramLabel = "HEX", description = "Select the key by its ID (CKA_ID) instead of NAME.")
     private @Nullable String id;
 
     @Option(
             names = "--handle",
             paramLabel = "HANDLE",
-            description = "Select a key without a unique name by its PKCS#11 handle.")
+            description = "Select the key by its PKCS#11 handle instead of NAME.")
     private @Nullable String handle;
 
     /** Call before asking for a PIN. */

@@ -78,10 +78,11 @@ final class KeyStateCommands {
     @Command(
             name = "state",
             description = {
-                "Show whether a key can work now, and why not. With --handle, no PIN is needed, and the key may be"
-                        + " destroyed.",
+                "Show whether a key is usable, and if not, why.",
+                "With --handle, this needs no PIN and also finds destroyed keys.",
                 "",
-                "Example: craton-admin key state --token payments --handle 14"
+                "Example:",
+                "  craton-admin key state --token payments --handle 14"
             })
     static final class Show extends OfKey {
         @Override
@@ -119,10 +120,10 @@ final class KeyStateCommands {
                 names = "--reason",
                 required = true,
                 paramLabel = "TEXT",
-                description = "Why the state changes. The token and the audit log keep it.")
+                description = "Your reason, for the audit log.")
         private String reason = "";
 
-        @Option(names = "--all-versions", description = "Change the other versions of a rotated key too.")
+        @Option(names = "--all-versions", description = "Apply to all versions of the key.")
         private boolean allVersions;
 
         final int change(Endpoint<StateRequest, StateChanged> endpoint, Target target) throws CliException {
@@ -147,10 +148,12 @@ final class KeyStateCommands {
     @Command(
             name = "suspend",
             description = {
-                "Suspend a key. It can only verify, decrypt and unwrap until it is activated. With --handle, no PIN is"
-                        + " needed.",
+                "Suspend a key until you run 'key activate'.",
+                "It can still verify, decrypt and unwrap. With --handle, you need no PIN.",
                 "",
-                "Example: craton-admin key suspend --token payments signing --reason 'Unexpected signatures'"
+                "Example:",
+                "  craton-admin key suspend --token payments signing \\",
+                "      --reason 'Unexpected signatures'"
             })
     static final class Suspend extends Change {
 
@@ -163,9 +166,10 @@ final class KeyStateCommands {
     @Command(
             name = "activate",
             description = {
-                "End the suspension of a key, or activate it before its start date.",
+                "Resume a suspended key, or activate a key before its start date.",
                 "",
-                "Example: craton-admin key activate --token payments signing --reason 'False alarm'"
+                "Example:",
+                "  craton-admin key activate --token payments signing --reason 'False alarm'"
             })
     static final class Activate extends Change {
 
@@ -178,9 +182,11 @@ final class KeyStateCommands {
     @Command(
             name = "deactivate",
             description = {
-                "Deactivate a key permanently. It can still verify, decrypt and unwrap.",
+                "Retire a key permanently. It can still verify, decrypt and unwrap.",
                 "",
-                "Example: craton-admin key deactivate --token payments signing --reason 'Service retired'"
+                "Example:",
+                "  craton-admin key deactivate --token payments signing \\",
+                "      --reason 'Service retired'"
             })
     static final class Deactivate extends Change {
         @Mixin
@@ -196,9 +202,10 @@ final class KeyStateCommands {
     @Command(
             name = "compromise",
             description = {
-                "Mark a key as compromised, permanently. It can still verify, decrypt and unwrap.",
+                "Permanently mark a key as compromised. It can still verify, decrypt and unwrap.",
                 "",
-                "Example: craton-admin key compromise --token payments signing --reason 'Incident 42'"
+                "Example:",
+                "  craton-admin key compromise --token payments signing --reason 'Incident 42'"
             })
     static final class Compromise extends Change {
         @Mixin
@@ -212,7 +219,11 @@ final class KeyStateCommands {
     }
 
     abstract static class HoldChange extends OfKey {
-        @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why. The audit log keeps it.")
+        @Option(
+                names = "--reason",
+                required = true,
+                paramLabel = "TEXT",
+                description = "Your reason, for the audit log.")
         private String reason = "";
 
         final int change(Endpoint<StateRequest, StateChanged> endpoint, Target target) throws CliException {
@@ -225,10 +236,11 @@ final class KeyStateCommands {
     @Command(
             name = "disable",
             description = {
-                "Stop every use of all versions of a key or secret, including decryption. With --handle, no PIN is"
-                        + " needed.",
+                "Block all use of a key or secret, including decryption.",
+                "This affects all versions until you run 'key enable'. With --handle, you need no PIN.",
                 "",
-                "Example: craton-admin key disable --token payments archive --reason 'Contract ended'"
+                "Example:",
+                "  craton-admin key disable --token payments archive --reason 'Contract ended'"
             })
     static final class Disable extends HoldChange {
         @Override
@@ -240,9 +252,10 @@ final class KeyStateCommands {
     @Command(
             name = "enable",
             description = {
-                "Enable a key or secret that an operator or an application has disabled.",
+                "Enable a disabled key or secret.",
                 "",
-                "Example: craton-admin key enable --token payments archive --reason 'Contract renewed'"
+                "Example:",
+                "  craton-admin key enable --token payments archive --reason 'Contract renewed'"
             })
     static final class Enable extends HoldChange {
         @Override

@@ -13,15 +13,17 @@ import picocli.CommandLine.Option;
 @Command(
         name = "tags",
         description = {
-            "Set or remove tags of a key. They apply to all its versions.",
+            "Set or remove the tags of a key.",
             "",
-            "Example: craton-admin key tags --token payments signing --set env=prod,team=shop --remove owner"
+            "Example:",
+            "  craton-admin key tags --token payments signing --set env=prod,team=shop \\",
+            "      --remove owner"
         })
 final class KeyTagsCommand extends SelectedKeyCommand.WithPin {
     @Option(
             names = "--set",
             paramLabel = "LIST",
-            description = "Tags to add or overwrite: NAME=VALUE, with commas. Write \\, for a comma in a value.")
+            description = "Tags to set: NAME=VALUE, with commas. Write \\, for a comma in a value.")
     private @Nullable String set;
 
     @Option(names = "--remove", paramLabel = "LIST", description = "Names of the tags to remove, with commas.")

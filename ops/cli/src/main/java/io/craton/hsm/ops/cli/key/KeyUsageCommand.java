@@ -22,28 +22,23 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "usage",
         description = {
-            "Show who used a key, from the audit logs of all nodes. The default period is the last 30 days. Renamed"
-                    + " and destroyed keys are included. No PIN is needed. Each use on approval is listed with its digest"
-                    + " and its approvers.",
-            "Exits with code " + ExitCode.UNAVAILABLE + " if a node did not answer, and with code " + ExitCode.FAILED
-                    + " if records are missing for another reason, no record names the key, the logs begin after"
-                    + " the period, or verification fails."
+            "Show who used a key, from the audit log.",
+            "The default period is 30 days. This needs no PIN, and also finds renamed and destroyed keys."
+                    + " Exits with code " + ExitCode.UNAVAILABLE + " if a node did not answer, and " + ExitCode.FAILED
+                    + " if records are missing or fail verification."
         },
         footer = {
-            "",
             "Examples:",
             "  craton-admin key usage release --month last",
-            "  craton-admin key usage release --since 7d --token payments",
-            "  craton-admin key usage release --month 2026-11 --verify --audit-keys keys",
-            "  craton-admin key usage release --month 2026-11 --offline evidence --audit-keys keys"
+            "  craton-admin key usage release --month 2026-11 --verify --audit-keys keys"
         })
 final class KeyUsageCommand extends AdminCommand {
     private static final Duration DEFAULT_PERIOD = Duration.ofDays(30);
 
-    @Parameters(arity = "0..1", paramLabel = "LABEL", description = "A label that the key has or had.")
+    @Parameters(arity = "0..1", paramLabel = "LABEL", description = "The key's current or former label.")
     private @Nullable String label;
 
-    @Option(names = "--token", paramLabel = "LABEL", description = "Only keys in the token that had this label.")
+    @Option(names = "--token", paramLabel = "LABEL", description = "Only keys in this token.")
     private @Nullable String token;
 
     @Option(names = "--slot", paramLabel = "N", description = "Only keys in this slot.")
@@ -58,31 +53,25 @@ final class KeyUsageCommand extends AdminCommand {
     @Mixin
     private PeriodOptions period = new PeriodOptions();
 
-    @Option(
-            names = "--verify",
-            description = "Copy the records to this machine, verify them against their hash chains and the"
-                    + " cluster's signed audit tree, and count them here.")
+    @Option(names = "--verify", description = "Download the records, verify them and count them on this machine.")
     private boolean verify;
 
     @Option(
             names = "--audit-keys",
             paramLabel = "FILE",
-            description =
-                    "With --verify or --offline: the nodes' public keys, as printed by 'audit keys' when the cluster was"
-                            + " created. By default, the cluster is asked for them.")
+            description = "The saved output of 'audit keys', for verification (default: ask the cluster).")
     private @Nullable Path keyFile;
 
     @Option(
             names = "--copy",
             paramLabel = "DIRECTORY",
-            description = "With --verify: keep the records here as evidence. Later runs copy only new records.")
+            description = "With --verify: keep the records here as evidence.")
     private @Nullable Path copy;
 
     @Option(
             names = "--offline",
             paramLabel = "DIRECTORY",
-            description = "Verify and count the records that --copy has kept, without asking the cluster. Needs"
-                    + " --audit-keys. By default, the period ends with these records.")
+            description = "Use the records saved by --copy instead of the cluster. Needs --audit-keys.")
     private @Nullable Path offline;
 
     private VerifiedKeyUsage.Result result() throws CliException {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /** Rotates keys, on demand or on a schedule. */
 @Command(
         name = "rotation",
-        description = "Complete a staged rotation, and set or remove a rotation schedule.",
+        description = "Schedule key rotation, or complete a staged rotation.",
         subcommands = {
             RotationCommands.Complete.class,
             RotationCommands.SetSchedule.class,
@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         })
 final class RotationCommands {
     private static final String OVERLAP_HELP =
-            "How long the previous version stays active, for example 0, 12h or 30d (default: as in the schedule, or 7d).";
+            "How long the previous version stays active, such as 0 or 30d (default: as scheduled, or 7d).";
 
     private RotationCommands() {}
 
@@ -72,8 +72,8 @@ final class RotationCommands {
         @Option(
                 names = "--stage",
                 negatable = true,
-                description =
-                        "Always, or never, let the new version wait for 'key rotation complete'. Use --stage if the certificate or public key is kept outside the token.")
+                description = "Whether the new version waits for 'key rotation complete'. Use --stage if you must"
+                        + " distribute its certificate or public key first.")
         private @Nullable Boolean stage;
 
         @Mixin
@@ -103,11 +103,13 @@ final class RotationCommands {
     @Command(
             name = "rotate",
             description = {
-                "Generate the next version of a key. It takes over the label, and the previous version becomes LABEL.vN.",
-                "If the key has a certificate in the token, the new version is only staged.",
+                "Rotate a key: generate its next version.",
+                "The new version takes over the name, and the previous one becomes NAME.vN. If the key has"
+                        + " a certificate in the token, the new version is staged: it waits for 'key rotation"
+                        + " complete'.",
                 "",
-                "Example: craton-admin key rotate --token payments card-data --overlap 1d",
-                "Example: craton-admin key rotate --token payments card-data --undo"
+                "Example:",
+                "  craton-admin key rotate --token payments card-data --overlap 1d"
             })
     static final class Rotate extends SelectedKeyCommand.WithPin {
         @Mixin
@@ -115,13 +117,11 @@ final class RotationCommands {
 
         @Option(
                 names = "--undo",
-                description =
-                        "Make the previous version current again, while it is still active. The newer version is kept, and still decrypts and verifies.")
+                description = "Go back to the previous version, if it is still active. The newer one still"
+                        + " decrypts and verifies.")
         private boolean undo;
 
-        @Option(
-                names = "--force",
-                description = "With --undo: even if an application has rights on the newer version only.")
+        @Option(names = "--force", description = "With --undo: proceed even if an application loses access.")
         private boolean force;
 
         @Override
@@ -148,9 +148,10 @@ final class RotationCommands {
     @Command(
             name = "versions",
             description = {
-                "List the versions of a key, and show its rotation schedule.",
+                "Show a key's versions and rotation schedule.",
                 "",
-                "Example: craton-admin key versions --token payments card-data"
+                "Example:",
+                "  craton-admin key versions --token payments card-data"
             })
     static final class Versions extends SelectedKeyCommand.WithPin {
         @Override
@@ -183,9 +184,10 @@ final class RotationCommands {
     @Command(
             name = "complete",
             description = {
-                "Make the staged version of a key current.",
+                "Start using the staged (waiting) version of a key.",
                 "",
-                "Example: craton-admin key rotation complete --token web www"
+                "Example:",
+                "  craton-admin key rotation complete --token web www"
             })
     static final class Complete extends Replacing {
         @Option(names = "--overlap", paramLabel = "PERIOD", description = OVERLAP_HELP)
@@ -193,7 +195,8 @@ final class RotationCommands {
 
         @Option(
                 names = "--force",
-                description = "Even if it lacks the certificate, the trust or the grants of the current version.")
+                description = "Proceed even if the new version lacks the certificate, trust or grants of the"
+                        + " current one.")
         private boolean force;
 
         @Override
@@ -211,9 +214,10 @@ final class RotationCommands {
     @Command(
             name = "set",
             description = {
-                "Rotate a key on a schedule. This replaces an earlier schedule.",
+                "Rotate a key automatically. This replaces any earlier schedule.",
                 "",
-                "Example: craton-admin key rotation set --token payments card-data --every 90d"
+                "Example:",
+                "  craton-admin key rotation set --token payments card-data --every 90d"
             })
     static final class SetSchedule extends Replacing {
         @Option(
@@ -226,16 +230,13 @@ final class RotationCommands {
         @Option(
                 names = "--first",
                 paramLabel = "PERIOD",
-                description = "The time until the first rotation (default: one interval).")
+                description = "Time until the first rotation (default: one interval).")
         private @Nullable String first;
 
         @Option(names = "--overlap", paramLabel = "PERIOD", description = OVERLAP_HELP)
         private @Nullable String overlap;
 
-        @Option(
-                names = "--stage",
-                description =
-                        "Let each new version wait for 'key rotation complete', even if the key has no certificate in the token.")
+        @Option(names = "--stage", description = "Make each new version wait for 'key rotation complete'.")
         private boolean stage;
 
         @Override
@@ -252,9 +253,11 @@ final class RotationCommands {
     @Command(
             name = "remove",
             description = {
-                "Remove the rotation schedule of a key. Running overlaps still end.",
+                "Stop rotating a key automatically.",
+                "Previous versions still become inactive as planned.",
                 "",
-                "Example: craton-admin key rotation remove --token payments card-data"
+                "Example:",
+                "  craton-admin key rotation remove --token payments card-data"
             })
     static final class RemoveSchedule extends SelectedKeyCommand.WithPin {
         @Override

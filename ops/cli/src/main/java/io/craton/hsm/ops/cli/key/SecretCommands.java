@@ -27,8 +27,7 @@ import picocli.CommandLine.Parameters;
         name = "secret",
         description = {
             "Store and read versioned secrets, such as passwords.",
-            "To list them, use 'key list --kind data'. 'key versions', 'key destroy' and 'key deletion' work as for"
-                    + " keys if you add --secret."
+            "List them with 'key list --kind data'. Delete them with 'key destroy --secret'."
         },
         subcommands = {SecretCommands.Put.class, SecretCommands.Get.class})
 public final class SecretCommands {
@@ -37,11 +36,12 @@ public final class SecretCommands {
     @Command(
             name = "put",
             description = {
-                "Store a secret, or its next version. The previous version becomes NAME.vN, and stays readable.",
-                "The value is the whole file, including a final newline, and can have 544 KiB.",
+                "Store a secret, or a new version of it.",
+                "The value is the whole file, including any final newline, up to 544 KiB. The previous"
+                        + " version stays readable as NAME.vN.",
                 "",
-                "Example: craton-admin secret put --token payments db-password password.txt",
-                "Example: craton-admin secret put --token payments --pin-file pin.txt api-token -"
+                "Example:",
+                "  craton-admin secret put --token payments db-password password.txt"
             })
     static final class Put extends AdminCommand {
         @Mixin
@@ -74,13 +74,13 @@ public final class SecretCommands {
     @Command(
             name = "get",
             description = {
-                "Write the value of a secret to standard output or a file. This counts as an export of a key.",
+                "Print or save the value of a secret. This counts as a key export.",
                 "",
-                "Example: craton-admin secret get --token payments db-password",
-                "Example: craton-admin secret get --token payments db-password.v1 --out previous.txt"
+                "Example:",
+                "  craton-admin secret get --token payments db-password"
             })
     static final class Get extends SelectedKeyCommand.WithPin {
-        @Option(names = "--out", paramLabel = "FILE", description = "File to create. It must not exist.")
+        @Option(names = "--out", paramLabel = "FILE", description = "Write the value to this new file.")
         private @Nullable Path file;
 
         @Override

@@ -46,11 +46,9 @@ final class TokenMigration {
             names = "--from",
             paramLabel = "SOURCE",
             description = {
-                "softhsm: migrate a SoftHSM2 token from its directory (directories.tokendir), including keys that are"
-                        + " not extractable.",
-                "pkcs11: migrate everything that a PKCS#11 module lets a user read or wrap.",
-                "The source is not changed, and you can repeat the command. Exits with 11 if some objects cannot be"
-                        + " migrated."
+                "softhsm: migrate a SoftHSM2 token directory, even non-extractable keys.",
+                "pkcs11: migrate whatever a PKCS#11 library lets you read or wrap.",
+                "The source is not changed. Exits with code 11 if objects are left behind."
             })
     private @Nullable Kind kind;
 
@@ -66,7 +64,7 @@ final class TokenMigration {
             description = "Read the user PIN of the source token" + SecretSource.HELP)
     private @Nullable String sourcePinFile;
 
-    @Option(names = "--all", description = "With --from: list every object, not only those with a note.")
+    @Option(names = "--all", description = "With --from: report every object, even those without remarks.")
     private boolean all;
 
     boolean isWanted() throws CliException {

@@ -33,7 +33,11 @@ import picocli.CommandLine.Parameters;
 /** Transfers keys between tokens. This program sees them only wrapped. */
 @Command(
         name = "transfer",
-        description = "Copy extractable keys to another token or cluster, under a transport key.",
+        description = {
+            "Copy extractable keys to another token or cluster.",
+            "Within a cluster, use 'transfer copy'. Between clusters, run prepare, trust, export and"
+                    + " import. Keys travel encrypted with the target's transport key."
+        },
         subcommands = {
             TransferCommands.Prepare.class,
             TransferCommands.Trust.class,
@@ -65,10 +69,10 @@ public final class TransferCommands {
     @Command(
             name = "prepare",
             description = {
-                "In the target: generate a transport key, and print its public key as PEM. An existing transport key"
-                        + " with this label is printed instead.",
+                "Step 1, on the target: create a transport key and print its public key.",
                 "",
-                "Example: craton-admin transfer prepare --token standby > transport.pem"
+                "Example:",
+                "  craton-admin transfer prepare --token standby > transport.pem"
             })
     static final class Prepare extends AdminCommand {
         @Mixin
@@ -92,12 +96,13 @@ public final class TransferCommands {
     @Command(
             name = "trust",
             description = {
-                "In the source: trust a transport key. Every extractable key of the token can then be sent to its"
-                        + " owner.",
-                "Check the public key with its fingerprint, or its attestation with the CA of the target.",
+                "Step 2, on the source: trust the target's transport key.",
+                "Every extractable key of the token can then be sent to the target. Check the transport"
+                        + " key with --fingerprint or --trusted-ca.",
                 "",
-                "Example: craton-admin transfer trust --token payments --label standby --trusted-ca standby-ca.pem"
-                        + " --nonce 5f0c27d1 statement.pem"
+                "Example:",
+                "  craton-admin transfer trust --token payments --label standby \\",
+                "      --trusted-ca standby-ca.pem --nonce 5f0c27d1 statement.pem"
             })
     static final class Trust extends AdminCommand {
         @Mixin
@@ -114,7 +119,7 @@ public final class TransferCommands {
         @Option(
                 names = "--fingerprint",
                 paramLabel = "HEX",
-                description = "The fingerprint, which the operator of the target has told you in another way.")
+                description = "The expected fingerprint. Get it from the target's operator over a separate channel.")
         private @Nullable String fingerprint;
 
         @Option(names = "--trusted-ca", paramLabel = "FILE", description = "The CA of the target's attestation key.")
@@ -167,10 +172,11 @@ public final class TransferCommands {
     @Command(
             name = "export",
             description = {
-                "In the source: wrap an extractable key with its attributes, public key and certificates, and print"
-                        + " the transfer file.",
+                "Step 3, on the source: encrypt a key and print the transfer file.",
                 "",
-                "Example: craton-admin transfer export --token payments signing --to standby > signing.transfer"
+                "Example:",
+                "  craton-admin transfer export --token payments signing --to standby \\",
+                "      > signing.transfer"
             })
     static final class Export extends SelectedKeyCommand.WithPin {
         @Option(
@@ -194,9 +200,11 @@ public final class TransferCommands {
     @Command(
             name = "import",
             description = {
-                "In the target: unwrap the key of a transfer file. It becomes sensitive.",
+                "Step 4, on the target: import the key from a transfer file.",
                 "",
-                "Example: craton-admin transfer import --token standby --trusted-ca source-ca.pem signing.transfer"
+                "Example:",
+                "  craton-admin transfer import --token standby \\",
+                "      --trusted-ca source-ca.pem signing.transfer"
             })
     static final class Import extends AdminCommand {
         @Mixin
@@ -233,13 +241,7 @@ public final class TransferCommands {
         }
     }
 
-    @Command(
-            name = "list",
-            description = {
-                "List the transport keys of a token, and those that it trusts.",
-                "",
-                "Example: craton-admin transfer list --token payments"
-            })
+    @Command(name = "list", description = "List a token's own and trusted transport keys.")
     static final class ListKeys extends AdminCommand {
         @Mixin
         private TokenLogin.OrPublic login = new TokenLogin.OrPublic();

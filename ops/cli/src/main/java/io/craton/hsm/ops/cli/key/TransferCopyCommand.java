@@ -23,10 +23,10 @@ import picocli.CommandLine.Option;
         name = "copy",
         description = {
             "Copy an extractable key to another token of this cluster.",
-            "The first copy generates a transport key in the target, and needs a security officer and the SO PIN of"
-                    + " the source to trust it.",
+            "The first copy to a target needs a security officer and the source's SO PIN.",
             "",
-            "Example: craton-admin transfer copy --token payments signing --to-token archive"
+            "Example:",
+            "  craton-admin transfer copy --token payments signing --to-token archive"
         })
 final class TransferCopyCommand extends AdminCommand {
     @Mixin
@@ -41,13 +41,10 @@ final class TransferCopyCommand extends AdminCommand {
     @Option(
             names = "--to-pin-file",
             paramLabel = "FILE",
-            description = "For an attended target: read its user PIN" + SecretSource.HELP)
+            description = "Read the user PIN of an attended target" + SecretSource.HELP)
     private @Nullable String targetPinFile;
 
-    @Option(
-            names = "--so-pin-file",
-            paramLabel = "FILE",
-            description = "If it is needed, read the SO PIN of the source" + SecretSource.HELP)
+    @Option(names = "--so-pin-file", paramLabel = "FILE", description = "Read the source's SO PIN" + SecretSource.HELP)
     private @Nullable String soPinFile;
 
     @Option(names = "--non-extractable", description = TransferCommands.NON_EXTRACTABLE_HELP)

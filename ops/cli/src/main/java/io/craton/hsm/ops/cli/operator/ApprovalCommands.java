@@ -15,8 +15,8 @@ import picocli.CommandLine.Parameters;
 /** Commands for changes that require approval. */
 @Command(
         name = "approval",
-        description = "List, approve and deny changes and uses of keys that require approval.",
-        footer = "The last approval executes the change. If the request contains a secret or logs in to a token, the"
+        description = "Review, approve and deny requests that need approval.",
+        footer = "The last approval carries out the change. If the change needs a PIN or another secret, the"
                 + " requester must run the command again.",
         subcommands = {
             ApprovalCommands.List.class,
@@ -32,8 +32,10 @@ public final class ApprovalCommands {
 
     @Command(
             name = "list",
-            description = "List pending and recently closed requests: your own, and those for changes that you are"
-                    + " permitted to make.")
+            description = {
+                "List pending and recent requests.",
+                "You see your own, and those for changes that your roles permit."
+            })
     static final class List extends AdminCommand {
         @Override
         public Integer call() throws CliException {
@@ -103,8 +105,10 @@ public final class ApprovalCommands {
 
     @Command(
             name = "approve",
-            description = "Approve another operator's request. Review it first with 'approval show'."
-                    + " Exits with code 1 if this is the last approval and the change fails.")
+            description = {
+                "Approve another operator's request.",
+                "Review it first with 'approval show'. Exits with code 1 if the approved change fails."
+            })
     static final class Approve extends SingleRequest {
         @Override
         public Integer call() throws CliException {
@@ -114,9 +118,7 @@ public final class ApprovalCommands {
         }
     }
 
-    @Command(
-            name = "deny",
-            description = "Deny a request, or end the right to use a key that it has given. This is final.")
+    @Command(name = "deny", description = "Deny a request, or end the key access that it gave. This is final.")
     static final class Deny extends SingleRequest {
         @Override
         public Integer call() throws CliException {

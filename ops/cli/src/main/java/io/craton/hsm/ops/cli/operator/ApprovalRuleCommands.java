@@ -53,28 +53,27 @@ final class ApprovalRuleCommands {
             footerHeading = "%nExamples:%n",
             footer = {
                 "  craton-admin approval require two-person",
-                "  craton-admin approval require destruction 2 --token root-ca",
-                "  craton-admin approval require cluster 0"
+                "  craton-admin approval require destruction 2 --token root-ca"
             })
     static final class Require extends OperationCommand {
         @Parameters(
                 index = "0",
                 paramLabel = "PRESET|EFFECT",
-                description = "two-person, standard or none, which set all rules; or one effect, as shown by 'approval"
-                        + " rules'.")
+                description = "A preset for all rules (two-person, standard or none), or one kind of change from"
+                        + " 'approval rules'.")
         private String name = "";
 
         @Parameters(
                 index = "1",
                 arity = "0..1",
                 paramLabel = "N",
-                description = "The number of approvals for the effect, 1 to 8, or 0 for none.")
+                description = "Approvals needed for that kind of change, 0 to 8.")
         private @Nullable Integer approvers;
 
         @Option(
                 names = "--token",
                 paramLabel = "LABEL",
-                description = "Only for this token. The rules of the whole cluster still apply to it.")
+                description = "Only for this token, in addition to the cluster's rules.")
         private @Nullable String token;
 
         Require() {

@@ -13,19 +13,15 @@ import picocli.CommandLine.Mixin;
 /** The {@code operator break-glass} commands. */
 @Command(
         name = "break-glass",
-        description = "Rotate or disable the password of the break-glass account.",
+        description = "Manage the break-glass account, which is for emergency access.",
         subcommands = {BreakGlassCommands.Rotate.class, BreakGlassCommands.Disable.class})
 final class BreakGlassCommands {
     private BreakGlassCommands() {}
 
     @Command(
             name = "rotate",
-            footer = {
-                "",
-                "This also enables a disabled account. It needs approval, unless you are signed in with the account itself.",
-                "",
-                "Example: craton-admin operator break-glass rotate"
-            })
+            footer = "This also enables a disabled account. It needs approval, unless you are signed in as"
+                    + " that account.")
     static final class Rotate extends OperationCommand {
         @Mixin
         private Confirmation confirmation = new Confirmation();
@@ -43,9 +39,7 @@ final class BreakGlassCommands {
         }
     }
 
-    @Command(
-            name = "disable",
-            footer = {"", "Example: craton-admin operator break-glass disable"})
+    @Command(name = "disable")
     static final class Disable extends OperationCommand {
         @Mixin
         private Confirmation confirmation = new Confirmation();

@@ -32,15 +32,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "login",
         description = {
-            "Sign in and save the connection as a profile for later commands.",
-            "There are three methods:",
-            "  --name NAME    Password, plus a one-time code if required.",
-            "  --device-code  OpenID Connect: enter the displayed code in a browser.",
-            "  neither        Client certificate, plus a one-time code if required.",
-            "Use --profile NAME to keep one sign-in for each cluster and role. Without it, the sign-in replaces that"
-                    + " of the current profile.",
-            "A new profile needs --endpoint and --ca.",
-            "For a demo cluster, 'craton-hsm demo env' prints the settings.",
+            "Sign in, and save the connection as a profile for later commands.",
+            "Use a password (--name), single sign-on (--device-code) or a client certificate"
+                    + " (--certificate). The first time, also give --endpoint and --ca. Without --profile, this"
+                    + " replaces your current sign-in.",
             "",
             "Examples:",
             "  craton-admin login --profile prod --name olga \\",
@@ -60,7 +55,7 @@ public final class LoginCommand extends AdminCommand {
     @Option(
             names = "--provider",
             paramLabel = "PROVIDER",
-            description = "Identity provider (default: the first one that supports the sign-in method).")
+            description = "Identity provider (default: the first suitable one).")
     private @Nullable String provider;
 
     @Option(names = "--password-file", paramLabel = "FILE", description = "Read the password" + SecretSource.HELP)

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code operator certificate} commands. */
 @Command(
         name = "certificate",
-        description = "Create, renew, revoke and list the certificates with which operators sign in.",
+        description = "Manage the certificates with which operators sign in.",
         subcommands = {
             OperatorCertificateCommands.List.class,
             OperatorCertificateCommands.Create.class,
@@ -77,9 +77,10 @@ final class OperatorCertificateCommands {
     @Command(
             name = "create",
             description = {
-                "Generate a key and a certificate on this machine, and enrol the certificate in the cluster. The key is never sent.",
-                "For another person, let them run 'operator certificate request', and use --request.",
-                "A certificate with permissions that you lack, or for a security officer, needs an approval.",
+                "Create a sign-in certificate for an operator.",
+                "The private key is generated here and never sent. Other people should run 'operator"
+                        + " certificate request' themselves. You need approval to add a security officer, or to give"
+                        + " permissions that you lack.",
                 "",
                 "Examples:",
                 "  craton-admin operator certificate create monitor --group viewers",
@@ -89,7 +90,10 @@ final class OperatorCertificateCommands {
         @Parameters(paramLabel = "NAME", description = "The operator.")
         private String name = "";
 
-        @Option(names = "--request", paramLabel = "FILE", description = "Enrol this self-signed certificate (PEM).")
+        @Option(
+                names = "--request",
+                paramLabel = "FILE",
+                description = "Accept this file from 'operator certificate request' instead of generating a key.")
         private @Nullable Path from;
 
         @Mixin
@@ -136,9 +140,11 @@ final class OperatorCertificateCommands {
     @Command(
             name = "request",
             description = {
-                "Generate a key and a certificate for yourself. This needs no connection. Send NAME.pem to a security officer, who enrols it.",
+                "Create your own key and certificate. Works offline.",
+                "Send NAME.pem to a security officer, who adds it with 'operator certificate create'.",
                 "",
-                "Example: craton-admin operator certificate request alice --group auditors --pkcs12"
+                "Example:",
+                "  craton-admin operator certificate request alice --group auditors --pkcs12"
             })
     static final class Request extends AdminCommand {
         record Requested(String certificate, String fingerprint) {}
@@ -162,18 +168,19 @@ final class OperatorCertificateCommands {
     @Command(
             name = "revoke",
             description = {
-                "Revoke the certificates of an operator on all nodes, including those of a CA, and end their sign-ins.",
+                "Revoke all certificates of an operator, and sign them out.",
                 "",
-                "Example: craton-admin operator certificate revoke alice"
+                "Example:",
+                "  craton-admin operator certificate revoke alice"
             })
     static final class Revoke extends AdminCommand {
-        @Parameters(paramLabel = "NAME", description = "The operator: the common name in the certificate.")
+        @Parameters(paramLabel = "NAME", description = "The operator (the certificate's common name).")
         private String name = "";
 
         @Option(
                 names = "--serial",
                 paramLabel = "SERIAL",
-                description = "Revoke only the certificate with this serial number, in hexadecimal.")
+                description = "Revoke only this serial number (hexadecimal).")
         private @Nullable String serial;
 
         @Mixin

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code operator} commands: operators, their sign-ins and identity providers. */
 @Command(
         name = "operator",
-        description = "Manage operators: roles, certificates, sign-in providers, sessions and second factors.",
+        description = "Manage the people who run the cluster, their roles and how they sign in.",
         subcommands = {
             OperatorCommands.List.class,
             OperatorCommands.Unlock.class,
@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
 public final class OperatorCommands {
     private OperatorCommands() {}
 
-    @Command(name = "list", description = "List the operators that the cluster knows, with their roles and sessions.")
+    @Command(name = "list", description = "List the known operators, with their roles and sessions.")
     static final class List extends AdminCommand {
         @Mixin
         private Paging paging = new Paging();
@@ -94,10 +94,10 @@ public final class OperatorCommands {
         @Parameters(
                 index = "0",
                 paramLabel = "PROVIDER",
-                description = "The operator's identity provider, as shown by 'operator list'.")
+                description = "The sign-in provider, as shown by 'operator list'.")
         private String provider = "";
 
-        @Parameters(index = "1", paramLabel = "NAME", description = "The operator's name, as shown by 'operator list'.")
+        @Parameters(index = "1", paramLabel = "NAME", description = "The operator's name.")
         private String name = "";
 
         final int act(Endpoint<OperatorName, ActionResult> endpoint) throws CliException {
@@ -107,10 +107,7 @@ public final class OperatorCommands {
         }
     }
 
-    @Command(
-            name = "unlock",
-            description =
-                    "Unlock an operator (resets the failed sign-in counter). Case and spacing in the name are ignored.")
+    @Command(name = "unlock", description = "Unlock an operator after too many failed sign-ins.")
     static final class Unlock extends Act {
         @Override
         public Integer call() throws CliException {
@@ -120,8 +117,10 @@ public final class OperatorCommands {
 
     @Command(
             name = "reset-second-factor",
-            description = "Delete an operator's second factor and end their sessions. They enrol a new one at"
-                    + " their next sign-in.")
+            description = {
+                "Reset an operator's one-time codes (MFA) and sign them out.",
+                "They set up new codes at their next sign-in."
+            })
     static final class ResetSecondFactor extends Act {
         @Mixin
         private Confirmation confirmation = new Confirmation();

@@ -20,12 +20,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "profile",
         description = {
-            "List, choose and delete your saved connections to clusters.",
+            "Manage your saved connections to clusters.",
             "'craton-admin login --profile NAME' creates or changes a profile.",
             "",
-            "Examples:",
-            "  craton-admin profile use prod",
-            "  craton-admin --profile prod-auditor audit status"
+            "Example:",
+            "  craton-admin profile use prod"
         },
         subcommands = {ProfileCommands.ListProfiles.class, ProfileCommands.Use.class, ProfileCommands.Delete.class})
 public final class ProfileCommands {
@@ -78,7 +77,7 @@ public final class ProfileCommands {
         }
     }
 
-    @Command(name = "use", description = "Choose the profile for commands without --profile.")
+    @Command(name = "use", description = "Choose the default profile.")
     static final class Use extends AdminCommand {
         @Parameters(paramLabel = "NAME", description = "Name of the profile.")
         private String name = "";
@@ -94,8 +93,8 @@ public final class ProfileCommands {
     @Command(
             name = "delete",
             description = {
-                "Delete a profile and its saved session. Certificates and keys are kept.",
-                "To end the session on the nodes too, run 'craton-admin logout --profile NAME' first."
+                "Delete a profile. Its certificate and key files are kept.",
+                "To end its session on the nodes too, run 'craton-admin logout --profile NAME' first."
             })
     static final class Delete extends AdminCommand {
         @Parameters(paramLabel = "NAME", description = "Name of the profile.")

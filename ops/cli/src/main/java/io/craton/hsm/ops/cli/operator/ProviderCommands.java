@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code operator provider} commands: add, change and remove LDAP directories and OpenID providers. */
 @Command(
         name = "provider",
-        description = "List, add, change, test and remove LDAP directories and OpenID providers.",
+        description = "Let operators sign in through LDAP or OpenID Connect (single sign-on).",
         subcommands = {
             ProviderCommands.ListAll.class,
             ProviderCommands.Ldap.class,
@@ -48,7 +48,7 @@ final class ProviderCommands {
 
         @Parameters(
                 paramLabel = "NAME",
-                description = "The name of the provider. When you change one, give only the options that change.")
+                description = "Your name for the provider. To change one, give only the options that differ.")
         private String name = "";
 
         @Option(
@@ -60,12 +60,11 @@ final class ProviderCommands {
         @Option(
                 names = "--secret-file",
                 paramLabel = "FILE",
-                description =
-                        "Read the password of the service account or the client secret from FILE, - (standard input)"
-                                + " or fd:N. For a new provider, you are prompted if it is omitted.")
+                description = "Read the service account's password or the client secret from FILE. For a new"
+                        + " provider, you are otherwise prompted.")
         private @Nullable String secretFile;
 
-        @Option(names = "--dry-run", description = "Test the connection with these settings, and do not save them.")
+        @Option(names = "--dry-run", description = "Only test the connection.")
         private boolean dryRun;
 
         @Option(names = "--no-test", description = "Save without testing the connection.")
@@ -116,12 +115,12 @@ final class ProviderCommands {
 
     @Command(
             name = "ldap",
-            description = "Add an LDAP directory, or change its settings. Tests the connection first.",
+            description = "Add or change an LDAP directory.",
             footerHeading = "%nExample:%n",
             footer = {
                 "  craton-admin operator provider ldap corp --servers ldap.example.com:636 \\",
-                "    --trusted-ca ldap-ca.pem --account-dn cn=hsm,dc=example \\",
-                "    --people-base ou=people,dc=example --groups-base ou=groups,dc=example"
+                "      --trusted-ca ldap-ca.pem --account-dn cn=hsm,dc=example \\",
+                "      --people-base ou=people,dc=example --groups-base ou=groups,dc=example"
             })
     static final class Ldap extends Save {
         Ldap() {
@@ -193,11 +192,12 @@ final class ProviderCommands {
 
     @Command(
             name = "oidc",
-            description = "Add an OpenID provider, or change its settings. Tests the connection first.",
+            description = "Add or change an OpenID Connect provider.",
             footerHeading = "%nExample:%n",
             footer = {
                 "  craton-admin operator provider oidc sso --issuer https://id.example.com \\",
-                "    --client-id hsm --redirect https://hsm.example.com/sign-in/oidc/sso/return"
+                "      --client-id hsm \\",
+                "      --redirect https://hsm.example.com/sign-in/oidc/sso/return"
             })
     static final class Oidc extends Save {
         Oidc() {
@@ -214,7 +214,10 @@ final class ProviderCommands {
             request.fields.put("clientId", value);
         }
 
-        @Option(names = "--redirect", paramLabel = "URL", description = "https://CONSOLE/sign-in/oidc/NAME/return.")
+        @Option(
+                names = "--redirect",
+                paramLabel = "URL",
+                description = "The redirect URI: https://CONSOLE/sign-in/oidc/NAME/return.")
         void redirect(String value) {
             request.fields.put("redirect", value);
         }
@@ -240,7 +243,10 @@ final class ProviderCommands {
             request.fields.put("scopes", value);
         }
 
-        @Option(names = "--answer-seconds", paramLabel = "N", description = "Time limit for an answer (default: 5).")
+        @Option(
+                names = "--answer-seconds",
+                paramLabel = "N",
+                description = "Timeout for requests to the provider (default: 5).")
         void answerSeconds(int value) {
             request.fields.put("answerSeconds", value);
         }
@@ -256,7 +262,7 @@ final class ProviderCommands {
         @Option(
                 names = "--key-age-seconds",
                 paramLabel = "N",
-                description = "How long the provider's keys are used (default: 300).")
+                description = "How long to cache the provider's signing keys (default: 300).")
         void keyAgeSeconds(int value) {
             request.fields.put("keyAgeSeconds", value);
         }
@@ -264,7 +270,7 @@ final class ProviderCommands {
         @Option(
                 names = "--outage-minutes",
                 paramLabel = "N",
-                description = "How much longer, while the provider is down (default: 240).")
+                description = "How much longer to use cached keys while the provider is down (default: 240).")
         void outageMinutes(int value) {
             request.fields.put("outageMinutes", value);
         }
@@ -272,7 +278,7 @@ final class ProviderCommands {
 
     @Command(name = "show", description = "Show the settings of a provider, without its secret.")
     static final class Show extends AdminCommand {
-        @Parameters(paramLabel = "NAME", description = "Provider name, as shown by 'operator provider list'.")
+        @Parameters(paramLabel = "NAME", description = "Name of the provider.")
         private String name = "";
 
         @Override
@@ -292,7 +298,7 @@ final class ProviderCommands {
 
     @Command(name = "remove")
     static final class Remove extends OperationCommand {
-        @Parameters(paramLabel = "NAME", description = "Provider name, as shown by 'operator provider list'.")
+        @Parameters(paramLabel = "NAME", description = "Name of the provider.")
         private String name = "";
 
         @Mixin
@@ -335,18 +341,15 @@ final class ProviderCommands {
         }
     }
 
-    @Command(
-            name = "test",
-            description = "Test whether an identity provider is working. Exits with code 1 if it is not.")
+    @Command(name = "test", description = "Test a sign-in provider. Exits with code 1 if it does not work.")
     static final class Test extends AdminCommand {
-        @Parameters(paramLabel = "NAME", description = "Provider name, as shown by 'operator provider list'.")
+        @Parameters(paramLabel = "NAME", description = "Name of the provider.")
         private String provider = "";
 
         @Option(
                 names = "--user",
                 paramLabel = "NAME",
-                description =
-                        "Show the groups and roles of this user of an LDAP directory. Fails if they cannot sign in.")
+                description = "Check that this LDAP user can sign in, and show their groups and roles.")
         private @Nullable String user;
 
         @Override

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 final class RoleCommands {
     private RoleCommands() {}
 
-    @Command(name = "roles", description = "List the groups and operators that have roles, or what each role permits.")
+    @Command(name = "roles", description = "Show who has which roles.")
     static final class Roles extends AdminCommand {
         @Option(names = "--permissions", description = "Show what each role permits.")
         private boolean permissions;
@@ -77,8 +77,7 @@ final class RoleCommands {
         @Option(
                 names = "--group",
                 paramLabel = "GROUP",
-                description =
-                        "A group: the DN of an LDAP group, a value of the groups claim, or ou=NAME for certificates.")
+                description = "An LDAP group's DN, a value of the groups claim, or ou=NAME for certificates.")
         private @Nullable String group;
 
         @Option(
@@ -90,7 +89,7 @@ final class RoleCommands {
         @Option(
                 names = "--token",
                 paramLabel = "LABEL",
-                description = "Limit the roles to this token. Repeat it for several (default: the whole cluster).")
+                description = "Limit the roles to this token. Repeatable (default: the whole cluster).")
         private @Nullable List<String> tokens;
 
         private final Endpoint<Assignment, ActionResult> endpoint;
@@ -114,9 +113,9 @@ final class RoleCommands {
             name = "grant",
             footerHeading = "%nExamples:%n",
             footer = {
-                "  craton-admin operator grant auditor --provider corp --group cn=audit,dc=example",
                 "  craton-admin operator grant approver --name alice",
-                "  craton-admin operator grant crypto-officer --group ou=payments --token payments"
+                "  craton-admin operator grant crypto-officer --group ou=payments \\",
+                "      --token payments"
             })
     static final class Grant extends Assign {
         Grant() {
@@ -136,7 +135,7 @@ final class RoleCommands {
 
     @Command(
             name = "policy",
-            description = "Show or change the session limits and who needs a one-time code.",
+            description = "Show or change session timeouts and who needs a one-time code (MFA).",
             footerHeading = "%nExample:%n",
             footer = "  craton-admin operator policy --idle-minutes 10 --absolute-minutes 240")
     static final class Policy extends AdminCommand {
@@ -162,7 +161,7 @@ final class RoleCommands {
         @Option(
                 names = "--certificate-second-factor",
                 paramLabel = "RULE",
-                description = "exempt or required: whether this also applies to client certificates.")
+                description = "exempt or required: whether certificate sign-ins need the code too.")
         private @Nullable String certificates;
 
         @Override

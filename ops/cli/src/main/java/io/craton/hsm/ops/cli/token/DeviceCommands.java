@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** The hardware that keeps the keys of tokens. */
 @Command(
         name = "device",
-        description = "List and test hardware HSMs and TPMs, and adopt their keys.",
+        description = "Use hardware HSMs and TPMs to hold keys.",
         subcommands = {
             DeviceCommands.ListAll.class,
             DeviceCommands.Check.class,
@@ -30,13 +30,7 @@ public final class DeviceCommands {
 
     private DeviceCommands() {}
 
-    @Command(
-            name = "list",
-            description = {
-                "List the devices, with their health on each node that has them in node.conf.",
-                "",
-                "Example: craton-admin device list"
-            })
+    @Command(name = "list", description = "List the devices and their health on each node.")
     static final class ListAll extends AdminCommand {
         @Override
         public Integer call() throws CliException {
@@ -65,10 +59,11 @@ public final class DeviceCommands {
     @Command(
             name = "check",
             description = {
-                "Test what a device can do. This creates and destroys temporary keys, and can take minutes. Exits with"
-                        + " code 1 if a test fails.",
+                "Test what a device supports.",
+                "This creates temporary keys and can take minutes. Exits with code 1 if a test fails.",
                 "",
-                "Example: craton-admin device check hsm --node n2"
+                "Example:",
+                "  craton-admin device check hsm --node n2"
             })
     static final class Check extends AdminCommand {
         @Parameters(paramLabel = "NAME", description = "The device.")
@@ -77,7 +72,7 @@ public final class DeviceCommands {
         @Option(
                 names = "--node",
                 paramLabel = "NODE",
-                description = "Test the device of this node (default: the first on which it is up).")
+                description = "The node to test on (default: the first where the device is up).")
         private @Nullable String node;
 
         @Override
@@ -100,9 +95,10 @@ public final class DeviceCommands {
     @Command(
             name = "keys",
             description = {
-                "List the keys in a token's device, and whether they can be adopted.",
+                "List the keys in a token's device, and whether you can adopt them.",
                 "",
-                "Example: craton-admin device keys --token signing"
+                "Example:",
+                "  craton-admin device keys --token signing"
             })
     static final class Keys extends AdminCommand {
         @Mixin
@@ -130,12 +126,11 @@ public final class DeviceCommands {
     @Command(
             name = "adopt",
             description = {
-                "Make an existing key of a device usable through a token. The key in the device is not changed, and"
-                        + " stays there when you destroy it in the token.",
+                "Use a key that already exists in a device through a token.",
+                "The key stays in the device, even if you later destroy it in the token.",
                 "",
-                "Examples:",
-                "  craton-admin device adopt --token signing --label root-ca",
-                "  craton-admin device adopt --token signing --id 0a01 --new-label root-ca --usage sign"
+                "Example:",
+                "  craton-admin device adopt --token signing --label root-ca"
             })
     static final class Adopt extends AdminCommand {
         @Mixin
@@ -156,7 +151,7 @@ public final class DeviceCommands {
         @Option(
                 names = "--usage",
                 paramLabel = "USAGE",
-                description = "Keep only these of its purposes: sign, encrypt, wrap, derive.")
+                description = "Allow only these purposes: sign, encrypt, wrap, derive.")
         private @Nullable String usage;
 
         @Override

@@ -22,7 +22,10 @@ import picocli.CommandLine.Option;
 /** PINs of tokens. */
 @Command(
         name = "pin",
-        description = "Set user PINs, SO PINs and the PINs of applications.",
+        description = {
+            "Set and reset PINs.",
+            "Each token has a user PIN for its keys, and a security officer (SO) PIN that can reset the user PIN."
+        },
         subcommands = {
             PinCommands.Reset.class,
             PinCommands.ChangeSo.class,
@@ -62,7 +65,9 @@ public final class PinCommands {
         }
     }
 
-    @Command(name = "reset")
+    @Command(
+            name = "reset",
+            footer = {"Example:", "  craton-admin pin reset --token payments"})
     static final class Reset extends SetPin {
         Reset() {
             super(AdminOperation.PIN_RESET);
@@ -76,7 +81,7 @@ public final class PinCommands {
 
     @Command(
             name = "change-so",
-            footer = {"", "Example: craton-admin pin change-so --token payments"})
+            footer = {"Example:", "  craton-admin pin change-so --token payments"})
     static final class ChangeSo extends SetPin {
         ChangeSo() {
             super(AdminOperation.PIN_CHANGE_SO);
@@ -114,7 +119,7 @@ public final class PinCommands {
 
     @Command(
             name = "set",
-            footer = {"", "Example: craton-admin pin set --token payments --application web"})
+            footer = {"Example:", "  craton-admin pin set --token payments --application web"})
     static final class SetOwn extends OfApplication {
         @Option(names = "--pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)
         private @Nullable String userPinFile;
@@ -142,7 +147,7 @@ public final class PinCommands {
 
     @Command(
             name = "revoke",
-            footer = {"", "Example: craton-admin pin revoke --token payments --application web"})
+            footer = {"Example:", "  craton-admin pin revoke --token payments --application web"})
     static final class Revoke extends OfApplication {
         Revoke() {
             super(AdminOperation.PIN_REVOKE);
@@ -156,7 +161,7 @@ public final class PinCommands {
 
     @Command(
             name = "remove",
-            footer = {"", "Example: craton-admin pin remove --token payments --application web"})
+            footer = {"Example:", "  craton-admin pin remove --token payments --application web"})
     static final class Remove extends OfApplication {
         Remove() {
             super(AdminOperation.PIN_REMOVE);

@@ -18,11 +18,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "stateful-signing",
         description = {
-            "Show whether the HSS and XMSS keys of a token may sign, or turn this on or off. It is off for a new token.",
+            "Allow or forbid signing with a token's HSS and XMSS keys (default: off).",
             "",
             StatefulSigning.RISK,
             "",
-            "Example: craton-admin token stateful-signing on --token firmware"
+            "Example:",
+            "  craton-admin token stateful-signing on --token firmware"
         })
 final class StatefulSigningCommand extends AdminCommand {
     @Parameters(arity = "0..1", paramLabel = "on|off", description = "The new setting (default: only show it).")

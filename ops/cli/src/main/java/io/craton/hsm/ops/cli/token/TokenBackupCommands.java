@@ -57,12 +57,12 @@ final class TokenBackupCommands {
     @Command(
             name = "backup",
             description = {
-                "Export a token to an encrypted file, from which any cluster can restore it. The file contains all keys,"
-                        + " including those that are not extractable, except HSS and XMSS private keys.",
-                "Requires both PINs, an approval by another operator, and backup.token-backups = true on the node.",
+                "Export one token to an encrypted file that any cluster can restore.",
+                "The file holds even non-extractable keys, but no HSS or XMSS private keys. You need both"
+                        + " PINs, another operator's approval, and backup.token-backups = true on the node.",
                 "",
-                "Examples: craton-admin token backup --token payments --out payments.token",
-                "          craton-admin token backup --token payments --out payments.token --threshold 2 --shares 3"
+                "Example:",
+                "  craton-admin token backup --token payments --out payments.token"
             })
     static final class Backup extends AdminCommand {
         @Mixin
@@ -80,7 +80,7 @@ final class TokenBackupCommands {
         @Option(
                 names = "--passphrase-file",
                 paramLabel = "FILE",
-                description = "Read the passphrase of the backup, at least 16 characters," + SecretSource.HELP)
+                description = "Read the backup's passphrase (at least 16 characters)" + SecretSource.HELP)
         private @Nullable String passphraseFile;
 
         @Option(
@@ -89,7 +89,7 @@ final class TokenBackupCommands {
                 description = "Instead of a passphrase, write N shares to FILE.share-1 and so on.")
         private int shares;
 
-        @Option(names = "--threshold", paramLabel = "M", description = "The number of shares that open the backup.")
+        @Option(names = "--threshold", paramLabel = "M", description = "Number of shares needed to restore it.")
         private int threshold;
 
         @Override
@@ -164,11 +164,11 @@ final class TokenBackupCommands {
     @Command(
             name = "restore",
             description = {
-                "Restore a token backup into an empty slot, completely or not at all. The token gets new PINs, and its"
-                        + " keys are marked as imported.",
+                "Restore a token from a 'token backup' file.",
+                "The token gets new PINs, and its keys are marked as imported.",
                 "",
-                "Examples: craton-admin token restore payments.token",
-                "          craton-admin token restore payments.token --share-file anne.share --share-file bert.share"
+                "Example:",
+                "  craton-admin token restore payments.token"
             })
     static final class Restore extends AdminCommand {
         /** In base64, this is about the longest text that the API accepts. */
@@ -176,7 +176,7 @@ final class TokenBackupCommands {
 
         private static final int PIECES_PER_REQUEST = TokenBackupApi.MAX_UPLOAD_BYTES / (16 * 1024);
 
-        @Parameters(paramLabel = "FILE", description = "A file from 'token backup'.")
+        @Parameters(paramLabel = "FILE", description = "The backup file.")
         private Path file = Path.of("");
 
         @Option(names = "--slot", paramLabel = "N", description = "An empty slot (default: the first one).")
@@ -194,10 +194,10 @@ final class TokenBackupCommands {
         @Option(
                 names = "--share-file",
                 paramLabel = "FILE",
-                description = "Read a share from FILE, - (standard input) or fd:N. Repeat it for each share.")
+                description = "Read a share from FILE. Repeat it for each share.")
         private List<String> shareFiles = List.of();
 
-        @Option(names = "--dry-run", description = "Open and check the backup, and change nothing.")
+        @Option(names = "--dry-run", description = "Only check the backup.")
         private boolean dryRun;
 
         @Mixin

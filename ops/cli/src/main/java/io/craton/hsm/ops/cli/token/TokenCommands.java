@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 /** Slots and tokens. */
 @Command(
         name = "token",
-        description = "List, create, rename, unlock, back up and delete tokens.",
+        description = "Manage tokens. A token is a container of keys with its own PINs.",
         subcommands = {
             TokenCommands.List.class,
             TokenCommands.Show.class,
@@ -108,9 +108,10 @@ public final class TokenCommands {
     @Command(
             name = "show",
             description = {
-                "Show a token: its contents, the state of its PINs, who has entered wrong PINs, and which applications have access.",
+                "Show a token's contents, PIN status and applications.",
                 "",
-                "Example: craton-admin token show --token payments"
+                "Example:",
+                "  craton-admin token show --token payments"
             })
     static final class Show extends OfToken {
         @Override
@@ -122,9 +123,12 @@ public final class TokenCommands {
     @Command(
             name = "rename",
             description = {
-                "Change the label of a token. Its keys, PINs, sessions and grants stay. Update the applications that select it by label.",
+                "Rename a token.",
+                "Keys, PINs, sessions and grants stay. You must update applications that select the token"
+                        + " by label.",
                 "",
-                "Example: craton-admin token rename --token payments --label billing"
+                "Example:",
+                "  craton-admin token rename --token payments --label billing"
             })
     static final class Rename extends OfToken {
         @Option(names = "--label", required = true, paramLabel = "LABEL", description = "New label, at most 32 bytes.")
@@ -139,10 +143,12 @@ public final class TokenCommands {
     @Command(
             name = "force-init",
             description = {
-                "Initialise a token whose SO PIN is lost, destroying all its objects. The label and the grants stay.",
-                "Another operator must approve this. Then run the command again with the same PINs.",
+                "Erase a token whose SO PIN is lost, and set new PINs.",
+                "This destroys all its keys. The label and grants stay. After another operator approves,"
+                        + " run the command again with the same PINs.",
                 "",
-                "Example: craton-admin token force-init --token payments"
+                "Example:",
+                "  craton-admin token force-init --token payments"
             })
     static final class ForceInit extends OfToken {
         @Mixin
@@ -166,14 +172,18 @@ public final class TokenCommands {
 
     @Command(
             name = "unlock",
-            description = "Unlock a token PIN for all applications (resets the failed attempt counters). The PIN is"
-                    + " not required and does not change. 'user' includes the applications' own PINs.")
+            description = {
+                "Unlock a PIN after too many wrong attempts. The PIN does not change.",
+                "",
+                "Example:",
+                "  craton-admin token unlock --token payments --pin user"
+            })
     static final class Unlock extends OfToken {
         @Option(
                 names = "--pin",
                 required = true,
                 paramLabel = "user|security-officer",
-                description = "Which PIN to unlock: 'user' or 'security-officer'.")
+                description = "Which PIN to unlock. 'user' includes the applications' own PINs.")
         private String pin = "";
 
         @Override
@@ -191,11 +201,12 @@ public final class TokenCommands {
     @Command(
             name = "delete",
             description = {
-                "Delete a token with all its keys, and remove it from the grants of applications. No PIN is required,"
-                        + " but another operator must approve it.",
-                "The keys of a device token are destroyed in the device too, except for adopted ones.",
+                "Delete a token and all its keys permanently.",
+                "This needs another operator's approval, but no PIN. Keys in a hardware device are"
+                        + " destroyed too, unless they were adopted.",
                 "",
-                "Example: craton-admin token delete --token payments"
+                "Example:",
+                "  craton-admin token delete --token payments"
             })
     static final class Delete extends OfToken {
         @Option(

@@ -30,14 +30,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "create",
         description = {
-            "Create a token with both PINs, in an empty slot or in place of another token.",
-            "It is unattended: operators manage its keys without a PIN, and every interface can use them.",
+            "Create a token, with a user PIN and a security officer (SO) PIN.",
+            "By default, the token is unattended: operators need no PIN to manage its keys, and every"
+                    + " interface can use them.",
             "",
             "Examples:",
             "  craton-admin token create --label payments",
-            "  craton-admin token create --label root-ca --attended",
-            "  craton-admin token create --label signing --device hsm",
-            "  craton-admin token create --label payments --replace"
+            "  craton-admin token create --label root-ca --attended"
         })
 final class TokenCreateCommand extends AdminCommand {
     @Option(names = "--label", required = true, paramLabel = "LABEL", description = "Unique label, at most 32 bytes.")
@@ -46,13 +45,12 @@ final class TokenCreateCommand extends AdminCommand {
     @Option(
             names = "--slot",
             paramLabel = "N",
-            description = "The slot (default: the first empty one; with --replace, that of the token with this label).")
+            description = "The slot (default: the first empty one, or that of the replaced token).")
     private @Nullable Integer slot;
 
     @Option(
             names = "--replace",
-            description = "Destroy the token in the slot with all its objects. Requires its SO PIN, which the new token"
-                    + " keeps.")
+            description = "Destroy the existing token and all its keys first. Needs its SO PIN, which stays the same.")
     private boolean replace;
 
     @Option(
@@ -63,13 +61,13 @@ final class TokenCreateCommand extends AdminCommand {
 
     @Option(
             names = "--attended",
-            description = "Let only a PIN open its keys, for example for a root CA. Only PKCS#11 can then use them.")
+            description = "Require the PIN to unlock its keys. Only PKCS#11 applications can then use them.")
     private boolean attended;
 
     @Option(
             names = "--device",
             paramLabel = "NAME",
-            description = "Keep its keys in this device; see 'device list'. This cannot be changed later.")
+            description = "Keep its keys in this hardware device. You cannot change this later.")
     private @Nullable String device;
 
     @Option(names = "--min-pin-length", paramLabel = "BYTES", description = "Minimum length of its PINs, 6 to 64.")

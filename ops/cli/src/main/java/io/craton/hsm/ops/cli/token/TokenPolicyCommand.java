@@ -18,10 +18,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "policy",
         description = {
-            "Change the policy of a token. The change applies at once on all nodes, and 'token show' shows the result.",
+            "Change a token's security rules, with immediate effect.",
             "",
-            "Example: craton-admin token policy --token legacy --add-exemption sha1-signing",
-            "Example: craton-admin token policy --token payments --min-pin-length 12"
+            "Example:",
+            "  craton-admin token policy --token legacy --add-exemption sha1-signing"
         })
 final class TokenPolicyCommand extends AdminCommand {
     @Mixin
@@ -30,8 +30,8 @@ final class TokenPolicyCommand extends AdminCommand {
     @Option(
             names = "--key-policy",
             paramLabel = "POLICY",
-            description =
-                    "strict, or compatible for only the rules of PKCS#11, under which users can reveal extractable keys.")
+            description = "strict or compatible. With compatible, only the PKCS#11 rules apply, so users can"
+                    + " reveal extractable keys.")
     private @Nullable String keyPolicy;
 
     @Option(
@@ -39,7 +39,7 @@ final class TokenPolicyCommand extends AdminCommand {
             paramLabel = "EXEMPTION",
             split = ",",
             completionCandidates = Exemptions.class,
-            description = "What to allow: ${COMPLETION-CANDIDATES}. Can be repeated.")
+            description = "Allow an exception: ${COMPLETION-CANDIDATES}. Repeatable.")
     private @Nullable List<String> allow;
 
     @Option(
@@ -47,7 +47,7 @@ final class TokenPolicyCommand extends AdminCommand {
             paramLabel = "EXEMPTION",
             split = ",",
             completionCandidates = Exemptions.class,
-            description = "What to allow no longer. Can be repeated.")
+            description = "Remove an exception. Repeatable.")
     private @Nullable List<String> forbid;
 
     @Option(

@@ -21,10 +21,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "unattended",
         description = {
-            "Make a token unattended (on), or attended again (off). Requires the user PIN.",
-            "An unattended token rotates keys on schedule while nobody is logged in, and each application can have its own PIN. The cost: the cluster key with a disk or a backup opens all its keys without a PIN.",
+            "Choose whether the cluster can use a token's keys without its PIN.",
+            "An unattended token can rotate keys while nobody is logged in, and give each application its"
+                    + " own PIN. However, anyone with the cluster key and a disk or backup can read its keys without"
+                    + " a PIN. Changing this needs the user PIN.",
             "",
-            "Example: craton-admin token unattended on --token payments"
+            "Example:",
+            "  craton-admin token unattended on --token payments"
         })
 final class UnattendedCommand extends AdminCommand {
     @Parameters(paramLabel = "on|off", description = "'off' also removes the PINs of all applications.")

@@ -12,8 +12,7 @@ import picocli.CommandLine.Option;
 public final class ProfileOption {
     @Option(
             names = "--approved-mode",
-            description =
-                    "Create the cluster in approved mode (crypto.profile = fips). The validated module then generates the cluster key.")
+            description = "Create the cluster in FIPS approved mode (crypto.profile = fips).")
     private boolean approved;
 
     /** Call it before {@link NewCluster}, which creates a cluster in the mode of this process. */

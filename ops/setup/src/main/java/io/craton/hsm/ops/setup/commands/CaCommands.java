@@ -11,18 +11,15 @@ import picocli.CommandLine.Option;
 @Command(
         name = "ca",
         description = {
-            "Replace the CA of the nodes or the operators step by step.",
-            "Apply each step to all nodes before the next one. If a step is interrupted, run it again."
+            "Replace the certificate authority (CA) of the nodes or operators.",
+            "Add a new CA, renew all certificates, then drop the old CA. Finish each step on all nodes"
+                    + " before the next. If a step is interrupted, run it again."
         },
         footer = {
-            "%nExamples:",
+            "%nExample:",
             "  ${ROOT-COMMAND-NAME} ca add",
             "  ${ROOT-COMMAND-NAME} certificate renew --all",
-            "  ${ROOT-COMMAND-NAME} ca drop",
-            "",
-            "  ${ROOT-COMMAND-NAME} ca add --operators",
-            "  ${ROOT-COMMAND-NAME} operator-certificate alice",
-            "  ${ROOT-COMMAND-NAME} ca drop --operators"
+            "  ${ROOT-COMMAND-NAME} ca drop"
         },
         subcommands = {CaCommands.Add.class, CaCommands.Drop.class})
 public final class CaCommands {
@@ -39,7 +36,7 @@ public final class CaCommands {
 
     /** A step that concerns one of the two CAs. */
     abstract static class Step extends FilesCommand {
-        @Option(names = "--operators", description = "The CA of the operators, instead of that of the nodes.")
+        @Option(names = "--operators", description = "Act on the operators' CA instead of the nodes' CA.")
         boolean operators;
     }
 
@@ -63,9 +60,9 @@ public final class CaCommands {
         }
     }
 
-    @Command(name = "drop", description = "Remove the old CA, once every holder has a certificate from the new one.")
+    @Command(name = "drop", description = "Remove the old CA, once all certificates are renewed.")
     static final class Drop extends Step {
-        @Option(names = "--force", description = "Lock out the operators who have no new certificate.")
+        @Option(names = "--force", description = "Proceed even if this locks out operators without a new certificate.")
         private boolean force;
 
         @Override

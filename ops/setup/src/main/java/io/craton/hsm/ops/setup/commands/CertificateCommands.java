@@ -20,10 +20,9 @@ import picocli.CommandLine.Parameters;
 /** {@code certificate}: the certificates of nodes, and the revocation lists. */
 @Command(
         name = "certificate",
-        description = "List certificates, and replace or revoke those of nodes.",
+        description = "List certificates, and renew or revoke node certificates.",
         footer = {
             "%nExamples:",
-            "  ${ROOT-COMMAND-NAME} certificate list",
             "  ${ROOT-COMMAND-NAME} certificate renew --all",
             "  ${ROOT-COMMAND-NAME} certificate revoke --removed n3"
         },
@@ -34,8 +33,8 @@ public final class CertificateCommands {
     @Command(
             name = "renew",
             description = {
-                "Create new keys and certificates for nodes, after a theft or to add a name.",
-                "After \"ca add\", the new CA issues them. No restart is needed."
+                "Give nodes new private keys and certificates, without a restart.",
+                "Use this after a key is stolen, to add a host name, or after 'ca add'."
             })
     static final class Renew extends FilesCommand {
         /** Nodes on this machine reload changed files within this time. */
@@ -47,10 +46,7 @@ public final class CertificateCommands {
         @Option(names = "--all", description = "Renew all nodes.")
         private boolean all;
 
-        @Option(
-                names = "--new-ca",
-                description = "Also replace the CA: run \"ca add\", renew all nodes and run \"ca drop\". All nodes must"
-                        + " be on this machine.")
+        @Option(names = "--new-ca", description = "Also replace the CA. All nodes must be on this machine.")
         private boolean newCa;
 
         @Option(names = "--days", paramLabel = "N", description = "Lifetime (default: that of the CA).")
@@ -59,9 +55,8 @@ public final class CertificateCommands {
         @Option(
                 names = "--add-host",
                 paramLabel = "HOST",
-                description =
-                        "A further DNS name or IPv4 address for the certificates, such as that of a load balancer."
-                                + " Later renewals keep it. Can be repeated.")
+                description = "An extra DNS name or IPv4 address, such as a load balancer's. Later renewals keep"
+                        + " it. Repeatable.")
         private List<String> addedHosts = new ArrayList<>();
 
         @Override
@@ -114,14 +109,16 @@ public final class CertificateCommands {
     @Command(
             name = "revoke",
             description = {
-                "Revoke the certificates of a node, so that the other nodes reject them.",
-                "Without --removed, the node's latest certificate stays valid. Install it first."
+                "Revoke a node's old certificates, so that other nodes reject them.",
+                "The latest certificate stays valid. Install it on the node first."
             })
     static final class Revoke extends FilesCommand {
         @Parameters(paramLabel = "NODE", description = "The node.")
         private String name = "";
 
-        @Option(names = "--removed", description = "The node has left the cluster: revoke its latest certificate too.")
+        @Option(
+                names = "--removed",
+                description = "Also revoke the latest certificate, because the node has left the cluster.")
         private boolean removed;
 
         @Override

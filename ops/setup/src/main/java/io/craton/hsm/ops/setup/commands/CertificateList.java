@@ -17,9 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code certificate list}: what the CAs have issued, and when it expires. */
-@Command(
-        name = "list",
-        description = "Show the CAs, their revocation lists and the certificates that they issued, with expiry dates.")
+@Command(name = "list", description = "List the CAs, revocation lists and certificates, with expiry dates.")
 final class CertificateList extends FilesCommand {
     @Option(names = "--all", description = "Include revoked and expired certificates.")
     private boolean all;

@@ -35,8 +35,7 @@ abstract class FilesCommand implements Callable<Integer> {
     @Option(
             names = "--home",
             paramLabel = "DIRECTORY",
-            description = "The directory that init created (default: $CRATON_HOME if set, otherwise the node that is"
-                    + " installed in /etc/craton-hsm).")
+            description = "The directory that init created (default: $CRATON_HOME, or else /etc/craton-hsm).")
     private @Nullable Path home;
 
     @Option(names = "--instance", paramLabel = "NAME", description = "Use the node of craton-hsm@NAME.service.")

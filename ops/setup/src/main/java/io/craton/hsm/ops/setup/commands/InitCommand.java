@@ -22,9 +22,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "init",
         description = {
-            "Create the files for a cluster on several machines, to copy them by hand.",
-            "Creates the CAs, the cluster key, four operators and one directory for each node, and prints the remaining"
-                    + " steps. Run it on a machine that is not a node: the directory has the keys of the CAs."
+            "Create the files for all nodes at once, to copy them by hand.",
+            "This creates the CAs, the cluster key, four operators and a directory for each node, then"
+                    + " prints the next steps. The output includes the CAs' private keys, so run it on a machine"
+                    + " that is not a node."
         },
         footer = {"%nExample:", "  ${ROOT-COMMAND-NAME} init --home cluster 192.0.2.11 192.0.2.12 192.0.2.13"})
 public final class InitCommand extends FilesCommand {
@@ -61,8 +62,7 @@ public final class InitCommand extends FilesCommand {
 
     @Parameters(
             paramLabel = "HOST",
-            description = "Three or five addresses or host names at which the nodes reach each other. n1 runs on the"
-                    + " first, n2 on the second, and so on.")
+            description = "The addresses or host names of three or five nodes, named n1, n2 and so on.")
     private List<String> hosts = new ArrayList<>();
 
     @Mixin

@@ -20,10 +20,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "install",
         description = {
-            "Install a node's files that were copied from the machine with the CAs.",
-            "On a machine without a node, it installs all files in /etc/craton-hsm with the right owners and modes. Later,"
-                    + " it replaces only the certificates, the node's private key and the revocation lists, which the"
-                    + " running node loads within seconds."
+            "Install the files that you copied to this node.",
+            "The first run installs everything in /etc/craton-hsm. Later runs replace only certificates,"
+                    + " their private key and revocation lists, which need no restart."
         },
         footer = {
             "%nExamples:",
@@ -39,8 +38,7 @@ public final class InstallCommand implements Callable<Integer> {
 
     @Option(
             names = "--new-cluster",
-            description = "The node creates the cluster together with the other nodes from init. Never use this for a"
-                    + " cluster that has been in use. Without it, the node waits for the data of the other nodes.")
+            description = "Start a new, empty cluster after init. Never use this for a cluster that has been in use.")
     private boolean newCluster;
 
     @Option(names = "--instance", paramLabel = "NAME", description = "Install the node of craton-hsm@NAME.service.")

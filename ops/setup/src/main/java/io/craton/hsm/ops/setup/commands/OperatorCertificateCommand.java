@@ -25,17 +25,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "operator-certificate",
         description = {
-            "Issue or revoke the certificate of an operator offline, with the key of the CA.",
-            "This is for a new cluster and for recovery, when nobody can enrol or approve a certificate. Otherwise use"
-                    + " 'craton-admin operator certificate', which is audited.",
-            "Without --roles and --group, it renews the operator's certificate. The old certificate stays valid until"
-                    + " it expires, so use --revoke first if you want to withdraw a role."
+            "Issue or revoke an operator's certificate offline, using the CA's key.",
+            "Use this only when nobody can sign in or approve. Otherwise use 'craton-admin operator"
+                    + " certificate', which is audited. Old certificates stay valid, so to take away a role, use"
+                    + " --revoke first."
         },
         footer = {
             "%nExamples:",
             "  ${ROOT-COMMAND-NAME} operator-certificate --roles auditor --pkcs12 alice",
-            "  ${ROOT-COMMAND-NAME} operator-certificate alice",
-            "  ${ROOT-COMMAND-NAME} operator-certificate --revoke alice"
+            "  ${ROOT-COMMAND-NAME} operator-certificate alice      # renew, with the same roles"
         })
 public final class OperatorCertificateCommand extends FilesCommand {
     private static final int MIN_PASSWORD_LENGTH = 12;
@@ -53,14 +51,13 @@ public final class OperatorCertificateCommand extends FilesCommand {
     @Option(
             names = "--group",
             paramLabel = "GROUP",
-            description = "A group of your own, to which 'craton-admin operator grant' gives roles as ou=NAME. Can be"
-                    + " repeated.")
+            description = "A custom group, known as ou=GROUP to 'craton-admin operator grant'. Repeatable.")
     private List<String> groups = new ArrayList<>();
 
     @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 365).")
     private @Nullable Integer days;
 
-    @Option(names = "--pkcs12", description = "Also write a PKCS#12 file for a browser. It needs a password.")
+    @Option(names = "--pkcs12", description = "Also write a PKCS#12 file for a browser.")
     private boolean pkcs12;
 
     @Option(

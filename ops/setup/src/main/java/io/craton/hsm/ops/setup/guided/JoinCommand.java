@@ -30,30 +30,30 @@ import picocli.CommandLine.Parameters;
         name = "join",
         description = {
             "Add this machine to a cluster, as a new node.",
-            "Creates the node's key, gets its certificate, its configuration and the cluster key from the first node,"
-                    + " starts it, and waits until it serves. If it is interrupted, run it again, with the same token or a new one."
+            "You need a join token from the first node. The command fetches the configuration and the"
+                    + " cluster key, and starts the node. If it is interrupted, run it again."
         },
         footer = {
             "%nExamples:",
-            "  sudo craton-hsm join 192.0.2.11                     # asks for the token",
+            "  sudo craton-hsm join 192.0.2.11      # asks for the join token",
             "  sudo craton-hsm join 192.0.2.11 --join-token-file FILE",
             "%nExit codes: 0 done; 1 failed; 2 usage error; 4 start the node, then repeat."
         })
 public final class JoinCommand extends GuidedCommand {
     private static final int MAX_INPUT_BYTES = 1024;
 
-    @Parameters(index = "0", paramLabel = "HOST", description = "The machine that created the token.")
+    @Parameters(index = "0", paramLabel = "HOST", description = "The machine that created the join token.")
     private String inviter = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "TOKEN",
-            description = "The join token. Leave it out to have it read from standard input: other users can see"
-                    + " arguments, and sudo logs them.")
+            description = "The join token. Omit it to enter it safely: other users can see arguments, and sudo"
+                    + " logs them.")
     private @Nullable String token;
 
-    @Option(names = "--join-token-file", paramLabel = "FILE", description = "Read the token from this file.")
+    @Option(names = "--join-token-file", paramLabel = "FILE", description = "Read the join token from this file.")
     private @Nullable Path tokenFile;
 
     @Mixin

@@ -22,15 +22,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "join-token",
         description = {
-            "Create, list and revoke the tokens with which machines join the cluster.",
-            "Run it on the first node, which has the keys of the CAs."
+            "Manage join tokens, the one-time secrets that let a machine join.",
+            "Run this on the first node, which has the CAs' private keys."
         },
-        footer = {
-            "%nExamples:",
-            "  sudo craton-hsm join-token create",
-            "  sudo craton-hsm join-token list",
-            "  sudo craton-hsm join-token revoke 3f9a0c11"
-        },
+        footer = {"%nExample:", "  sudo craton-hsm join-token create"},
         subcommands = {
             JoinTokenCommands.Create.class,
             JoinTokenCommands.ListAll.class,
@@ -42,7 +37,7 @@ public final class JoinTokenCommands {
 
     @Command(
             name = "create",
-            description = "Create a token with which one machine can join, and open port 7109 for it.",
+            description = "Create a join token for one machine, and listen for it on port 7109.",
             footer = {
                 "%nExamples:",
                 "  sudo craton-hsm join-token create --minutes 10",
@@ -53,10 +48,10 @@ public final class JoinTokenCommands {
         @Option(
                 names = "--minutes",
                 paramLabel = "N",
-                description = "How long the token is valid (default: ${DEFAULT-VALUE}, at most 1440).")
+                description = "How long it is valid (default: ${DEFAULT-VALUE}, at most 1440).")
         private int minutes = Invitation.DEFAULT_MINUTES;
 
-        @Option(names = "--token-only", description = "Print only the token.")
+        @Option(names = "--token-only", description = "Print only the join token.")
         private boolean tokenOnly;
 
         @Override
@@ -74,7 +69,7 @@ public final class JoinTokenCommands {
         }
     }
 
-    @Command(name = "list", description = "List the open and recent tokens, without their secrets.")
+    @Command(name = "list", description = "List valid and recent join tokens, without their secrets.")
     static final class ListAll extends GuidedCommand {
         @Override
         int run(Installation installation) {
@@ -97,9 +92,12 @@ public final class JoinTokenCommands {
 
     @Command(
             name = "revoke",
-            description = "Revoke a token, and the certificate of a machine that has not finished joining with it.")
+            description = {
+                "Revoke a join token.",
+                "If a machine has not finished joining with it, its certificate is revoked too."
+            })
     static final class Revoke extends GuidedCommand {
-        @Parameters(paramLabel = "ID", description = "The token's ID, as shown by 'craton-hsm join-token list'.")
+        @Parameters(paramLabel = "ID", description = "The ID, as shown by 'craton-hsm join-token list'.")
         private String id = "";
 
         @Override
@@ -115,9 +113,7 @@ public final class JoinTokenCommands {
         }
     }
 
-    @Command(
-            name = "listen",
-            description = "Answer joining machines until no token is open. \"create\" starts this in the background.")
+    @Command(name = "listen", description = "Accept joining machines. 'join-token create' starts this for you.")
     static final class Listen extends GuidedCommand {
         @Override
         int run(Installation installation) throws InterruptedException {

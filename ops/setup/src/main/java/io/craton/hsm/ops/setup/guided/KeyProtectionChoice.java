@@ -44,14 +44,14 @@ final class KeyProtectionChoice {
     @Option(
             names = "--key-protection",
             paramLabel = "METHOD",
-            description = "How to protect the cluster key: passphrase, tpm, or file to accept a plain file. If omitted,"
-                    + " you are asked. Without a terminal, the file stays plain and raises an alert.")
+            description = "How to protect the cluster key: passphrase, tpm or file (no protection). By default,"
+                    + " you are asked. Without a terminal, the key stays unprotected and raises an alert.")
     private @Nullable String word;
 
     @Option(
             names = "--passphrase-file",
             paramLabel = "FILE",
-            description = "Read the passphrase for passphrase or tpm from FILE. If omitted, you are prompted.")
+            description = "Read the cluster key's passphrase from FILE instead of prompting.")
     private @Nullable String passphraseFile;
 
     void check(GuidedCommand command, NodeOptions options) {

@@ -13,8 +13,8 @@ final class NodeOptions {
     @Option(
             names = "--host",
             paramLabel = "HOST",
-            description = "The IPv4 address or DNS name at which other nodes and applications reach this machine. It"
-                    + " cannot be changed later (default: this machine's address).")
+            description = "This machine's IPv4 address or DNS name, as nodes and applications reach it (default:"
+                    + " its own address). You cannot change it later.")
     private @Nullable String host;
 
     @Option(names = "--name", paramLabel = "NAME", description = "The node's name (default: n1, n2 and so on).")

@@ -37,14 +37,13 @@ import picocli.CommandLine.Option;
         name = "setup",
         description = {
             "Create a new cluster, with this machine as its first node.",
-            "Creates the CAs, the cluster key and the configuration, starts the node, creates a token,"
-                    + " and prints a join token for the next node. If it is interrupted, run it again."
+            "The command creates the certificates, the cluster key and a first token, and starts the node."
+                    + " It prints a join token for the next machine. If it is interrupted, run it again."
         },
         footer = {
             "%nExamples:",
             "  sudo craton-hsm setup",
             "  sudo craton-hsm setup --host hsm1.example.org --cluster prod",
-            "  sudo craton-hsm setup --key-protection tpm --passphrase-file recovery.txt",
             "%nExit codes: 0 done; 1 failed; 2 usage error; 4 start the node, then repeat."
         })
 public final class SetupCommand extends GuidedCommand {

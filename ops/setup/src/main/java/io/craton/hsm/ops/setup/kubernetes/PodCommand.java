@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
 /** The start-up of the chart's pods, and what a shell and its tools would do there. The image has neither. */
 @Command(
         name = "pod",
-        description = "Run a task inside the container image, which has no shell.",
+        description = "Helpers for the Helm chart, whose container image has no shell.",
         footer = {
             "",
             "Examples:",
@@ -91,7 +91,7 @@ public final class PodCommand {
                 description = "What the chart generates: key, nodes or operators.")
         Set<Generated> generated = EnumSet.noneOf(Generated.class);
 
-        @Option(names = "--maintenance", description = "Prepare a recovery, and never create a cluster.")
+        @Option(names = "--maintenance", description = "Prepare for recovery instead of creating a cluster.")
         boolean maintenance;
     }
 
@@ -105,7 +105,7 @@ public final class PodCommand {
                             split = ",",
                             required = true,
                             paramLabel = "HOST",
-                            description = "Further names of all nodes.")
+                            description = "Extra host names for the nodes' certificates.")
                     List<String> hosts,
             @Mixin ChartOptions chart)
             throws InterruptedException {
@@ -130,9 +130,7 @@ public final class PodCommand {
         say("The Secrets are complete.");
     }
 
-    @Command(
-            name = "await-cluster",
-            description = "Wait until this pod's node has its files, and has data or can get it.")
+    @Command(name = "await-cluster", description = "Wait until this pod's node is ready to start.")
     void awaitCluster(@Mixin ChartOptions chart) throws IOException, InterruptedException {
         NodeConf conf = configuration();
         List<Member> others = conf.members().stream()
@@ -189,7 +187,7 @@ public final class PodCommand {
         return volumes;
     }
 
-    @Command(name = "await-safe-to-stop", description = "Wait until stopping this node does not cost the majority.")
+    @Command(name = "await-safe-to-stop", description = "Wait until the cluster keeps its quorum without this node.")
     void awaitSafeToStop(
             @Option(
                             names = "--health-url",
@@ -199,7 +197,7 @@ public final class PodCommand {
                             description = "The node's health port (default: CRATON_HEALTH_URL).")
                     URI url,
             @Option(names = "--ca", required = true, paramLabel = "FILE", description = "The CA of the nodes.") Path ca,
-            @Option(names = "--timeout", required = true, paramLabel = "SECONDS", description = "The longest wait.")
+            @Option(names = "--timeout", required = true, paramLabel = "SECONDS", description = "How long to wait.")
                     int seconds)
             throws InterruptedException {
         StopGuard guard = new StopGuard(StopGuard.https(url, ca, StopGuard.ANSWER_TIMEOUT), INTERVAL);

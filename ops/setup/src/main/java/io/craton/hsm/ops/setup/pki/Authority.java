@@ -101,7 +101,7 @@ public final class Authority {
         return issue(subject, hosts, false, key, lifetime);
     }
 
-    /** The same for a node, which can then issue the certificates of its listeners itself (ADR 66). */
+    /** The same for a node, which can then issue the certificates of its listeners itself (ADR 37). */
     public X509Certificate issueNode(String name, List<String> hosts, PublicKey key, Duration lifetime) {
         return issue(new Subject(name, List.of()), hosts, true, key, lifetime);
     }

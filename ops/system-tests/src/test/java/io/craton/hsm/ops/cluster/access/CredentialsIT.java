@@ -268,6 +268,8 @@ class CredentialsIT {
     private void runDocumentedCommands() throws IOException {
         List<String> commands = Files.readAllLines(Repository.resolve("docs/operate/applications.md")).stream()
                 .filter(line -> line.startsWith("craton-admin "))
+                // ApplicationFaultsIT runs the other commands.
+                .filter(line -> line.matches(".*(shop|jwt|credential list).*"))
                 .toList();
         assertThat(commands).isNotEmpty();
         for (String command : commands) {

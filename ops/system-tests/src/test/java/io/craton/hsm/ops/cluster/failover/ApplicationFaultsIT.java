@@ -56,6 +56,8 @@ class ApplicationFaultsIT {
     private static void runDocumentedCommands(AdminProgram admin, TestCluster cluster) throws IOException {
         List<String> commands = Files.readAllLines(Repository.resolve("docs/operate/applications.md")).stream()
                 .filter(line -> line.startsWith("craton-admin "))
+                // CredentialsIT runs these commands.
+                .filter(line -> !line.matches(".*(shop|jwt|credential list).*"))
                 .toList();
         assertThat(commands).isNotEmpty();
         commands.forEach(it -> admin.done(it.replace("craton-admin ", "")

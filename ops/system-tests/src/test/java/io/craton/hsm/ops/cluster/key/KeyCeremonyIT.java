@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests docs/advanced/key-ceremonies.md and key-devices.md on one node. */
+/** Tests docs/advanced/key-ceremonies.md and the protection of the cluster key by a device, on one node. */
 @Tag("long")
 @Tag("own-cluster")
 @Timeout(900)

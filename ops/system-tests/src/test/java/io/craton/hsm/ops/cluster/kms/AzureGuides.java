@@ -33,7 +33,7 @@ record AzureGuides(TestCluster cluster, KmsGuides guides) {
     /** The SDK has its own class path. Its checks name the token in the host, which only they can resolve. */
     Request java() throws IOException, JOSEException {
         ProgramHost.needs("mvn");
-        Guide guide = sdk("azure-java");
+        Guide guide = sdk("azure-java", "azure.md#azure-sdk-for-java");
         guide.follow("Install the SDK", Duration.ofMinutes(5));
         guide.follow(SET_UP);
         assertThat(guide.host()
@@ -53,7 +53,7 @@ record AzureGuides(TestCluster cluster, KmsGuides guides) {
     Request javaScript() throws IOException, InterruptedException, JOSEException {
         Path installed = Repository.resolve("ops/system-tests/target/azure-sdk");
         NpmPackages.install(installed, AzureGuides.class, "azure/");
-        Guide guide = sdk("azure-javascript");
+        Guide guide = sdk("azure-javascript", "azure.md#azure-sdk-for-javascript");
         guide.follow(SET_UP);
         guide.host().run("ln -s " + installed + "/node_modules; cp " + CHECKS + "/checks.mjs .");
         assertThat(guide.host().run(". etc/craton-hsm/azure.env; node checks.mjs"))
@@ -119,12 +119,12 @@ record AzureGuides(TestCluster cluster, KmsGuides guides) {
     }
 
     /** The guide of an SDK, on a host that also has a valid and an expired JWT. */
-    private Guide sdk(String name) throws IOException, JOSEException {
+    private Guide sdk(String name, String page) throws IOException, JOSEException {
         ProgramHost host = host(name);
         RegisteredIssuer issuer = new RegisteredIssuer(AdminProgram.demo(cluster, host.root()), name, host.root());
         Files.writeString(host.root().resolve("valid.jwt"), issuer.jwt(Duration.ofHours(1)));
         Files.writeString(host.root().resolve("expired.jwt"), issuer.jwt(Duration.ofMinutes(-5)));
-        return host.guide(name + ".md");
+        return host.guide(page);
     }
 
     /** A guide that has a section for Azure, with the grants of that section. */

@@ -88,7 +88,7 @@ class GuidesIT {
         host.grants().keepOnlyUse(guide);
         guide.follow("Use a key");
         assertThat(guide.follow(CHECK)).contains("verify OK", "Verified OK");
-        assertThat(Guide.read(host, "README.md").follow("Check the connection")).contains(cluster.token());
+        assertThat(Guide.read(host, "pkcs11.md").follow("Check the connection")).contains(cluster.token());
         // The token also has the keys of the other guides.
         String tool = "pkcs11-tool --module " + cluster.module() + " --login --pin $(cat etc/craton-hsm/user.pin) ";
         assertThat(host.run(tool + "--list-objects").lines().filter(line -> line.contains("label:")))

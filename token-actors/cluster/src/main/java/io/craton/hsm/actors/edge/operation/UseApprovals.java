@@ -43,7 +43,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets applications use keys under the temporary rights that approvers have given them (ADR 71). A call is computed
+ * Lets applications use keys under the temporary rights that approvers have given them (ADR 36). A call is computed
  * first, and its use is committed before the result is returned. A call that fails therefore costs nothing, and no
  * result is returned after a right has ended. Thread-safe.
  */
