@@ -5,10 +5,19 @@ import os
 import re
 from pathlib import Path
 
+from docutils import nodes
 from pygments.lexers.special import TextLexer
 
 DOCS = Path(__file__).parent
 REPOSITORY = DOCS.parent
+INDEX = DOCS / "README.md"
+
+# The part for developers and reviewers, and the pages that only list others.
+NOT_SEARCHED = re.compile(r"CONTRIBUTING|CHANGELOG|docs/(architecture|(adr|fips|internals)/.*|(|advanced/|operate/|reference/)README)")
+# These mention nearly every subject, so a guide with the same words comes first.
+FOR_LOOK_UP = re.compile(r"README|SECURITY|docs/(known-issues|glossary|reference/.*)")
+LOOK_UP_WEIGHT = 0.6
+searched = []
 
 project = "Craton HSM"
 root_doc = "README"
@@ -21,7 +30,8 @@ smartquotes = False  # they would turn --option into a dash
 
 html_theme = "furo"
 html_title = project
-html_static_path = [os.environ["CRATON_MERMAID"], "theme"]
+html_static_path = [os.environ["CRATON_MERMAID"], "/usr/share/javascript/lunr/lunr.min.js", "theme"]
+templates_path = ["templates"]
 html_copy_source = False
 html_show_copyright = False
 html_use_index = False
@@ -31,27 +41,62 @@ html_theme_options = {"light_css_variables": {"color-brand-primary": "#0b5cad", 
 
 
 def toctree(pages, caption=""):
-    options = ":hidden:\n:glob:\n" + (f":caption: {caption}\n" if caption else "")
+    options = ":hidden:\n" + (f":caption: {caption}\n" if caption else "")
     return "\n```{toctree}\n" + options + "\n" + "\n".join(pages) + "\n```\n"
 
 
-def is_nested(page):
-    """The pages of a directory with a README.md are listed below that page."""
-    return page.name != "README.md" and page.parent not in (DOCS, REPOSITORY) and page.with_name("README.md").exists()
+def sections(index):
+    """The headings of an index page, each with the pages that it links to. The text below the title has no heading."""
+    for part in re.split(r"(?m)^(?=## )", index.read_text()):
+        links = re.findall(r"]\(([^)#:]+\.md)[)#]", part)
+        yield part.partition("\n")[0][3:] if part.startswith("## ") else "", [(index.parent / link).resolve() for link in links]
+
+
+def index_of(page):
+    """The nearest README.md above a page."""
+    found = (each / "README.md" for each in page.parents if each.is_relative_to(DOCS))
+    return next((each for each in found if each != page and each.exists()), INDEX)
 
 
 def navigation():
-    """One group for each heading of the index, with the pages that are first mentioned below it."""
-    seen, text = {REPOSITORY / "README.md"}, toctree(["All pages <docs/README>"])
-    for level, heading, body in re.findall(r"(?ms)^(###?) (.*?)$(.*?)(?=^#|\Z)", (DOCS / "README.md").read_text()):
-        if level == "##":
-            part = heading
-        caption = part if level == "##" else f"{part} / {heading}"
-        links = dict.fromkeys((DOCS / link).resolve() for link in re.findall(r"]\(([^)#:]+\.md)\)", body))
-        pages = [page for page in links if page not in seen and not is_nested(page)]
+    """A group for each heading of the index. The README.md of a directory adds its pages to its group."""
+    seen = {REPOSITORY / "README.md", INDEX}
+    in_index = {page for _, pages in sections(INDEX) for page in pages}
+
+    def group(index, caption, links):
+        pages = [page for page in dict.fromkeys(links) if page not in seen
+                 and (index_of(page) == index or (index_of(page) == INDEX and page not in in_index))]
         seen.update(pages)
-        text += toctree((str(page.relative_to(REPOSITORY).with_suffix("")) for page in pages), caption) if pages else ""
-    return text
+        text = toctree((str(page.relative_to(REPOSITORY).with_suffix("")) for page in pages), caption) if pages else ""
+        for inner in (page for page in pages if page.name == "README.md"):
+            name = caption if index == INDEX else f"{caption} / {title_of(inner)}"
+            text += "".join(group(inner, f"{name} / {heading}" if heading else name, its) for heading, its in sections(inner))
+        return text
+
+    return toctree(["Start here <docs/README>"]) + "".join(group(INDEX, *section) for section in sections(INDEX))
+
+
+def title_of(page):
+    return re.search(r"(?m)^# (.*)", page.read_text())[1]
+
+
+def collect_for_search(app, tree, name):
+    if NOT_SEARCHED.fullmatch(name):
+        return
+    parts = [{"heading": section[0].astext(),
+              "anchor": "#" + section["ids"][0] if isinstance(section.parent, nodes.section) else "",
+              "text": " ".join(" ".join(each.astext() for each in section[1:]
+                                        if not isinstance(each, (nodes.section, nodes.raw, nodes.comment))).split())}
+             for section in tree.findall(nodes.section)]
+    searched.append({"url": name + ".html", "title": parts[0]["heading"], "sections": parts,
+                     "weight": LOOK_UP_WEIGHT if FOR_LOOK_UP.fullmatch(name) else 1})
+
+
+def write_search_index(app, failure):
+    """Replaces the index of Sphinx's own search with the data for theme/search.js."""
+    if not failure:
+        pages = json.dumps(sorted(searched, key=lambda page: page["url"]), separators=(",", ":"))
+        Path(app.outdir, "searchindex.js").write_text(f"const PAGES = {pages};\n")
 
 
 def drop_imports(app, failure):
@@ -120,8 +165,6 @@ def prepare(app, name, source):
         text += f'\n<script src="{"../" * name.count("/")}_static/mermaid.min.js"></script>\n'
     if name == root_doc:
         text += navigation()
-    elif name.endswith("/README") and name != "docs/README":
-        text += toctree(["*"])
     source[0] = text
 
 
@@ -133,6 +176,8 @@ def add_storage(app, name, template, context, tree):
 
 def setup(app):
     app.connect("build-finished", drop_imports)
+    app.connect("doctree-resolved", collect_for_search)
+    app.connect("build-finished", write_search_index)
     for language in ("haproxy", "hcl", "hocon", "nft"):  # unknown to Pygments
         app.add_lexer(language, TextLexer)
     app.connect("source-read", prepare)

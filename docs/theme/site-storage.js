@@ -1,4 +1,4 @@
-// The console serves the site in a sandbox, where localStorage throws. The theme and the search need it to exist.
+// The console serves the site in a sandbox, where localStorage throws. The theme needs it to exist.
 try {
   window.localStorage.getItem("theme");
 } catch {

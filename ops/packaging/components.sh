@@ -84,7 +84,7 @@ debian_component() {
 # The scripts and styles of the documentation. $1 is Mermaid's licence, whose name has the version.
 site_components() {
     local name number
-    for name in furo libjs-jquery libjs-sphinxdoc libjs-underscore python3-pygments python3-sphinx-copybutton; do
+    for name in furo libjs-jquery libjs-lunr libjs-sphinxdoc libjs-underscore python3-pygments python3-sphinx-copybutton; do
         debian_component "$name"
     done
     number=$(basename "${1##*-}" .LICENSE)

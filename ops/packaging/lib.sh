@@ -148,7 +148,7 @@ stage_node_programs() {
 stage_site() {
     local built
     if [ -n "$fast" ]; then
-        built=$(cached "site-$(cat "$repo"/{bin/docs,docs/conf.py,docs/theme/*.*,docs/theme/*/*} | sha256sum | cut -c 1-16)" "$repo/bin/docs" --out)
+        built=$(cached "site-$(cat "$repo"/{bin/docs,docs/conf.py,docs/templates/*,docs/theme/*.*,docs/theme/*/*} | sha256sum | cut -c 1-16)" "$repo/bin/docs" --out)
     else
         built=$(cache=$scratch cached .site "$repo/bin/docs" --out)
     fi

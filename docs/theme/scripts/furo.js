@@ -7,13 +7,15 @@ function foldNavigation(tree) {
   for (const caption of tree.querySelectorAll(".caption")) {
     const pages = caption.nextElementSibling;
     let parent = tree;
+    let path = "";
     for (const name of caption.textContent.split(" / ")) {
-      if (!groups.has(name)) {
+      path += "/" + name;
+      if (!groups.has(path)) {
         const group = parent.appendChild(document.createElement("details"));
         group.appendChild(document.createElement("summary")).textContent = name;
-        groups.set(name, group);
+        groups.set(path, group);
       }
-      parent = groups.get(name);
+      parent = groups.get(path);
       parent.open ||= pages.classList.contains("current");
     }
     parent.append(pages);
@@ -22,20 +24,4 @@ function foldNavigation(tree) {
   tree.querySelector(".current-page > a")?.scrollIntoView({ block: "nearest", behavior: "instant" });
 }
 
-// Sphinx gives one score to all pages with any word of the query in any heading, and sorts them by title.
-function rankResults(query) {
-  const stemmer = new Stemmer();
-  const stems = (text) => splitQuery(text.toLowerCase()).map((word) => stemmer.stemWord(word));
-  const wanted = stems(query);
-  Scorer.score = ([page, title, , , score]) => {
-    const words = stems(title);
-    const found = wanted.filter((word) => words.includes(word)).length;
-    const weight = /^docs\/(adr|internals)\//.test(page) ? 0.2 : 1;
-    return weight * (score + 100 * (found / wanted.length) ** 2 + (20 * found) / words.length);
-  };
-}
-
 foldNavigation(document.querySelector(".sidebar-tree"));
-document.addEventListener("DOMContentLoaded", () => {
-  if (window.Scorer) rankResults(new URLSearchParams(location.search).get("q") ?? "");
-});

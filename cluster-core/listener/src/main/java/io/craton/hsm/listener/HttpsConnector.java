@@ -34,6 +34,7 @@ public final class HttpsConnector extends TlsConnector {
         alpn.setDefaultProtocol("http/1.1");
         HTTP2ServerConnectionFactory http2 = new HTTP2ServerConnectionFactory(http);
         http2.setInitialSessionRecvWindow(Http2Watch.ANONYMOUS_WINDOW_BYTES);
+        http2.setMaxConcurrentStreams(OpenStreams.PER_CONNECTION);
         http2.setFlowControlStrategyFactory(new UnreadFrames());
         RateControl.Factory usual = http2.getRateControlFactory();
         http2.setRateControlFactory(new RateControl.Factory() {

@@ -28,9 +28,7 @@ public final class SecurityHeaders {
                 "Content-Security-Policy",
                 "sandbox allow-scripts allow-forms allow-downloads; default-src 'none'; "
                         + "script-src 'self' 'unsafe-inline'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; "
-                        + "connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'");
-        // The search reads pages from that origin.
-        headers.put("Access-Control-Allow-Origin", "*");
+                        + "form-action 'self'; base-uri 'none'; frame-ancestors 'none'");
         return Map.copyOf(headers);
     }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.jetty.http2.BufferingFlowControlStrategy;
 import org.eclipse.jetty.http2.ErrorCode;
 import org.eclipse.jetty.http2.FlowControlStrategy;
+import org.eclipse.jetty.http2.HTTP2Session;
 import org.eclipse.jetty.http2.api.Session;
 import org.eclipse.jetty.http2.api.Stream;
 import org.eclipse.jetty.http2.frames.ResetFrame;
@@ -44,6 +45,8 @@ final class UnreadFrames implements FlowControlStrategy.Factory {
 
     private final Map<String, Integer> countsBySource = new HashMap<>();
     private int total;
+
+    private final OpenStreams openStreams = new OpenStreams();
 
     @Override
     public FlowControlStrategy newFlowControlStrategy() {
@@ -79,12 +82,22 @@ final class UnreadFrames implements FlowControlStrategy.Factory {
         private final AtomicInteger unread = new AtomicInteger();
         private volatile boolean isEnded;
 
+        /** The address for which {@link OpenStreams} counts it. Null if it began on an anonymous connection. */
+        private final @Nullable String openedBy;
+
         /** Guarded by the lock. */
         private int counted;
 
         Body(OfConnection connection, Stream stream) {
             this.connection = connection;
             this.stream = stream;
+            this.openedBy = connection.source;
+        }
+
+        void countAsOpen(int change) {
+            if (openedBy != null) {
+                ((HTTP2Session) stream.getSession()).setMaxRemoteStreams(openStreams.add(openedBy, change));
+            }
         }
 
         String source() {
@@ -125,8 +138,8 @@ final class UnreadFrames implements FlowControlStrategy.Factory {
     final class OfConnection extends BufferingFlowControlStrategy {
         private final Map<Stream, Body> bodies = new ConcurrentHashMap<>();
 
-        /** Guarded by the lock. Null while the connection is anonymous: it then has a budget of its own. */
-        private @Nullable String source;
+        /** Written under the lock. Null while the connection is anonymous: it then has a budget of its own. */
+        private volatile @Nullable String source;
 
         private OfConnection() {
             super(RENEWAL_RATIO);
@@ -144,7 +157,9 @@ final class UnreadFrames implements FlowControlStrategy.Factory {
         @Override
         public void onStreamCreated(Stream stream) {
             super.onStreamCreated(stream);
-            bodies.put(stream, new Body(this, stream));
+            Body body = new Body(this, stream);
+            body.countAsOpen(1);
+            bodies.put(stream, body);
         }
 
         @Override
@@ -169,6 +184,7 @@ final class UnreadFrames implements FlowControlStrategy.Factory {
         public void onStreamDestroyed(Stream stream) {
             if (bodies.remove(stream) instanceof Body body) {
                 body.isEnded = true;
+                body.countAsOpen(-1);
                 if (body.unread.get() > UNCOUNTED_FRAMES_EACH) {
                     body.recount();
                 }

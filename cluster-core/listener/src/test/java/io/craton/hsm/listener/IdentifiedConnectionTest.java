@@ -14,10 +14,13 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import org.eclipse.jetty.http2.ErrorCode;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -143,6 +146,42 @@ class IdentifiedConnectionTest {
 
             assertThat(honest.receive(RawHttp2.RESET).stream()).isOne();
         }
+    }
+
+    @Test
+    void theAddressThatFillsThePortWithRequestsIsRefusedMoreUntilItEndsSome() throws IOException {
+        List<RawHttp2> filling = new ArrayList<>();
+        Socket elsewhere = new Socket(InetAddress.getLoopbackAddress(), port, InetAddress.ofLiteral("127.0.0.2"), 0);
+        try (RawHttp2 honest = new RawHttp2(tls.context(), elsewhere, 0);
+                RawHttp2 greedy = RawHttp2.to(tls.context(), port, 0)) {
+            while (held.size() < OpenStreams.MAX_STREAMS) {
+                filling.add(RawHttp2.to(tls.context(), port, 0));
+                open(filling.getLast(), "/filling" + filling.size(), OpenStreams.PER_CONNECTION);
+            }
+            open(honest, "/honest", OpenStreams.PER_CONNECTION);
+            open(greedy, "/greedy", OpenStreams.PER_CONNECTION_WHEN_FULL);
+
+            greedy.send(RawHttp2.request(99, 0, "POST", "/refused"), 1);
+
+            assertThat(greedy.receive(RawHttp2.RESET).payload()).endsWith(ErrorCode.REFUSED_STREAM_ERROR.code);
+            assertThat(held).doesNotContainKey("/refused");
+        } finally {
+            for (RawHttp2 client : filling) {
+                client.close();
+            }
+        }
+        await().until(() -> server.getConnectors()[0].getConnectedEndPoints().isEmpty());
+        try (RawHttp2 later = RawHttp2.to(tls.context(), port, 0)) {
+            open(later, "/later", OpenStreams.PER_CONNECTION);
+        }
+    }
+
+    private void open(RawHttp2 client, String prefix, int requests) throws IOException {
+        int expected = held.size() + requests;
+        for (int i = 0; i < requests; i++) {
+            client.send(RawHttp2.request(2 * i + 1, 0, "POST", prefix + "/" + i), 1);
+        }
+        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5)).until(() -> held.size() == expected);
     }
 
     private ClientEndPoint socketOf(String path) {

@@ -267,7 +267,7 @@ public final class RegistryResource {
             AdminOperation operation, ApplicationCommand command, ApiCall<?> call, Supplier<ChangeSummary> summary) {
         Predicate<ApplicationRegistry> isAllowed = stillAllows(operation, command, call, summary);
         String name = command instanceof ApplicationCommand.Create create ? create.name() : call.parameter(NAME);
-        if (command instanceof ApplicationCommand.Revoke || command instanceof ApplicationCommand.Delete) {
+        if (command instanceof ApplicationCommand.Revoke || command instanceof ApplicationCommand.Create) {
             // A temporary right names its application, and must not pass to the next one with that name.
             var _ = accepting(command);
             var _ = Refusals.ofApprovals(

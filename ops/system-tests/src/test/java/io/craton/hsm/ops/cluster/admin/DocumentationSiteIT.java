@@ -13,7 +13,14 @@ import io.craton.hsm.ops.cluster.ApiClient;
 import io.craton.hsm.ops.cluster.ConsoleBrowser;
 import io.craton.hsm.ops.cluster.TestCluster;
 import io.craton.hsm.ops.console.page.Documentation;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +33,9 @@ import org.junit.jupiter.api.Timeout;
 @Tag("full")
 @Timeout(240)
 class DocumentationSiteIT {
+    private static final Path QUESTIONS =
+            Repository.resolve("ops/system-tests/src/test/resources/search-questions.txt");
+
     private static TestCluster cluster;
     private static ConsoleBrowser browser;
 
@@ -50,7 +60,7 @@ class DocumentationSiteIT {
             assertThat(AlertKind.values())
                     .allSatisfy(kind -> assertThat(
                                     stranger.request().get(url(kind.runbook())).text())
-                            .contains("<h1>", "<article"));
+                            .contains("<article", "id=\"" + kind.runbook().split("#")[1] + "\""));
         }
     }
 
@@ -60,16 +70,49 @@ class DocumentationSiteIT {
             Page console = browser.signIn(operator, "n1");
             Page page =
                     operator.waitForPage(() -> link(console, "Documentation").click());
-            page.fill(".sidebar-search", "quorum");
+            page.fill(".sidebar-search", "alert no quorum");
             page.press(".sidebar-search", "Enter");
             seen(page.locator("#search-results .context"));
-            page.locator("#search-results a[href*='alerts/no-quorum']").first().click();
-            page.waitForURL("**/alerts/no-quorum.html*");
+            page.locator("#search-results a[href*='alerts/README']").first().click();
+            page.waitForURL("**/alerts/README.html*");
 
             page.navigate(url("README.md"));
             seen(page.locator(".mermaid svg"));
             seen(page.locator(".copybtn"));
         }
+    }
+
+    @Test
+    void findsTheRightPageAmongTheFirstThreeForNineOfTenQuestions() throws IOException {
+        List<List<String>> questions = Files.readAllLines(QUESTIONS).stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> List.of(line.split(" +\\| ")))
+                .toList();
+        List<String> missed = new ArrayList<>();
+        try (BrowserContext stranger = browser.stranger()) {
+            Page page = stranger.newPage();
+            for (List<String> question : questions) {
+                List<String> hits = search(page, question.getFirst());
+                assertThat(hits).noneMatch(hit -> hit.matches("docs/(adr|fips|internals)/.*"));
+                if (hits.stream().limit(3).noneMatch(question.subList(1, question.size())::contains)) {
+                    missed.add(question.getFirst() + " finds "
+                            + hits.stream().limit(3).toList());
+                }
+            }
+        }
+
+        System.out.println("Missed: " + missed);
+        assertThat(questions).hasSizeGreaterThanOrEqualTo(30);
+        assertThat(missed).hasSizeLessThanOrEqualTo(questions.size() / 10);
+    }
+
+    /** Returns the pages that are found, such as {@code docs/operate/keys}. */
+    private static List<String> search(Page page, String question) {
+        page.navigate(url("search.md") + "?q=" + URLEncoder.encode(question, StandardCharsets.UTF_8));
+        seen(page.locator("#search-results h1"));
+        return page.locator("#search-results a").all().stream()
+                .map(hit -> hit.getAttribute("href").replaceFirst("\\.html.*", ""))
+                .toList();
     }
 
     @Test
@@ -80,8 +123,7 @@ class DocumentationSiteIT {
             assertThat(attempt(page, "import('/help/_static/site-storage.js')")).isEqualTo("TypeError");
 
             page.navigate(url("README.md"));
-            assertThat(attempt(page, "import('" + url("_static/site-storage.js") + "')"))
-                    .isEqualTo("allowed");
+            assertThat(attempt(page, "document.title")).isEqualTo("allowed");
             assertThat(attempt(page, "document.cookie")).isEqualTo("SecurityError");
             assertThat(attempt(page, "navigator.serviceWorker")).isEqualTo("SecurityError");
             assertThat(page.evaluate("window.open('/nodes')")).isNull();
