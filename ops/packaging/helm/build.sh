@@ -8,6 +8,7 @@ build_helm() {
         cp -R "$packaging/helm/$chart" "$work"
         cp "$repo/LICENSE" "$work/$chart"
         sed -i -e '/^#/d' -e "s/^\(version\|appVersion\): .*/\1: $version/" "$work/$chart/Chart.yaml"
+        [ -z "$image_name" ] || sed -i "s|localhost/craton-hsm$|$image_name|" "$work/$chart/values.yaml"
         normalise_tree "$work/$chart"
         (cd "$work" && find "$chart" -type f | sort | tar --format=gnu --owner=0 --group=0 --numeric-owner -cf - -T -) |
             gzip -9n >"$file.new"

@@ -59,11 +59,29 @@ class DocumentsTest {
     }
 
     @Test
+    void theDocumentationStaysSmallEnoughToRead() throws IOException {
+        List<Path> pages = pages();
+        long words = 0;
+        for (Path page : pages) {
+            words += matches("\\S+", Files.readString(page)).size();
+        }
+
+        assertThat(pages).hasSizeBetween(100, 200);
+        assertThat(words).as("words, including generated pages").isLessThanOrEqualTo(200_000);
+        assertThat(matches("]\\(", read("docs/README.md")))
+                .as("links in the index")
+                .hasSizeLessThanOrEqualTo(40);
+        assertThat(read("README.md").lines()).hasSizeLessThanOrEqualTo(150);
+    }
+
+    @Test
     void relativeLinksOfTheDocumentsLeadSomewhere() throws IOException {
+        assertThat(pages()).isNotEmpty().allSatisfy(DocumentsTest::checkLinks);
+    }
+
+    private static List<Path> pages() throws IOException {
         try (Stream<Path> files = Stream.concat(Files.list(Repository.ROOT), Files.walk(Repository.resolve("docs")))) {
-            List<Path> documents =
-                    files.filter(file -> file.toString().endsWith(".md")).toList();
-            assertThat(documents).isNotEmpty().allSatisfy(DocumentsTest::checkLinks);
+            return files.filter(file -> file.toString().endsWith(".md")).toList();
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** All commands of README.md, in the groups in which {@link ReadmeIT} runs them. */
-record Readme(String start, String tests, String trial, String demonstration, String packaging, String installation) {
+record Readme(String start, String tests, String demonstration, String packaging, String installation) {
     private static final Pattern BLOCK =
             Pattern.compile("(?m)^ *(```|~~~)(?<language>.*)\n(?<text>(?s:.*?))^ *\\1|(?<=\n\n) {4}.*");
 
@@ -22,10 +22,10 @@ record Readme(String start, String tests, String trial, String demonstration, St
                 .filter(block -> !"mermaid".equals(block.group("language")))
                 .map(block -> block.group("text") == null ? block.group() : block.group("text"))
                 .toList();
-        if (blocks.size() != 5) {
-            throw new AssertionError("ReadmeIT must run every block of README.md, but knows only five: " + blocks);
+        if (blocks.size() != 4) {
+            throw new AssertionError("ReadmeIT must run every block of README.md, but knows only four: " + blocks);
         }
         String[] first = blocks.getFirst().split("\n", 2);
-        return new Readme(first[0], first[1], blocks.get(1), blocks.get(2), blocks.get(3), blocks.get(4));
+        return new Readme(first[0], first[1], blocks.get(1), blocks.get(2), blocks.get(3));
     }
 }

@@ -80,8 +80,6 @@ class ReadmeIT {
             run("bin/craton down");
         }
 
-        assertThat(run(readme.trial())).containsSubsequence("\"ciphertext\":\"vault:v1:", "\"signature\":\"vault:v1:");
-
         run(readme.packaging());
         try (RootFileSystem server =
                 RootFileSystem.named("hsm1").systemd().start().unattended()) {

@@ -16,7 +16,6 @@ class ReadmeTest {
 
         assertThat(readme.start()).startsWith("bin/craton up");
         assertThat(readme.tests()).as("another tier could start ReadmeIT again").matches("bin/test *(#.*)?\n");
-        assertThat(readme.trial()).startsWith("bin/craton dev");
         assertThat(readme.demonstration()).contains("bin/craton start");
         assertThat(readme.packaging()).startsWith("bin/package");
         assertThat(readme.installation()).contains("craton-hsm setup");

@@ -159,6 +159,10 @@ public final class ProgramHost {
         }
     }
 
+    public static void needsPyKcs11() {
+        assumeTrue(Files.exists(Path.of("/usr/lib/python3/dist-packages/PyKCS11")), "python3-pykcs11 is not installed");
+    }
+
     /** For programs that switch users or run as a dedicated user. */
     public static void needsRoot() {
         assumeTrue(System.getProperty("user.name").equals("root"), "only root can run a program as another user");

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.setup.guided;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.craton.hsm.core.keyring.ProtectionMethod;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
 import io.craton.hsm.ops.program.CliException;
@@ -133,10 +134,31 @@ final class KeyProtectionChoice {
                     () -> api.read(ClusterKeyApi.PROTECTION_SHOW).complete()
                             ? Optional.empty()
                             : Optional.of("the node has not rewritten its key file yet"));
+            progress.accept("Replacing the first cluster key, which was in a plain file...");
+            replaceKey(api, retry);
             progress.accept(
                     "The cluster key file is protected. Keep the passphrase safe: without it, no backup can be restored.");
         }
         SafeFiles.delete(pending);
+    }
+
+    /** A deleted file can be recovered from the disk, so the first key must not encrypt any token. Continues an earlier run. */
+    private static void replaceKey(LocalOperator api, Retry retry) throws InterruptedException {
+        if (api.read(ClusterKeyApi.SHOW).keys().size() == 1) {
+            api.call(ClusterKeyApi.BEGIN, new Empty());
+        }
+        retry.until(Retry.LOCAL, () -> {
+            ClusterKeyApi.KeyRing ring = api.read(ClusterKeyApi.SHOW);
+            if (ring.coming() == null) {
+                return Optional.ofNullable(ring.waitingFor());
+            }
+            List<String> holders = ring.keys().getLast().storedBy();
+            if (holders != null && !holders.isEmpty()) {
+                api.call(ClusterKeyApi.ACTIVATE, new Empty());
+            }
+            return Optional.of("the node does not use the new key yet");
+        });
+        api.call(ClusterKeyApi.FINISH, new Empty());
     }
 
     private void protect(LocalOperator api, ProtectionMethod method) {

@@ -140,11 +140,11 @@ public final class SetupCommand extends GuidedCommand {
     private void finish(Installation installation, LocalNode node) throws InterruptedException {
         Retry retry = new Retry(options.timeout(), this::progress);
         retry.until(Retry.LOCAL, node::untilServing);
+        protection.apply(installation, retry, this::progress);
         progress("Creating the token...");
         FirstToken token = new FirstToken(installation);
         String chosen = label == null ? SafeFiles.readText(unfinished(installation)) : label;
         retry.until(Retry.REMOTE, () -> token.initialise(chosen));
-        protection.apply(installation, retry, this::progress);
         saveProfile(Profiles.DEFAULT, LocalOperator.asClusterAdmin(installation));
         Operators.FIRST.forEach(
                 operator -> saveProfile(operator.name(), new LocalOperator(installation, operator.name())));

@@ -76,7 +76,7 @@ class DocumentationSiteIT {
             page.locator("#search-results a[href*='alerts/README']").first().click();
             page.waitForURL("**/alerts/README.html*");
 
-            page.navigate(url("README.md"));
+            page.navigate(url("docs/how-it-works.md"));
             seen(page.locator(".mermaid svg"));
             seen(page.locator(".copybtn"));
         }

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.SoftHsm;
 import io.craton.hsm.core.TestModule;
 import io.craton.hsm.kmip.ttlv.value.Operation;
 import io.craton.hsm.ops.cluster.AdminProgram;
 import io.craton.hsm.ops.cluster.ApiClient;
 import io.craton.hsm.ops.cluster.ClientCommand;
+import io.craton.hsm.ops.cluster.DocumentedPage;
 import io.craton.hsm.ops.cluster.FaultPhases;
 import io.craton.hsm.ops.cluster.KmipApplication;
 import io.craton.hsm.ops.cluster.KmsApplication;
@@ -116,6 +118,17 @@ class DevicesIT {
                             .err())
                     .contains("device check");
         }
+    }
+
+    @Test
+    @Order(1)
+    void theOwnersCheckOfAnHsmPassesOnlyForATokenInIt() throws IOException {
+        ProgramHost.needsPyKcs11();
+        String check = " " + Repository.resolve("bin/release") + " hsm shared";
+
+        assertThat(DocumentedPage.shell("CRATON_TOKEN=shared" + check, cluster, root))
+                .contains("PASS OpenSSL verifies the signature of a new RSA-3072 key", "All checks passed.");
+        assertThat(DocumentedPage.shell("!" + check, cluster, root)).contains("FAIL the token keeps its keys in it");
     }
 
     @Test

@@ -5,7 +5,6 @@ import static io.craton.hsm.ops.cluster.Guide.SET_UP;
 import static io.craton.hsm.ops.cluster.ProgramHost.needs;
 import static io.craton.hsm.ops.cluster.ProgramHost.needsRoot;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.craton.hsm.core.FreePorts;
 import io.craton.hsm.ops.cluster.Guide;
@@ -341,8 +340,7 @@ class GuidesIT {
     @Test
     @Tag("long")
     void pythonSignsAndDecrypts() throws IOException {
-        boolean found = Files.exists(Path.of("/usr/lib/python3/dist-packages/PyKCS11"));
-        assumeTrue(found, "python3-pykcs11 is not installed");
+        ProgramHost.needsPyKcs11();
         Guide guide = guide("pykcs11.md");
         guide.follow("Write a program");
         assertThat(guide.follow(CHECK)).contains("verified: True", "decrypted: b'text'", "keys: 2");
