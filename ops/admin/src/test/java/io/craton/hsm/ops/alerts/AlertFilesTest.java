@@ -97,7 +97,8 @@ class AlertFilesTest {
     }
 
     private static String row(AlertKind kind) {
-        return "| [`%s`](#%1$s) | %s | %s |\n".formatted(kind.id(), kind.severity().word(), kind.title());
+        return "| [`%s`](#%1$s) | %s | %s |\n"
+                .formatted(kind.id(), kind.severity().word(), kind.title());
     }
 
     @Test

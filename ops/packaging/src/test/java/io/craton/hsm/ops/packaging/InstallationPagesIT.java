@@ -4,6 +4,8 @@ import static io.craton.hsm.ops.cluster.DocumentedPage.commands;
 import static io.craton.hsm.ops.cluster.DocumentedPage.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -16,6 +18,11 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(1_200)
 class InstallationPagesIT {
     private static final int NODE_IS_NOT_RUNNING = 4;
+
+    /** For the time before {@code setup} has saved the profiles. */
+    private static final String AS_ADMIN = " --endpoint https://192.0.2.11:7103 --ca /etc/craton-hsm/ca/cluster/ca.pem"
+            + " --certificate /etc/craton-hsm/ca/operators/cluster-admin.pem"
+            + " --private-key /etc/craton-hsm/ca/operators/cluster-admin.key";
 
     /** Like the real sudo, this one logs its arguments. */
     private static final String PROLOGUE = """
@@ -49,6 +56,24 @@ class InstallationPagesIT {
                                     second,
                                     "PIN=$(cat user.pin) pkcs11-tool --module /usr/lib/*/pkcs11/libcraton_hsm.so --pin env:PIN -O"))
                     .contains("Private Key Object", "signing");
+        }
+    }
+
+    @Test
+    void setupWithAPassphraseKeepsNoKeyThatWasInAPlainFile() throws IOException {
+        try (RootFileSystem machine = machine("hsm1")) {
+            run(machine, "umask 077; echo 'correct horse battery staple' >passphrase");
+            machine.run("craton-hsm", "setup", "--key-protection", "passphrase").fails(NODE_IS_NOT_RUNNING);
+            machine.service("craton-hsm").start().awaitServing();
+            String status = "craton-admin cluster key status -o json";
+            JsonNode before = new ObjectMapper().readTree(run(machine, status + AS_ADMIN));
+
+            run(machine, "craton-hsm setup --no-join-token --key-protection passphrase --passphrase-file passphrase");
+
+            JsonNode after = new ObjectMapper().readTree(run(machine, status));
+            assertThat(after.required("keys")).hasSize(1);
+            assertThat(after.required("active")).isNotEqualTo(before.required("active"));
+            run(machine, select("tool=|\\$tool", commands("README.md")) + "test -s hello.sig");
         }
     }
 

@@ -138,7 +138,8 @@ record AzureGuides(TestCluster cluster, KmsGuides guides) {
 
     ProgramHost host(String application, Path... programs) throws IOException {
         ProgramHost host = guides.registered(application, programs);
-        guides.addressed(Guide.read(host, "apis.md#programs-for-azure-key-vault")).follow(SET_UP);
+        guides.addressed(Guide.read(host, "apis.md#programs-for-azure-key-vault"))
+                .follow(SET_UP);
         return host;
     }
 }
