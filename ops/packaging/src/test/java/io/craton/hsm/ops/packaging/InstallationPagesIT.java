@@ -20,7 +20,7 @@ class InstallationPagesIT {
     private static final int NODE_IS_NOT_RUNNING = 4;
 
     /** For the time before {@code setup} has saved the profiles. */
-    private static final String AS_ADMIN = " --endpoint https://192.0.2.11:7103 --ca /etc/craton-hsm/ca/cluster/ca.pem"
+    private static final String AS_ADMIN = " --endpoint https://192.0.2.11:7103 --ca /etc/craton-hsm/ca.pem"
             + " --certificate /etc/craton-hsm/ca/operators/cluster-admin.pem"
             + " --private-key /etc/craton-hsm/ca/operators/cluster-admin.key";
 
