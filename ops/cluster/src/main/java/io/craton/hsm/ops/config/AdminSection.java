@@ -22,7 +22,7 @@ final class AdminSection {
     private AdminSection() {}
 
     static Admin read(Section section, Tls tls) {
-        String host = section.has("host") ? section.string("host", "a host name or an address") : "127.0.0.1";
+        String host = section.string("host", "a host name or an address", "127.0.0.1");
         int port = section.integer("port", 1, 65_535);
         Tls listenerTls = listenerTls(section, tls);
         Operators operators = operators(section.section("operators"), tls);

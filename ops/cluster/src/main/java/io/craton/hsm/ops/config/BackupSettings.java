@@ -97,7 +97,7 @@ public record BackupSettings(Path directory, Optional<S3> s3, boolean allowsToke
                 url,
                 matching(section, "bucket", "[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]", "the name of a bucket"),
                 prefix.isEmpty() || prefix.endsWith("/") ? prefix : prefix + "/",
-                section.has("region") ? matching(section, "region", "[\\w-]{1,64}", "a region") : "us-east-1",
+                region(section),
                 section.flag("path-style", true),
                 NodeConfigurationReader.checked(
                         section, "credentials-file", section.path("credentials-file"), FileChecks::secret),
@@ -108,6 +108,14 @@ public record BackupSettings(Path directory, Optional<S3> s3, boolean allowsToke
                 Duration.ofSeconds(section.integer("timeout-seconds", 1, 3_600, 60)));
         section.refuseUnknownKeys();
         return s3;
+    }
+
+    private static String region(Section section) {
+        String region = section.string("region", "a region", "us-east-1");
+        if (!region.matches("[\\w-]{0,64}")) {
+            section.refuse("region", "expected a region");
+        }
+        return region;
     }
 
     private static String matching(Section section, String key, String pattern, String expected) {

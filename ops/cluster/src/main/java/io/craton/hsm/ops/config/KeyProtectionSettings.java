@@ -38,9 +38,7 @@ public record KeyProtectionSettings(boolean unsealPeers, Duration shareLifetime,
 
     private static Tpm tpm(Section section) {
         Tpm tpm = new Tpm(
-                section.has("tcti")
-                        ? section.string("tcti", "a TCTI such as device:/dev/tpmrm0")
-                        : "device:/dev/tpmrm0",
+                section.string("tcti", "a TCTI such as device:/dev/tpmrm0", "device:/dev/tpmrm0"),
                 section.has("pcrs") ? section.integers("pcrs", 0, LAST_PCR) : List.of(),
                 section.has("parent") ? parent(section) : OptionalInt.empty());
         section.refuseUnknownKeys();

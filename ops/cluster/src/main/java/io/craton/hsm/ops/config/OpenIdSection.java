@@ -73,8 +73,8 @@ final class OpenIdSection {
     }
 
     private static OidcSettings.Claims claims(Section section) {
-        String name = section.has("name") ? section.string("name", "a claim") : "sub";
-        String groups = section.has("groups") ? section.string("groups", "a claim") : "groups";
+        String name = section.string("name", "a claim", "sub");
+        String groups = section.string("groups", "a claim", "groups");
         List<String> scopes = section.has("scopes") ? section.strings("scopes", "a list of scopes") : List.of();
         section.refuseUnknownKeys();
         try {

@@ -127,6 +127,11 @@ final class Section {
         return value.unwrapped().toString();
     }
 
+    /** A non-empty string with a default, which must not be a secret. */
+    String string(String key, String expected, String whenAbsent) {
+        return has(key) ? string(key, expected) : settings.show(full(key), whenAbsent);
+    }
+
     /** A required whole number. */
     int integer(String key, int min, int max) {
         if (value(key) == null) {
@@ -136,7 +141,7 @@ final class Section {
         return integer(key, min, max, 0);
     }
 
-    /** A whole number with a default. */
+    /** A whole number with a default, which is also the placeholder for an invalid value. */
     int integer(String key, int min, int max, int whenAbsent) {
         ConfigValue value = value(key);
         if (value == null) {
@@ -145,7 +150,7 @@ final class Section {
         OptionalInt number = number(value);
         if (number.isEmpty() || number.getAsInt() < min || number.getAsInt() > max) {
             wrong(key, value, wholeNumber(min, max));
-            return 0;
+            return whenAbsent;
         }
         return settings.show(full(key), number.getAsInt());
     }

@@ -131,8 +131,8 @@ final class SignInSection {
 
     private static People people(Section section) {
         String base = section.string("base", "the base DN of user entries");
-        String name = section.has("name-attribute") ? section.string("name-attribute", "an attribute") : "uid";
-        String type = section.has("object-class") ? section.string("object-class", "an object class") : "person";
+        String name = section.string("name-attribute", "an attribute", "uid");
+        String type = section.string("object-class", "an object class", "person");
         section.refuseUnknownKeys();
         try {
             return new People(base, name, type);
@@ -144,7 +144,7 @@ final class SignInSection {
 
     private static Groups groups(Section section) {
         String base = section.string("base", "the base DN of group entries");
-        String member = section.has("member-attribute") ? section.string("member-attribute", "an attribute") : "member";
+        String member = section.string("member-attribute", "an attribute", "member");
         int depth = Math.max(1, section.integer("max-depth", 1, Groups.MAX_DEPTH, 4));
         section.refuseUnknownKeys();
         try {
