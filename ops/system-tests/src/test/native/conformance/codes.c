@@ -1,6 +1,6 @@
 /*
  * The return values that PKCS#11 3.2 (section 5) lists for each function, except those that any function can return and
- * those that this product never returns (docs/reference/errors.md gives the reasons).
+ * those that this product never returns (docs/reference/errors.md lists them).
  */
 #include <stdio.h>
 #include <string.h>

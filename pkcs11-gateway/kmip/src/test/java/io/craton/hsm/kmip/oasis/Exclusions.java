@@ -5,7 +5,7 @@ import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.value.ResultStatus;
 import java.util.Optional;
 
-/** What the server does not offer. docs/reference/kmip.md gives the reasons. */
+/** What the server does not offer. docs/reference/kmip.md lists it. */
 final class Exclusions {
     static final String OPERATIONS =
             "Certify|ReCertify|Cancel|Poll|Notify|Put|CreateSplitKey|JoinSplitKey|Login|Logout|DelegatedLogin|SetEndpointRole|PKCS_11|ReProvision|SetDefaults|SetConstraints|GetConstraints|QueryAsynchronousRequests|Process";

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 
 /**
  * Sends the requests of a case, and of those that continue it, and compares the responses. They must be as expected,
- * apart from the variations that docs/reference/kmip.md lists.
+ * apart from the variations that docs/reference/kmip.md summarises.
  */
 final class Playback {
     static final String CREATING = "Create|CreateKeyPair|Register|Import|ReKey|ReKeyKeyPair|DeriveKey";

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** How gRPC and REST read requests, and how they describe the API. */
 class NativeEncodingsTest {
-    private static final Path REFERENCE = Repository.resolve("docs/reference/kms-api.md");
+    private static final Path REFERENCE = Repository.resolve("docs/reference/kms-api.openapi.json");
     private static final String DEMO = "/kms/v1/tokens/demo/";
 
     private static KmsFixture fixture;
@@ -60,12 +60,8 @@ class NativeEncodingsTest {
                 .map(RpcMethod::descriptor)
                 .containsExactlyInAnyOrderElementsOf(RpcMethod.SERVICE.getMethods());
         assertThat(RpcMethod.all())
-                .map(RestRoute::of)
-                .allSatisfy(route -> assertThat(reference)
-                        .contains("| `" + route.method().descriptor().getName() + "` | `" + route.verb() + " "
-                                + route.template()
-                                        .replace("/kms/v1/tokens/{token}", "")
-                                        .replace("=**", "") + "` |"));
+                .allSatisfy(method -> assertThat(reference)
+                        .contains("\"operationId\": \"" + method.descriptor().getName() + "\""));
     }
 
     @Test

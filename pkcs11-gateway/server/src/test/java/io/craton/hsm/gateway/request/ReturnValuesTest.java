@@ -87,10 +87,15 @@ class ReturnValuesTest {
     }
 
     private static List<Row> rows() throws IOException {
-        return Files.readAllLines(PAGE).stream()
+        String page = Files.readString(PAGE);
+        Stream<Row> neverReturned = Pattern.compile("(CKR_\\w+) \\((0x\\w+)\\)")
+                .matcher(page.substring(page.indexOf("## Codes that are never returned")))
+                .results()
+                .map(match -> new Row(match.group(1), match.group(2), "never", "never", ""));
+        Stream<Row> returned = page.lines()
                 .filter(line -> line.startsWith("| CKR_"))
                 .map(line -> line.substring(2, line.length() - 2).split(" \\| ", -1))
-                .map(cells -> new Row(cells[0], cells[1], cells[2], cells[3], cells[4]))
-                .toList();
+                .map(cells -> new Row(cells[0], cells[1], cells[2], cells[3], cells[4]));
+        return Stream.concat(returned, neverReturned).toList();
     }
 }

@@ -8,31 +8,73 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.AttributeRule.Change;
 import io.craton.hsm.core.object.rules.AttributeRule.Presence;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Renders the attributes of every kind of object as Markdown for the user documentation. */
+/**
+ * Renders the attributes of all objects as Markdown for the user documentation: first the rules that all objects share,
+ * then what keys, each class and each type add.
+ */
 public final class AttributeTables {
+    private static final String HEADER =
+            "| Attributes | To create | To generate | Can change | Default |\n|---|---|---|---|---|\n";
+
+    private record Row(String attribute, String rules) {}
+
+    /** A kind of object that an application can make, with the rows that no table has shown yet. */
+    private record Kind(ObjectClass objectClass, String type, List<Row> rows) {}
+
     private AttributeTables() {}
 
     public static String markdown() {
-        return Arrays.stream(ObjectClass.values())
-                .flatMap(AttributeTables::tables)
-                .collect(Collectors.joining("\n"));
+        List<Kind> all = new ArrayList<>();
+        for (ObjectClass objectClass : ObjectClass.values()) {
+            kinds(objectClass)
+                    .forEach((type, attributes) ->
+                            rows(attributes).ifPresent(rows -> all.add(new Kind(objectClass, type, rows))));
+        }
+        StringBuilder text = new StringBuilder(section("### All objects", takeSharedRows(all)));
+        List<Kind> keys = all.stream()
+                .filter(kind -> kind.objectClass().name().endsWith("_KEY"))
+                .toList();
+        text.append(section("### All public, private and secret keys", takeSharedRows(keys)));
+        all.stream()
+                .collect(Collectors.groupingBy(Kind::objectClass, LinkedHashMap::new, Collectors.toList()))
+                .forEach((objectClass, kinds) -> text.append(tablesOfClass(objectClass, kinds)));
+        return text.toString();
     }
 
-    /** Key types with the same attributes share one table. */
-    private static Stream<String> tables(ObjectClass objectClass) {
-        Map<String, String> names = new LinkedHashMap<>();
-        kinds(objectClass)
-                .forEach((name, kind) -> table(kind).ifPresent(table -> names.merge(table, name, String::concat)));
-        return names.entrySet().stream()
-                .map(entry -> "### `CKO_" + objectClass + "`" + entry.getValue() + "\n\n" + entry.getKey());
+    /** Types that add the same rows share one table. */
+    private static String tablesOfClass(ObjectClass objectClass, List<Kind> kinds) {
+        String title = "`CKO_" + objectClass + "`";
+        StringBuilder text = new StringBuilder(section("### " + title, takeSharedRows(kinds)));
+        Map<List<Row>, String> types = new LinkedHashMap<>();
+        kinds.stream()
+                .filter(kind -> !kind.rows().isEmpty())
+                .forEach(kind -> types.merge(kind.rows(), kind.type(), (a, b) -> a + ", " + b));
+        types.forEach((rows, names) -> text.append(section(title + " of the type " + names + " also has:", rows)));
+        return text.toString();
+    }
+
+    /** Removes the rows that all of the kinds have, and returns them. */
+    private static List<Row> takeSharedRows(List<Kind> kinds) {
+        List<Row> shared = new ArrayList<>(kinds.getFirst().rows());
+        kinds.forEach(kind -> shared.retainAll(kind.rows()));
+        kinds.forEach(kind -> kind.rows().removeAll(shared));
+        return shared;
+    }
+
+    /** Attributes with the same rules share a line. */
+    private static String section(String title, List<Row> rows) {
+        Map<String, String> lines = new LinkedHashMap<>();
+        rows.forEach(row -> lines.merge(row.rules(), row.attribute(), (a, b) -> a + ", " + b));
+        StringBuilder text = new StringBuilder("\n" + title + "\n\n" + HEADER);
+        lines.forEach((rules, attributes) -> text.append("| %s | %s |\n".formatted(attributes, rules)));
+        return text.toString();
     }
 
     /** The attributes that select the table for an object of the class, by table name. */
@@ -41,11 +83,11 @@ public final class AttributeTables {
         Map<String, Attributes> kinds = new LinkedHashMap<>();
         if (objectClass.hasKeyType()) {
             for (KeyType type : KeyType.values()) {
-                kinds.put(", `CKK_" + type + "`", bare.toBuilder().put(type).build());
+                kinds.put("`CKK_" + type + "`", bare.toBuilder().put(type).build());
             }
         } else if (objectClass == ObjectClass.CERTIFICATE) {
-            kinds.put(", `CKC_X_509`", certificate(bare, 0));
-            kinds.put(", `CKC_X_509_ATTR_CERT`", certificate(bare, ValueRules.X_509_ATTR_CERT));
+            kinds.put("`CKC_X_509`", certificate(bare, 0));
+            kinds.put("`CKC_X_509_ATTR_CERT`", certificate(bare, ValueRules.X_509_ATTR_CERT));
         } else {
             kinds.put("", bare);
         }
@@ -57,42 +99,39 @@ public final class AttributeTables {
     }
 
     /** Only for objects that can be created from a template. */
-    private static Optional<String> table(Attributes kind) {
+    private static Optional<List<Row>> rows(Attributes kind) {
         return ObjectSchema.find(kind)
                 .filter(AttributeTables::isMade)
-                .map(schema ->
-                        "| Attribute | To create | To generate | Changes | If not given |\n|---|---|---|---|---|\n"
-                                + schema.rules().entrySet().stream()
-                                        .map(AttributeTables::row)
-                                        .collect(Collectors.joining()));
+                .map(schema -> schema.rules().entrySet().stream()
+                        .map(AttributeTables::row)
+                        .collect(Collectors.toCollection(ArrayList::new)));
     }
 
     private static boolean isMade(ObjectSchema schema) {
         return schema.rule(AttributeType.CLASS).orElseThrow().created() != Presence.FORBIDDEN;
     }
 
-    private static String row(Map.Entry<AttributeType, AttributeRule> entry) {
+    private static Row row(Map.Entry<AttributeType, AttributeRule> entry) {
         AttributeRule rule = entry.getValue();
         List<String> cells = List.of(
-                "`CKA_" + entry.getKey() + "`",
                 word(rule.created()),
                 word(rule.generated()),
                 word(rule.change()),
                 rule.initialValue().map(AttributeTables::word).orElse("–"));
-        return "| " + String.join(" | ", cells) + " |\n";
+        return new Row("`CKA_" + entry.getKey() + "`", String.join(" | ", cells));
     }
 
     private static String word(Presence presence) {
         return switch (presence) {
-            case REQUIRED -> "needed";
-            case OPTIONAL -> "may be given";
+            case REQUIRED -> "required";
+            case OPTIONAL -> "optional";
             case FORBIDDEN -> "–";
         };
     }
 
     private static String word(Change change) {
         return switch (change) {
-            case NEVER -> "never";
+            case NEVER -> "no";
             case FREE -> "yes";
             case TO_TRUE -> "to true";
             case TO_FALSE -> "to false";
