@@ -76,6 +76,7 @@ missing_packages() {
             python3-myst-parser) [ -d /usr/lib/python3/dist-packages/myst_parser ] || echo "python3-myst-parser Markdown for Sphinx" ;;
             python3-sphinx-copybutton) [ -d /usr/lib/python3/dist-packages/sphinx_copybutton ] || echo "python3-sphinx-copybutton copy buttons for Sphinx" ;;
             furo) [ -d /usr/lib/python3/dist-packages/furo ] || echo "furo a theme for Sphinx" ;;
+            libjs-lunr) [ -e /usr/share/javascript/lunr/lunr.min.js ] || echo "libjs-lunr the search of the site" ;;
             mariadb-server) [ -x /usr/sbin/mariadbd ] || echo "mariadb-server mariadbd" ;;
             mariadb-plugin-hashicorp-key-management) [ -e /usr/lib/mysql/plugin/hashicorp_key_management.so ] || echo "mariadb-plugin-hashicorp-key-management MariaDB's plugin for Vault" ;;
             radosgw | ceph-mon | ceph-osd) command -v "$name" >/dev/null || echo "$name $name" ;;
