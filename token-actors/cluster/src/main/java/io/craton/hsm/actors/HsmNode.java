@@ -33,6 +33,7 @@ import io.craton.hsm.core.access.TemporaryRights;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.crypto.CryptoModule;
@@ -49,6 +50,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -107,6 +109,7 @@ public final class HsmNode implements AutoCloseable {
      * @param pinIterations PBKDF2 iterations for newly set PINs
      * @param minority what applications may do while this node has no majority
      * @param clock this node's time of day
+     * @param mayUse see {@link TokenEnvironment#mayUse}; must not block
      */
     public static HsmNode start(
             NodeSystem system,
@@ -121,6 +124,7 @@ public final class HsmNode implements AutoCloseable {
             int maxFailedLogins,
             MinorityPolicy minority,
             InstantSource clock,
+            Predicate<Feature> mayUse,
             Devices devices) {
         ClusterClock time = ClusterClock.start(system, consensus, clock);
         CryptoDispatcher dispatcher = CryptoDispatcher.of(cryptoThreads);
@@ -146,6 +150,7 @@ public final class HsmNode implements AutoCloseable {
                 maxFailedLogins,
                 time,
                 runs,
+                mayUse,
                 isOperational);
         Shards<TokenMessage> shards = Shards.start(
                 system,

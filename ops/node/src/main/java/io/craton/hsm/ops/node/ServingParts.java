@@ -157,6 +157,7 @@ final class ServingParts implements AutoCloseable {
                     configuration.pkcs11().maxFailedLogins(),
                     configuration.gateway().minority(),
                     InstantSource.system(),
+                    feature -> feature.isIn(level.get()),
                     foundation.devices()));
             TimeOfDay.CLOCK.follow(node.time());
             foundation.devices().connect(system, node::surveyDevice);

@@ -283,18 +283,9 @@ public final class TestCluster implements AutoCloseable {
         return up(nodes, null);
     }
 
-    /** Starts a cluster whose nodes have {@code classes} first on their class path. */
-    public static TestCluster upWith(int nodes, Path classes) {
-        return up(nodes, null, before(classes));
-    }
-
     /** Starts a cluster whose nodes have these further options of the JVM. */
     public static TestCluster upWithOptions(int nodes, Preparation preparation, String options) {
         return up(nodes, preparation, withOptions(options));
-    }
-
-    private static Map<String, String> before(Path classes) {
-        return withOptions("-Xbootclasspath/a:" + classes);
     }
 
     private static Map<String, String> withOptions(String options) {
@@ -307,18 +298,19 @@ public final class TestCluster implements AutoCloseable {
         run(environment(environment), COMMAND_DEADLINE, cratonCommand("start", node));
     }
 
+    /** Starts a stopped node with the program that was built in a source tree. */
+    public void startFrom(Path tree, String node) {
+        run(environment(Map.of()), COMMAND_DEADLINE, tree.resolve("bin/craton").toString(), "start", node);
+    }
+
+    /** Starts all stopped nodes with the program that was built in a source tree. */
+    public void upFrom(Path tree) {
+        run(environment(Map.of("CRATON_NO_BUILD", "1")), COMMAND_DEADLINE, tree.resolve("bin/craton").toString(), "up");
+    }
+
     /** Starts a node that is expected to fail, and returns its log. */
     public String startExpectingFailure(String node) throws IOException {
-        return startExpectingFailure(node, Map.of());
-    }
-
-    /** Starts a node that is expected to fail, with {@code classes} first on its class path. */
-    public String startExpectingFailure(String node, Path classes) throws IOException {
-        return startExpectingFailure(node, before(classes));
-    }
-
-    private String startExpectingFailure(String node, Map<String, String> environment) throws IOException {
-        run(environment(environment), COMMAND_DEADLINE, false, cratonCommand("start", node));
+        run(environment(Map.of()), COMMAND_DEADLINE, false, cratonCommand("start", node));
         return log(node);
     }
 

@@ -6,12 +6,14 @@ import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.protocol.EdgeMessage;
 import io.craton.hsm.actors.time.RunHistory;
+import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -21,6 +23,8 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param nodes supplies the names of the current nodes
  * @param edges finds a node's edge actor by node name
  * @param pinIterations PBKDF2 iterations for newly set PINs
+ * @param mayUse whether this node knows that the cluster has a feature's level. Ask it to decide, never to apply or
+ *     read what is stored. The next leader may learn the level some seconds later.
  * @param isOperational see {@link io.craton.hsm.core.hsm.HsmService#isOperational}
  */
 public record TokenEnvironment(
@@ -40,4 +44,5 @@ public record TokenEnvironment(
         int maxFailedLogins,
         ClusterTime time,
         RunHistory runs,
+        Predicate<Feature> mayUse,
         BooleanSupplier isOperational) {}

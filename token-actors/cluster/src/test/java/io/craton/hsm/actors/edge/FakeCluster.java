@@ -210,6 +210,7 @@ public final class FakeCluster implements AutoCloseable {
                 TokenLimits.MAX_PIN_TRIES_OF_OWNER,
                 name.equals("n3") ? MinorityPolicy.VERIFY_ONLY : MinorityPolicy.REFUSE,
                 () -> Instant.now().plus(clockOffsets.getOrDefault(name, Duration.ZERO)),
+                _ -> true,
                 device -> Optional.ofNullable(devices.get(device)));
         AdminService admin = node.startAdmin(system, consensus.viewOf(name), new FakeFacts(name), Clock.systemUTC());
         synchronized (nodes) {

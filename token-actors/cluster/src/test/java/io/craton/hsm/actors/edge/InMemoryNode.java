@@ -131,6 +131,7 @@ public final class InMemoryNode {
                 TokenLimits.MAX_PIN_TRIES_OF_OWNER,
                 MinorityPolicy.REFUSE,
                 () -> Instant.now().plus(clockOffset),
+                _ -> true,
                 new Devices() {
                     @Override
                     public Optional<DeviceCustodian> of(DeviceBinding device) {

@@ -2,8 +2,7 @@ package io.craton.hsm.core.feature;
 
 /**
  * A feature that nodes of an older build cannot handle. It is used only once the cluster has reached the feature's
- * level. No feature may be added to a level that has been released. Move this enum to {@code src/main} with the first
- * feature that guards something.
+ * level. No feature may be added to a level that has been released.
  */
 public enum Feature {
     /** Guards nothing. It gives the tests of upgrades a level to raise a cluster to. */
