@@ -305,7 +305,11 @@ public final class TestCluster implements AutoCloseable {
 
     /** Starts all stopped nodes with the program that was built in a source tree. */
     public void upFrom(Path tree) {
-        run(environment(Map.of("CRATON_NO_BUILD", "1")), COMMAND_DEADLINE, tree.resolve("bin/craton").toString(), "up");
+        run(
+                environment(Map.of("CRATON_NO_BUILD", "1")),
+                COMMAND_DEADLINE,
+                tree.resolve("bin/craton").toString(),
+                "up");
     }
 
     /** Starts a node that is expected to fail, and returns its log. */

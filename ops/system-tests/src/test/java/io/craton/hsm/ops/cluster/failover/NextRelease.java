@@ -32,7 +32,8 @@ final class NextRelease {
         copySources(tree);
         applyPatch(tree, "--apply");
         Path log = tree.resolve("build.log");
-        String command = "mvn -o -B -q -T 2 -Dmaven.test.skip=true -Dcompiler.checks=-Xdiags:compact -pl ops/dev -am package";
+        String command =
+                "mvn -o -B -q -T 2 -Dmaven.test.skip=true -Dcompiler.checks=-Xdiags:compact -pl ops/dev -am package";
         ProcessBuilder builder = new ProcessBuilder(command.split(" "))
                 .directory(tree.toFile())
                 .redirectErrorStream(true)

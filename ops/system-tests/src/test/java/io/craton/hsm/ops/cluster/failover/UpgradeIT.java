@@ -173,8 +173,10 @@ class UpgradeIT {
     private long countedObjects(String node) {
         ApiClient.Reply usage = Awaitility.await()
                 .atMost(PATIENCE)
-                .until(() -> get(node, "/api/v1/usage"), it -> it.status() == 200 && it.at("/unavailableSlots").isEmpty());
-        return usage.at("/users")
+                .until(
+                        () -> get(node, "/api/v1/usage"),
+                        it -> it.status() == 200 && it.at("/unavailableSlots").isEmpty());
+        return usage.at("/applications")
                 .valueStream()
                 .filter(user -> user.required("name").asText().equals("created objects"))
                 .map(user -> user.required("uses"))
