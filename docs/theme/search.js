@@ -4,8 +4,14 @@
 const MAX_RESULTS = 20;
 const EXCERPT_CHARS = 240;
 
+// Short forms that readers type, and the words that the pages use for them.
+const LONG_FORMS = new Map(Object.entries({
+  app: "application", apps: "application", cert: "certificate", config: "configuration",
+  k8s: "kubernetes", ram: "memory", softhsm: "softhsm2",
+}));
+
 // Words and numbers are terms. CKR_PIN_LOCKED is one term, and --pin-file is two.
-const words = (text) => text.toLowerCase().match(/\w+/g) ?? [];
+const words = (text) => (text.toLowerCase().match(/\w+/g) ?? []).map((word) => LONG_FORMS.get(word) ?? word);
 
 function indexOf(documents) {
   return lunr(function () {
