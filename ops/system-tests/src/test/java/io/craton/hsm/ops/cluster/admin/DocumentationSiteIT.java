@@ -83,6 +83,7 @@ class DocumentationSiteIT {
     }
 
     @Test
+    @Timeout(600)
     void findsTheRightPageAmongTheFirstThreeForNineOfTenQuestions() throws IOException {
         List<List<String>> questions = Files.readAllLines(QUESTIONS).stream()
                 .filter(line -> !line.startsWith("#"))
