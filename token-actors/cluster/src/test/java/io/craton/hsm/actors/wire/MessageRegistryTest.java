@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,15 +31,30 @@ class MessageRegistryTest {
 
     /** A class that was added since the last release need not be in the file. A release writes it again. */
     @Test
-    void keepsEveryReleasedNumberForItsClass() throws IOException {
+    void keepsTheNumberAndTheFormOfEveryReleasedClass() throws IOException {
         List<String> present = MessageRegistry.standard().entries().stream()
-                .map(entry -> entry.number() + " " + entry.type().getTypeName())
+                .flatMap(entry -> form(entry.type())
+                        .map(form -> entry.number() + " " + entry.type().getTypeName() + form))
                 .toList();
         if (Boolean.getBoolean("craton.golden.update")) {
             Files.write(RELEASED, present);
         }
 
         assertThat(present).as("lines of %s", RELEASED).containsAll(Files.readAllLines(RELEASED));
+    }
+
+    /** Components travel by position, and constants by name. An enum has a line for each, because it may get more. */
+    private static Stream<String> form(Class<?> type) {
+        if (type.isEnum()) {
+            return Stream.of(type.getEnumConstants()).map(it -> " " + ((Enum<?>) it).name());
+        }
+        return Stream.of(
+                type.isRecord()
+                        ? Stream.of(type.getRecordComponents())
+                                .map(it -> it.getGenericType().getTypeName().replaceAll("\\b[a-z0-9]+\\.", "") + " "
+                                        + it.getName())
+                                .collect(Collectors.joining(", ", "(", ")"))
+                        : "");
     }
 
     @ParameterizedTest

@@ -93,10 +93,10 @@ public final class UseApprovals {
             AccessTerms terms = AccessTerms.ofCall(key.toApprove(), mechanism, digest);
             Call call = use.call();
             if (call.principal() instanceof Principal.Operator operator) {
-                operator.keyUse()
-                        .ifPresent(it ->
-                                operatorsNote = () -> noteUse(call, use.spec().key(), terms, it));
-                return operator.keyUse().isPresent() ? Outcome.OK : Outcome.refused(KeyRule.KEY_NEEDS_APPROVAL);
+                Optional<Approval> given = operator.keyUse();
+                operatorsNote =
+                        () -> given.ifPresent(it -> noteUse(call, use.spec().key(), terms, it));
+                return given.isPresent() ? Outcome.OK : Outcome.refused(KeyRule.KEY_NEEDS_APPROVAL);
             }
             AccessRequest wanted =
                     request(call, nameOf(call), use.slot(), use.spec().key(), key.object(), terms);
