@@ -111,14 +111,19 @@ public record KeyDescription(Key.Version version) {
                 : Optional.empty();
     }
 
-    /** Sentences on its origin, and on whether it can leave the token. */
-    public List<String> protection() {
+    /**
+     * Sentences on its origin, and on whether it can leave the token.
+     *
+     * @param isInDevice whether its token keeps keys in a hardware HSM or TPM
+     */
+    public List<String> protection(boolean isInDevice) {
         Attributes key = attributes();
         if (!main().holdsKeyMaterial()) {
             return List.of(main().isPrivate() ? "Readable with the user PIN." : "Readable without a PIN.");
         }
         List<String> sentences = new ArrayList<>();
-        sentences.add(key.flag(AttributeType.LOCAL) ? "Generated in the HSM." : "Imported, unwrapped or derived.");
+        String generated = isInDevice ? "Generated in the device." : "Generated in software by the cluster.";
+        sentences.add(key.flag(AttributeType.LOCAL) ? generated : "Imported, unwrapped or derived.");
         if (main().isExtractable()) {
             sentences.add(
                     main().isSensitive()

@@ -63,7 +63,7 @@ class KeyPurposeContractTest {
                                 : List.of(Mechanism.AES_GCM));
         assertThatThrownBy(() -> KmipClient.of(FIXTURE).call(Operation.ENCRYPT, id, ecb, Tag.DATA.of(new byte[16])))
                 .hasMessageContaining("AES_ECB");
-        assertThat(new KeyDescription(key.current()).protection()).anyMatch(it -> it.contains("AES_GCM"));
+        assertThat(new KeyDescription(key.current()).protection(false)).anyMatch(it -> it.contains("AES_GCM"));
     }
 
     @ParameterizedTest

@@ -64,6 +64,7 @@ final class InventoryRecords {
                         .map(DeviceBinding::name)
                         .orElse(null),
                 KeyWording.handle(summary.handle()),
+                KeyWording.handle(whole.current().handle()),
                 ObjectName.of(attributes).label(),
                 kind(summary),
                 attributes.keyType().map(KeyWording::word).orElse(null),

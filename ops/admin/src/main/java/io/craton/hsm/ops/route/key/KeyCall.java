@@ -77,11 +77,8 @@ record KeyCall<Q>(ApiCall<Q> api, NodeAccess node, KeyService keys) {
     }
 
     /** The applications whose grants allow them to use a key; empty while the node starts. */
-    Optional<List<String>> permitted(Attributes key) {
-        return node.ifServing(ServingServices::applications)
-                .map(registry -> registry.permitted(keys.slot(), key).stream()
-                        .map(RegisteredApplication::name)
-                        .toList());
+    Optional<List<RegisteredApplication>> permitted(Attributes key) {
+        return node.ifServing(ServingServices::applications).map(registry -> registry.permitted(keys.slot(), key));
     }
 
     static boolean isSet(@Nullable Boolean flag) {

@@ -1,12 +1,17 @@
 package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Owner;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.hsm.FoundObjects;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.Pkcs11Uri;
+import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
@@ -65,6 +70,7 @@ final class KeyDetailResource {
                 .toList();
         Optional<String> device =
                 keys.device().filter(_ -> main.holdsKeyMaterial()).map(DeviceBinding::name);
+        Optional<List<RegisteredApplication>> permitted = call.permitted(main.attributes());
         return new KeyDetails(
                 keys.slot().value(),
                 keys.tokenLabel(),
@@ -80,7 +86,7 @@ final class KeyDetailResource {
                 device.map(it -> "device " + it).orElse("the cluster"),
                 key.owner().map(Owner::text).orElse(null),
                 key.origin(),
-                new KeyDescription(version).protection(),
+                new KeyDescription(version).protection(device.isPresent()),
                 new KeyDescription(version).mechanisms(),
                 ManagedObject.uniqueId(key.selecting(version)),
                 key.permanentName().orElse(null),
@@ -100,11 +106,23 @@ final class KeyDetailResource {
                         .toList(),
                 days(histories, keys.time().today()),
                 users,
-                call.permitted(main.attributes()).orElse(null),
+                permitted.map(KeyDetailResource::names).orElse(null),
+                names(permitted.orElse(List.of()).stream()
+                        .filter(it -> mayOnlyAsk(it.policy(), keys.slot(), key, main.attributes()))
+                        .toList()),
                 loss(objects, version, entry, users)
                         + device.map(it -> " Unless it was adopted, it is destroyed in device " + Wording.quote(it)
                                         + " too.")
                                 .orElse(""));
+    }
+
+    private static List<String> names(List<RegisteredApplication> applications) {
+        return applications.stream().map(RegisteredApplication::name).toList();
+    }
+
+    private static boolean mayOnlyAsk(AccessPolicy policy, SlotId slot, Key key, Attributes object) {
+        return key.constraints().needsApproval()
+                || !(policy.permitsOneOf(Right.USE, slot, object) || policy.permits(Right.EXPORT, slot, object));
     }
 
     private static boolean hasOwnLabel(KeyService keys, TokenObject main) {

@@ -116,10 +116,16 @@ final class KeyListing {
     }
 
     private Stream<KeyEntry> entries(Key key, List<Key.Version> versions) {
-        return versions.stream()
-                .filter(this::isSearched)
-                .map(version -> KeyRecords.entry(keys, key, version))
-                .filter(this::matches);
+        Stream<Key.Version> searched = versions.stream().filter(this::isSearched);
+        if (!KeyCall.isSet(request.perKey())) {
+            return searched.map(version -> KeyRecords.entry(keys, key, version)).filter(this::matches);
+        }
+        int current = key.current().number();
+        return searched.sorted(Comparator.comparing((Key.Version it) -> it.number() != current)
+                        .thenComparing(it -> -it.number()))
+                .map(version -> KeyRecords.entry(keys, key, version, key.versions()))
+                .filter(this::matches)
+                .limit(1);
     }
 
     private void checkFilters() {

@@ -39,14 +39,21 @@ final class KeyRecords {
     private KeyRecords() {}
 
     static KeyEntry entry(KeyService keys, Key key, Key.Version version) {
+        return entry(keys, key, version, List.of(version));
+    }
+
+    /** @param counted the versions whose uses the entry has */
+    static KeyEntry entry(KeyService keys, Key key, Key.Version version, List<Key.Version> counted) {
         KeyDescription facts = new KeyDescription(version);
         Optional<UserAndTime> created = version.totals().created();
-        Optional<UseTally> used = version.totals().used();
+        Optional<UseTally> used =
+                counted.stream().flatMap(it -> it.totals().used().stream()).reduce(UseTally::plus);
         return new KeyEntry(
                 KeyWording.handle(version.handle()),
                 facts.kind(),
                 key.name(),
                 version.number(),
+                key.versions().size(),
                 version.label(),
                 version.id().toHex(),
                 facts.type().map(KeyWording::word).orElse(null),

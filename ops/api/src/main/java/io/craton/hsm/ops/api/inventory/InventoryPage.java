@@ -37,6 +37,7 @@ public record InventoryPage(
 
     /**
      * @param device keeps the private or secret key; absent if the cluster does
+     * @param currentKey the handle of the current version, which is the same for all versions of a key
      * @param kind {@code key-pair}, {@code private-key}, {@code public-key} or {@code secret-key}. It is {@code locked}
      *     for a private object of a token without a login, which has no label or algorithm and is not checked.
      * @param size in bits; absent if a parameter set determines it
@@ -50,6 +51,7 @@ public record InventoryPage(
             String token,
             @Nullable String device,
             String key,
+            String currentKey,
             String label,
             String kind,
             @Nullable String keyType,

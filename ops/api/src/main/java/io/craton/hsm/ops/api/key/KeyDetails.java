@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param days the last 30 days in UTC, oldest first
  * @param recentUsers the most recent first
  * @param permittedUsers the applications whose grants allow them to use the main object; absent while the node starts
+ * @param usersOnApproval those of the permitted users that need an approval for each use
  * @param loss sentences on what destroying all its objects means
  */
 public record KeyDetails(
@@ -52,7 +53,13 @@ public record KeyDetails(
         List<UsesOfDay> days,
         List<RecentUser> recentUsers,
         @Nullable List<String> permittedUsers,
+        List<String> usersOnApproval,
         String loss) {
+
+    /** What follows the name of a permitted user; empty if it needs no approval. */
+    public String approvalMark(String user) {
+        return usersOnApproval.contains(user) ? " (needs approval)" : "";
+    }
 
     /** Whether the key has a policy of AWS that seems to decide about access, and does not. */
     public boolean hasUnenforcedAwsPolicy() {

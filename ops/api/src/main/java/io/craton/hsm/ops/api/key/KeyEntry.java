@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the handle of the main object
  * @param kind one of {@link #KINDS}, or another class of object
  * @param name the same in all versions
+ * @param versions how many versions the key has
  * @param label the name, with a suffix such as {@code .v1} unless this version is current
  * @param id hexadecimal
  * @param algorithm for example {@code RSA 3072}; empty for an object that is not a key
@@ -30,6 +31,7 @@ public record KeyEntry(
         String kind,
         String name,
         int version,
+        int versions,
         String label,
         String id,
         @Nullable String keyType,

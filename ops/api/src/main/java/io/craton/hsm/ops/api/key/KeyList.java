@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A page of keys, with one entry for each version.
+ * A page of keys, with one entry for each version unless the search asks for one for each key.
  *
  * @param token its label
  * @param total the number of matching entries on all pages. Absent if the keys are listed oldest first; a page can

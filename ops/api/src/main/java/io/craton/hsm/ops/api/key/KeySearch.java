@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param tags only keys with all these tags: {@code NAME=VALUE} or {@code NAME}, separated by commas
  * @param sort a column, with a leading minus for descending order; default {@code label}. A large token, and a
  *     search by {@code label}, have only the order {@code handle}.
+ * @param perKey one entry for each key, with the uses of all its versions. It describes the current version, or the
+ *     newest one that matches if the current one does not.
  */
 public record KeySearch(
         @Nullable String search,
@@ -25,6 +27,7 @@ public record KeySearch(
         @Nullable Integer unusedDays,
         @Nullable String tags,
         @Nullable String sort,
+        @Nullable Boolean perKey,
         @Nullable String cursor,
         @Nullable Integer limit) {
 

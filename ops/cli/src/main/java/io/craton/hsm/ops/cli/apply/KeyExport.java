@@ -42,7 +42,7 @@ record KeyExport(AdminClient client, Tokens tokens, String token, Consumer<Strin
         String cursor = null;
         do {
             var search = new KeySearch(
-                    null, null, null, null, null, null, null, null, KeySearch.OLDEST_FIRST, cursor, PAGE_KEYS);
+                    null, null, null, null, null, null, null, null, KeySearch.OLDEST_FIRST, null, cursor, PAGE_KEYS);
             KeyList page = AdminClient.whileLimited(() -> client.call(KeyApi.LIST, search, tokens.target(token)))
                     .value();
             page.keys().stream().filter(it -> KeyPlanner.hasSecret(it.kind())).forEach(it -> names.add(it.name()));

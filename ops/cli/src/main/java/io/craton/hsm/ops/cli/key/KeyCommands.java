@@ -153,7 +153,18 @@ public final class KeyCommands {
                     "keys",
                     (cursor, limit) -> {
                         KeySearch filter = new KeySearch(
-                                search, label, kind, keyType, usage, state, unusedDays, tags, sort, cursor, limit);
+                                search,
+                                label,
+                                kind,
+                                keyType,
+                                usage,
+                                state,
+                                unusedDays,
+                                tags,
+                                sort,
+                                null,
+                                cursor,
+                                limit);
                         Response<KeyList> page = client.call(KeyApi.LIST, filter, token);
                         hasEdwardsKey |= page.value().keys().stream().anyMatch(it -> EDWARDS.equals(it.keyType()));
                         isUnsorted = page.value().total() == null;

@@ -171,7 +171,9 @@ final class KeyText {
         table.row("Tags", key.tags().isEmpty() ? "none" : key.tagsInWords());
         List<String> permitted = details.permittedUsers();
         if (permitted != null) {
-            table.row("Permitted users", permitted.isEmpty() ? "no application" : String.join(", ", permitted));
+            String users =
+                    permitted.stream().map(it -> it + details.approvalMark(it)).collect(Collectors.joining(", "));
+            table.row("Permitted users", permitted.isEmpty() ? "no application" : users);
         }
         return table.toString();
     }
