@@ -15,7 +15,7 @@ public enum Effect {
     CREATION("Create a token, or generate or tag a key"),
     DISCLOSURE("Export a key, read a secret, or sign a certificate request"),
     DESTRUCTION("Destroy a key or a backup, or end the use of a key for good"),
-    USE("Use a key on approval, which always needs at least one, or lift that demand"),
+    USE("Use a key on approval (always at least one), or stop requiring approval for it"),
     ACCESS("Widen access to keys: grants, credentials, PINs, imports, limits and policies"),
     OVERRIDE("Delete, reset or back up a token without its PIN, or replace the cluster key's protection"),
     CLUSTER("Add or remove nodes, upgrade, or replace the cluster's own keys"),

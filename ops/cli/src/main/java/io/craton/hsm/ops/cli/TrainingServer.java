@@ -28,7 +28,7 @@ public final class TrainingServer implements AutoCloseable {
 
     private static final String STATUS = """
         {"name": "training", "cluster": "training", "answeredBy": "n1", "level": 1, "approvedOnly": false, "alerts": [],
-         "failureTolerance": {"quorum": true, "nodes": 0, "words": "no further node may fail"},
+         "failureTolerance": {"quorum": true, "nodes": 0, "words": "the next node failure stops the cluster"},
          "slots": [{"slot": 0, "answers": false}],
          "groups": [{"name": "meta", "leader": "n1", "term": 1, "committedIndex": 1,
            "members": [{"name": "n1", "role": "leader", "lagEntries": 0, "lastContactMillis": 0}]}],

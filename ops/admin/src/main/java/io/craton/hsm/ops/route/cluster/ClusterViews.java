@@ -149,7 +149,7 @@ public final class ClusterViews {
                 true,
                 tolerated,
                 switch (tolerated) {
-                    case 0 -> "no further node may fail";
+                    case 0 -> "the next node failure stops the cluster";
                     case 1 -> "one more node may fail";
                     default -> tolerated + " more nodes may fail";
                 });

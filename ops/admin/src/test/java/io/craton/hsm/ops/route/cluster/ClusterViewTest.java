@@ -35,7 +35,7 @@ class ClusterViewTest {
                 new NodeAnswer.Silent("n2", Optional.of(NOW)),
                 described("n3", Role.FOLLOWER, 10));
 
-        assertThat(view.failureTolerance().words()).isEqualTo("no further node may fail");
+        assertThat(view.failureTolerance().words()).isEqualTo("the next node failure stops the cluster");
         assertThat(view.nodes().get(1).answers()).isFalse();
         assertThat(view.nodes().get(1).lastContact()).isEqualTo("2026-11-21T12:00:00Z");
     }
@@ -48,7 +48,7 @@ class ClusterViewTest {
                 described("n3", Role.FOLLOWER, 10));
 
         assertThat(view.failureTolerance())
-                .isEqualTo(new ClusterView.FailureTolerance(true, 0, "no further node may fail"));
+                .isEqualTo(new ClusterView.FailureTolerance(true, 0, "the next node failure stops the cluster"));
     }
 
     @Test
@@ -58,7 +58,7 @@ class ClusterViewTest {
                 described("n2", Role.RECOVERING, 10),
                 described("n3", Role.FOLLOWER, 10));
 
-        assertThat(view.failureTolerance().words()).isEqualTo("no further node may fail");
+        assertThat(view.failureTolerance().words()).isEqualTo("the next node failure stops the cluster");
         assertThat(view.nodes().get(1).recovering()).isTrue();
         assertThat(view.nodes().get(1).groups().getFirst().role()).isEqualTo(ClusterView.ReplicaRole.RECOVERING);
         assertThat(view.nodes().get(2).recovering()).isFalse();

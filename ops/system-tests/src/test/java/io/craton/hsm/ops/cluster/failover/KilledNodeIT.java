@@ -165,7 +165,7 @@ class KilledNodeIT {
     @Order(WHILE_IT_IS_DOWN)
     void theConsoleShowsItWithinSeconds() {
         ConsoleBrowser.seen(dashboard.locator("[data-node=" + VICTIM + "]").getByText("unreachable"));
-        ConsoleBrowser.seen(dashboard.locator("#tolerance").getByText("No further node may fail."));
+        ConsoleBrowser.seen(dashboard.locator("#tolerance").getByText("The next node failure stops the cluster."));
         alertsOfTheLoss().forEach(ConsoleBrowser::seen);
     }
 
@@ -201,7 +201,8 @@ class KilledNodeIT {
     void theApiReportsItAndThatNoFurtherOneMayFail() {
         await().atMost(SOON).untilAsserted(() -> {
             Reply reply = api.get("/api/v1/cluster");
-            assertThat(reply.at("/failureTolerance/words").asText()).isEqualTo("no further node may fail");
+            assertThat(reply.at("/failureTolerance/words").asText())
+                    .isEqualTo("the next node failure stops the cluster");
             JsonNode lost = StreamSupport.stream(reply.at("/nodes").spliterator(), false)
                     .filter(each -> each.get("name").asText().equals(VICTIM))
                     .findFirst()
