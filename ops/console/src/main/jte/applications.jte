@@ -2,7 +2,6 @@
 @import io.craton.hsm.ops.api.application.ApplicationEntry
 @import io.craton.hsm.ops.console.ApplicationFormat
 @import io.craton.hsm.ops.console.GrantChoices
-@import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
 @import java.util.List
@@ -45,11 +44,14 @@
           </th>
           <td>@template.application-state(application = application)</td>
           <td class="wide-only">${String.join(", ", application.interfaces())}</td>
-          <td class="wide-only">
-            ${credentials.isEmpty() ? "–" : Format.capitalized(credentials.getFirst().words())}
+          <td class="details wide-only">
+            ${credentials.isEmpty() ? "–" : ApplicationFormat.brief(credentials.getFirst())}
             @if(credentials.size() > 1)<span class="sub">and ${credentials.size() - 1} more</span>@endif
           </td>
-          <td>${grants.isEmpty() ? "None" : grants.getFirst().words()}@if(grants.size() > 1)<span class="sub">and ${grants.size() - 1} more</span>@endif</td>
+          <td class="details">
+            ${grants.isEmpty() ? "None" : grants.getFirst().words()}
+            @if(grants.size() > 1)<span class="sub">and ${grants.size() - 1} more</span>@endif
+          </td>
           <td class="wide-only">@template.ui.time(frame = frame, at = application.changedAt(), style = "ago")</td>
         </tr>
       @endfor

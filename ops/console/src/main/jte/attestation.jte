@@ -8,7 +8,7 @@
 !{AttestationApi.Active active = status.active();}
 !{String pending = Format.or(status.pending(), "");}
 @template.layout(frame = frame,
-    lead = "The attestation key signs statements about keys. A statement is the assertion of this cluster's software, not a guarantee of hardware.",
+    lead = "The attestation key signs statements about keys. This cluster's software makes these statements; no hardware guarantees them.",
     actions = @`
   @if(frame.may(AdminOperation.ATTESTATION_KEY_CERTIFY))
     @template.ui.dialog(frame = frame, label = "Create CSR", title = "Request a certificate for the next attestation key", action = "/attestation/csr",
@@ -38,7 +38,7 @@
 @endif
 @if(active == null)
   @template.ui.empty(title = "No attestation key",
-      text = "A security officer has it certified by your CA, or uses a self-signed key. Statements are then available on the page of each key.")
+      text = "A security officer can create one, and either self-sign it or have your CA certify it. Statements are then available on the page of each key.")
 @else
   <div class="columns">
     @template.ui.section(id = "key", title = "Attestation key", content = @`

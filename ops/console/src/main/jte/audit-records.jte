@@ -17,7 +17,7 @@
       text = found.next().isEmpty() ? "Labels and application names must match exactly." : "Select Older to continue the search.")
 @else
   @template.ui.table(style = "stack dense",
-      columns = Columns.of("Operation", "Time", "Who", "Key", "Result").wideOnly("Details").styled("unseen", "Record"), content = @`
+      columns = Columns.of("Operation", "Time", "Who", "Key and token", "Result").wideOnly("Details").styled("unseen", "Record"), content = @`
     @for(AuditRecord record : found.records())
       <tr>
         <th scope="row">${Printable.of(record.operation())}</th>

@@ -47,7 +47,8 @@
   </section>
   <section>
     @if(!report.keys().isEmpty())
-      <h2>Keys in this report</h2>
+      <h2>Objects in this report</h2>
+      <p class="muted">A private key, its public key and its certificate are separate objects.</p>
       @template.ui.table(columns = Columns.of("Labels", "Token", "Handle", "Audit records"), content = @`
         @for(KeyUsageDocument.UsedKey key : report.keys().stream().limit(4).toList())
           <tr>
@@ -65,7 +66,7 @@
         @endfor
       `)
       @if(report.keys().size() > 4)
-        <p class="muted">The command line lists all ${report.keys().size()} keys.</p>
+        <p class="muted">The command line lists all ${report.keys().size()} objects.</p>
       @endif
     @endif
     <p class="muted">

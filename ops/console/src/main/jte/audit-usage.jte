@@ -15,7 +15,9 @@
     <input type="hidden" name="handle" value="${query.get("handle")}">
   @else
     @template.ui.field(label = "Key label", name = "label", type = "search", required = true, value = query.getOrDefault("label", ""))
-    @template.ui.field(label = "Token", name = "token", type = "search", placeholder = "Any", value = query.getOrDefault("token", ""))
+    @if(!query.containsKey("slot"))
+      @template.ui.field(label = "Token", name = "token", type = "search", placeholder = "Any", value = query.getOrDefault("token", ""))
+    @endif
   @endif
   @template.ui.select(label = "Period", name = "period",
       options = List.of("1d", "Last 24 hours", "7d", "Last 7 days", "30d", "Last 30 days", "this-month", "This month", "last-month", "Last month",
@@ -25,7 +27,7 @@
   @endif
   <div class="row">
     <button type="submit">Show users</button>
-    <button type="button" class="quiet unfold" data-unfold aria-expanded="false">Period and token</button>
+    <button type="button" class="quiet unfold" data-unfold aria-expanded="false">More filters</button>
     @if(query.containsKey("slot"))
       <a class="button quiet" href="/audit/usage">Another key</a>
     @endif

@@ -7,7 +7,7 @@
   <div class="heading"><h2 id="checklist">Prepare for production</h2><span class="muted">${checklist.done()} of ${Checklist.STEPS} done</span></div>
   <ol class="checklist">
     @template.ui.step(title = "Protect the cluster key", done = checklist.isKeyProtected(),
-        text = checklist.isKeyPlain() ? "A copy of its file opens all data." : "A node still has it in plain text.", content = @`
+        text = checklist.isKeyPlain() ? "Anyone with a copy of its file can decrypt disks and backups." : "A node still has it in plain text.", content = @`
       @if(checklist.isKeyPlain())
         @template.ui.needs(frame = frame, operation = AdminOperation.CLUSTER_KEY_PROTECT,
             content = @`@template.cluster-key-protection(frame = frame, plain = true)`)

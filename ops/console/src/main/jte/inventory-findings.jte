@@ -29,12 +29,12 @@
 @if(broken.isEmpty())
 <p class="muted">${totals.checkedAt() == null ? "Not checked yet." : "No checked key has a finding."}</p>
 @else
-@template.ui.table(columns = Columns.of("Finding").numeric("Keys").and("Severity", "Allowed until").wideOnly("Source"), content = @`
+@template.ui.table(columns = Columns.of("Finding").numeric("Key versions").and("Severity", "Allowed until").wideOnly("Source"), content = @`
   @for(InventoryPage.InventoryCheck rule : broken)
   !{boolean isViolation = rule.severity().equals("violation");}
   <tr>
   <th scope="row"><a href="${totals.linkTo(rule.rule())}">${rule.rule()}</a><span class="sub">${rule.description()}</span></th>
-  <td data-label="Keys" class="num">${summary.count(rule)}</td>
+  <td data-label="Key versions" class="num">${summary.count(rule)}</td>
   <td data-label="Severity">@template.ui.badge(text = isViolation ? "Violation" : "Warning", tone = isViolation ? "bad" : "warn")</td>
   <td data-label="Allowed until">${Format.or(rule.lastDay(), "no date")}</td>
   <td class="wide-only">${rule.source()}</td>

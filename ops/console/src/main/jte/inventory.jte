@@ -1,4 +1,5 @@
 @import io.craton.hsm.ops.api.inventory.InventoryPage
+@import io.craton.hsm.ops.console.key.InventoryRow
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.InventoryTotals
@@ -9,20 +10,19 @@
 @param InventoryPage report
 @param InventoryTotals totals
 @param boolean isPart
-@param Listing<InventoryPage.InventoryKey> list
+@param List<String> tokens
+@param Listing<InventoryRow> list
 !{String policy = totals.filter().getOrDefault("policy", "");}
 !{String slot = totals.filter().getOrDefault("slot", "");}
 @template.layout(frame = frame, lead = "The keys of all tokens, checked against policies.", actions = @`
-<a class="button quiet" href="${totals.link("format", "json")}" download>${isPart ? "First keys as" : "Download"} JSON</a>
-<a class="button quiet" href="${totals.link("format", "cbom")}" download>${isPart ? "First keys as" : "Download"} CBOM</a>
+<a class="button quiet" href="${totals.link("format", "json")}" download>Download JSON${isPart ? " (first part)" : ""}</a>
+<a class="button quiet" href="${totals.link("format", "cbom")}" download>Download CBOM${isPart ? " (first part)" : ""}</a>
 `, content = @`
 @template.ui.filters(action = list.path(), active = !policy.isEmpty() || !slot.isEmpty() || !list.value("finding").isEmpty(), content = @`
 @template.ui.select(label = "Policy", name = "policy", value = policy,
     options = List.of("", "All but CNSA 2.0", "nist", "NIST transitions", "post-quantum", "Post-quantum readiness", "cnsa-2", "CNSA 2.0", "age", "Key age",
         "unused", "Unused keys"))
-@if(isPart || !slot.isEmpty())
-@template.ui.field(label = "Slot", name = "slot", value = slot, pattern = "[0-9]{1,3}")
-@endif
+@template.ui.select(label = "Token", name = "slot", value = slot, options = tokens)
 `)
 @template.inventory-findings(frame = frame, totals = totals, isPart = isPart)
 <h2>${list.value("finding").isEmpty() ? "Keys" : "Keys with this finding"}</h2>
@@ -39,19 +39,34 @@
 <th scope="col">Findings</th>
 </tr></thead>
 <tbody>
-@for(InventoryPage.InventoryKey key : list.rows())
+@for(InventoryRow row : list.rows())
+!{InventoryPage.InventoryKey key = row.current();}
 <tr>
 <th scope="row">
   @template.key-link(frame = frame, slot = key.slot(), label = key.label(), text = key.title())
   @template.key-extractable(how = key.extractable())
   <span class="sub">Token ${key.token()}${key.device() == null ? "" : ", in device " + key.device()}</span>
+  @if(row.versions().size() > 1)
+    <details class="small"><summary>${row.versions().size()} versions</summary>
+      <ul class="plain">
+        @for(InventoryPage.InventoryKey version : row.versions().reversed())
+          <li>Version ${version.version()}: ${version.algorithm()}, ${version.state()}@for(String finding : version.findings()), ${finding}@endfor</li>
+        @endfor
+      </ul>
+    </details>
+  @endif
 </th>
-<td data-label="Algorithm">${key.keyType() != null ? key.algorithm() : "needs a login"}</td>
+<td data-label="Algorithm" class="whole">${key.keyType() != null ? key.algorithm() : "needs a login"}</td>
 <td data-label="State">@template.key-availability(now = key.availability())</td>
 <td data-label="Age in days" class="num">${Format.or(key.ageDays(), "unknown")}</td>
-<td class="wide-only">@template.ui.time(frame = frame, at = key.lastUsedAt())</td>
+<td class="wide-only">@template.ui.time(frame = frame, at = row.lastUsedAt())</td>
 <td data-label="Findings">
-  @for(String finding : key.findings())@template.ui.badge(text = finding) @else${key.keyType() != null ? "none" : "not checked"}@endfor
+  @for(String finding : row.findings())
+    @template.ui.badge(text = finding)
+    @if(!key.findings().contains(finding))<span class="muted small">in another version</span>@endif
+  @else
+    ${key.keyType() != null ? "none" : "not checked"}
+  @endfor
 </td>
 </tr>
 @endfor

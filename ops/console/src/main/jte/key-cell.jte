@@ -6,7 +6,7 @@
 @param KeyEntry key
 @param KeyColumn column
 @if(column == KeyColumn.TYPE)
-  ${key.algorithm().isEmpty() ? "–" : key.algorithm()}
+  <span class="whole">${key.algorithm().isEmpty() ? "–" : key.algorithm()}</span>
 @elseif(column == KeyColumn.ID)
   @if(key.id().isEmpty())–@else@template.ui.code(value = key.id(), what = "the ID", shown = Format.shortened(key.id()))@endif
 @elseif(column == KeyColumn.USAGE)

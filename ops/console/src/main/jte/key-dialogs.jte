@@ -10,7 +10,7 @@
 @param String token
 @template.ui.dialog(frame = frame, requires = AdminOperation.KEY_GENERATE, label = "Generate key", style = "primary", action = "/slots/" + slot + "/generate",
     cli = "craton-admin key generate" + token + " --type TYPE --label LABEL", content = @`
-  <p class="muted">The key is generated in the HSM and can never be read.</p>
+  <p class="muted">The token generates the key. Applications can use it, but cannot read its secret value.</p>
   @template.ui.field(label = "Label", name = "label", required = true, hint = "Applications find the key by its label.")
   @template.ui.select(label = "Type", name = "type", value = "ec", options = KeyChoices.types())
   @for(KeySpec.Family family : KeySpec.families())

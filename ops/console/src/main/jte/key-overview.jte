@@ -29,6 +29,9 @@
       @template.ui.badge(text = "Scheduled", tone = "bad") All versions will be destroyed on @template.ui.time(frame = frame, at = key.deletionAt())
     `)
   @endif
+  @if(shown.details().aliasOf() != null)
+    @template.ui.fact(name = "Alias of", value = shown.details().aliasOf())
+  @endif
   @template.ui.fact(name = "Parts", value = KeyFormat.parts(shown.details()))
   @if(versions != null)
     @for(VersionList.VersionEntry version : versions.versions())
@@ -76,6 +79,9 @@
   @if(!key.id().isEmpty())
     @template.ui.fact(name = "ID", content = @`@template.ui.code(value = key.id(), what = "the ID", shown = Format.shortened(key.id()))`)
   @endif
+  @if(shown.details().awsKeyId() != null)
+    @template.ui.fact(name = "AWS key ID", content = @`@template.ui.code(value = shown.details().awsKeyId(), what = "the AWS key ID")`)
+  @endif
   @template.ui.fact(name = "PKCS#11 URI", content = @`@template.ui.code(value = shown.details().uri(), what = "the PKCS#11 URI")`)
   @template.ui.fact(name = "KMIP identifier",
       content = @`@template.ui.code(value = shown.details().uniqueId(), what = "the KMIP identifier", shown = Format.shortened(shown.details().uniqueId()))`)
@@ -90,7 +96,6 @@
   @endif
 </dl>
 @template.key-constraints(frame = frame, shown = shown)
-@template.key-approval(frame = frame, shown = shown)
 @if(key.keyType() != null)
   @if(!shown.details().recentUsers().isEmpty())
     @template.ui.chart(frame = frame, chart = KeyFormat.chart(shown.details().days()), figure = Format.count(key.uses()) + " in total")
@@ -107,13 +112,13 @@
         !{List<String> users = shown.details().permittedUsers();}
         <p>
           @for(String name : users)
-            !{String comma = name.equals(users.getLast()) ? "" : ", ";}
-            @if(frame.may(Frame.Section.APPLICATIONS))<a href="/applications/${KeyFormat.segment(name)}">${name}</a>${comma}@else${name}${comma}@endif
+            !{String after = shown.details().approvalMark(name) + (name.equals(users.getLast()) ? "" : ", ");}
+            @if(frame.may(Frame.Section.APPLICATIONS))<a href="/applications/${KeyFormat.segment(name)}">${name}</a>${after}@else${name}${after}@endif
           @endfor
         </p>
       @endif
-      <p class="muted small">Through PKCS#11, applications also need a PIN for a private key. Operators who manage keys and know the PIN can sign
-        certificate requests.${shown.needsApproval() ? " All of them also need an approval." : ""}</p>
+      <p class="muted small">Through PKCS#11, an application also needs a PIN.
+        @if(shown.maySign())Crypto officers can sign certificate requests with this key${shown.needsApproval() ? ", after an approval" : ""}.@endif</p>
     `)
     @template.ui.section(id = "recent", title = "Recent users", content = @`
       @if(shown.details().recentUsers().isEmpty())
@@ -137,3 +142,4 @@
     `)
   </div>
 @endif
+@template.key-approval(frame = frame, shown = shown)

@@ -49,7 +49,8 @@ ${overlapField}
 @template.ui.dialog(frame = frame, label = "Rotate now", style = "primary", action = target + "/rotate",
     cli = "craton-admin key rotate" + shown.selection(), content = @`
 ${warning}
-<p class="muted">A new key of the same kind takes over the label. If this key has a certificate in the token, the new one is only staged.</p>
+<p class="muted">A new key of the same kind takes over the label. If this key has a certificate in the token, the new version is only
+  staged: applications get it after you have added its certificate and completed the rotation.</p>
 ${overlapField}
 @template.ui.check(label = "Only stage the new version", name = "stage", hint = "Choose this if the certificate or public key is kept outside the token.")
 `)
@@ -114,7 +115,7 @@ ${overlapField}
   <td data-label="State">@template.key-availability(now = version.availability())</td>
   <td data-label="Created">@template.ui.time(frame = frame, at = version.createdAt(), none = "not recorded")</td>
   <td data-label="Active until">@template.ui.time(frame = frame, at = version.activeUntil(),
-      none = version.state() == KeyState.ACTIVE ? "no end" : "not active")</td>
+      none = version.state() == KeyState.ACTIVE ? "no end date" : "not active")</td>
   <td class="wide-only">@template.ui.time(frame = frame, at = version.lastUsedAt())</td>
   </tr>
   @endfor

@@ -42,13 +42,19 @@
         cli = "craton-admin key rename" + shown.selection() + " --to NAME", content = @`
       <p class="muted">All versions get the new name. Programs that look for the old name no longer find the key.</p>
       @template.ui.field(label = "New name", name = "label", required = true)
-      @template.ui.check(label = "Even if an application loses access", name = "force")
+      @template.ui.check(label = "Rename it even if an application loses access", name = "force")
     `)
-    @template.ui.confirm(frame = frame, requires = AdminOperation.OBJECT_DESTROY, label = "Destroy", about = KeyFormat.label(key),
-        action = shown.forms() + "/destroy", loss = shown.details().loss(), type = KeyFormat.confirmation(key),
+    @template.ui.confirm(frame = frame, requires = AdminOperation.OBJECT_DESTROY, label = key.versions() > 1 ? "Destroy version" : "Destroy",
+        about = (key.versions() > 1 ? key.version() + " of " : "") + KeyFormat.label(key), action = shown.forms() + "/destroy",
+        loss = shown.details().loss() + (key.versions() > 1 ? " The other versions of the key remain." : ""), type = KeyFormat.confirmation(key),
         cli = "craton-admin key destroy" + shown.selection(), fields = Map.of("with", KeyFormat.otherObjects(shown.details())))
   @endif
 `, content = @`
+@if(!key.label().equals(key.name()))
+  <p class="notice warn">
+    This is version ${key.version()} of ${key.name()}, which is not the current one. <a href="${path}?view=versions">Show all versions</a>
+  </p>
+@endif
 @template.ui.tabs(label = "Views of this key", current = view.isEmpty() ? path : path + "?view=" + view, tabs = Stream.of(
   List.of(path, "Overview"),
   hasPublicPart ? List.of(path + "?view=certificates", "Public key and certificates") : List.<String>of(),

@@ -18,7 +18,7 @@
 @param boolean filtered
 @param List<KeyColumn> columns
 !{boolean isSorted = found.total() != null;}
-@template.layout(frame = frame, lead = "Token " + found.token() + (loggedIn ? "." : ", public objects only."), actions = @`
+@template.layout(frame = frame, lead = (loggedIn ? "The keys" : "Only the public objects") + " of token " + found.token() + ".", actions = @`
   @if(loggedIn)
     @template.key-dialogs(frame = frame, slot = slot, token = CommandLines.token(found.token(), slot))
   @endif
@@ -85,9 +85,12 @@
           <a href="${list.path()}/${KeyFormat.address(key, isSorted && isUnique)}">${KeyFormat.label(key)}</a>
           @template.key-extractable(how = key.extractable())
           @if(!KeyFormat.expiry(key).isEmpty()) @template.ui.badge(text = KeyFormat.expiry(key), tone = "warn")@endif
+          @if(key.deletionAt() != null) @template.ui.badge(text = "Deletion scheduled", tone = "bad")@endif
           !{String handle = isUnique || key.label().isEmpty() ? "" : ", handle " + key.key();}
-          <span class="sub">${KeyFormat.kind(key)}${handle}@if(key.deletionAt() != null), deletion scheduled@endif</span>
-          @if(!key.tags().isEmpty())<span class="sub">${Printable.shortened(key.tagsInWords())}</span>@endif
+          !{String number = key.label().equals(key.name()) ? "" : "version " + key.version() + ", one of ";}
+          !{var versions = @`, ${number}<a href="${list.path()}/${key.key()}?view=versions">${key.versions()} versions</a>`;}
+          <span class="sub">${KeyFormat.kind(key)}${handle}@if(key.versions() > 1)${versions}@endif</span>
+          @if(!key.tags().isEmpty())<span class="sub">${Printable.shortened(key.tagsInWords().replace(",", ", "))}</span>@endif
         </th>
         @for(KeyColumn column : columns)
           !{boolean isWideOnly = column.isWideOnly() && (column != KeyColumn.STATE || key.availability().reasons().isEmpty());}

@@ -24,5 +24,5 @@
     </tr>
   @endfor
 `)
-<p class="muted small">Open a permission to see exactly what it allows. Using a key always requires the PIN of its token.</p>
+<p class="muted small">Open a permission to see exactly what it allows. To use the keys of an attended token, you also need its user PIN.</p>
 `)

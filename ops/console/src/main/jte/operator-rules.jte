@@ -3,16 +3,14 @@
 @import io.craton.hsm.core.admin.ApprovalPreset
 @import io.craton.hsm.ops.api.operator.ApprovalRuleApi.RuleEntry
 @import io.craton.hsm.ops.api.operator.OperatorApi
-@import io.craton.hsm.ops.console.page.Columns
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import java.util.List
-@import java.util.Map
+@import java.util.Objects
 @import java.util.stream.Stream
 @param Frame frame
 @param OperatorApi.PolicyView policy
 @param List<RuleEntry> rules
-!{List<String> numbers = List.of("0", "None", "1", "1", "2", "2", "3", "3", "4", "4", "5", "5", "6", "6", "7", "7", "8", "8");}
 @template.layout(frame = frame, actions = @`
 @template.ui.dialog(frame = frame, requires = AdminOperation.SIGN_IN_POLICY_SET, label = "Change sign-in policy", submit = "Save",
     action = "/operators/sign-in-policy", cli = "craton-admin operator policy --help", content = @`
@@ -53,26 +51,10 @@
   </dl>
 `)
 @template.ui.section(id = "approval-rules", title = "Approval rules", content = @`
-  <p class="muted">A change needs the approvals of the strictest rule for anything that it could lead to.</p>
-  @template.ui.table(labelledBy = "approval-rules", columns = Columns.of("Effect", "Token").numeric("Rule", "Approvals needed").actions(), content = @`
-    @for(RuleEntry rule : rules)
-      !{String token = rule.token() == null ? "" : rule.token();}
-      !{String about = rule.effect() + (token.isEmpty() ? "" : " in " + token);}
-      <tr>
-        <th scope="row">${rule.effect()} <small class="muted">${rule.meaning()}</small></th>
-        <td data-label="Token">${token.isEmpty() ? "All" : token}</td>
-        <td class="num" data-label="Rule">${rule.approvers()}</td>
-        <td class="num" data-label="Approvals needed">${rule.needed()}</td>
-        <td class="do">@template.ui.menu(about = about, content = @`
-          @template.ui.dialog(frame = frame, requires = AdminOperation.APPROVAL_RULE_SET, label = "Change rule", about = "for " + about, submit = "Save",
-              action = "/operators/approval-rules",
-            fields = Map.of("effect", rule.effect(), "token", token), cli = "craton-admin approval require --help", content = @`
-            @template.ui.select(label = "Approvals", name = "approvers", options = numbers, value = String.valueOf(rule.approvers()),
-              hint = "Weakening this rule later needs as many approvals.")
-          `)
-        `)</td>
-      </tr>
-    @endfor
-  `)
+  <p class="muted">A change can need more approvals than its own rule says. For example, giving access to a key needs as many as using the key.</p>
+  @template.approval-rules(frame = frame, rules = rules, token = "")
+  @for(String token : rules.stream().map(RuleEntry::token).filter(Objects::nonNull).distinct().toList())
+    <details><summary>Rules for token ${token}</summary>@template.approval-rules(frame = frame, rules = rules, token = token)</details>
+  @endfor
 `)
 `)

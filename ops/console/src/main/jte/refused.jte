@@ -10,6 +10,6 @@
   @if(!request.isEmpty())
     <p class="muted small">Request ID: ${request}. Search the node's log for this ID to find details.</p>
   @endif
-  <p><a class="button quiet" href="/">Back to the dashboard</a></p>
+  <p><a class="button quiet" href="/">Back to the home page</a></p>
 </section>
 `)

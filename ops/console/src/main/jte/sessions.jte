@@ -16,7 +16,7 @@
 @template.layout(frame = frame, lead = "The processes that have sessions with a token.", content = @`
 @template.ui.tabs(label = "Tokens", tabs = tokens, current = "/sessions?slot=" + slot)
 @if(processes.rows().isEmpty())
-  @template.ui.empty(title = "No application uses this token", text = "An application appears here when it opens a session.")
+  @template.ui.empty(title = "No open sessions", text = "An application appears here when it opens a session.")
 @else
   <table class="stack">
     <thead><tr>

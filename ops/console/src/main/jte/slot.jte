@@ -38,8 +38,8 @@
       <dl class="facts">
         @template.ui.fact(name = "Mode",
             value = token.unattended()
-                ? "Unattended. Keys rotate on schedule while nobody is logged in, and each application can have its own PIN."
-                + " The cluster key with a disk or a backup opens its keys without a PIN."
+                ? "Unattended. The cluster opens its keys without a PIN, so they work with all interfaces and rotate on schedule."
+                + " Anyone who has the cluster key and a node's disk or a backup can open them too."
                 : "Attended. Its private keys can be used and rotated only while somebody is logged in.")
         @template.ui.fact(name = "User PIN", value = token.userPin().words())
         @template.ui.fact(name = "SO PIN", value = token.soPin().words())

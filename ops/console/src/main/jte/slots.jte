@@ -18,7 +18,7 @@
         @template.ui.select(label = "Keep keys in", name = "device", options = keyStores, hint = "This cannot be changed later.")
       @endif
       @template.ui.select(label = "Mode", name = "unattended", options = List.of("true", "Unattended", "false", "Attended"),
-          hint = "Only a PIN opens the keys of an attended token, and only PKCS#11 can use them. Choose it for a root CA.")
+          hint = "Unattended works with all interfaces. Attended keys open only with a PIN and work only through PKCS#11, which suits a root CA.")
       @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true, hint = "The security officer's PIN. It can set a new user PIN.")
       @template.ui.field(label = "User PIN", name = "userPin", type = "password", required = true, hint = "PKCS#11 applications log in with it.")
       @template.ui.field(label = "Minimum PIN length", name = "minPinLength", type = "number", hint = "Optional, 6 to 64 bytes.")
@@ -41,5 +41,6 @@
       </tr>
     @endfor
   `)
+  <p class="muted small">Each version of a key is counted. Other objects are, for example, public keys, certificates and secrets.</p>
 @endif
 `)

@@ -10,7 +10,8 @@
 !{int shown = 6;}
 !{String token = CommandLines.token(found.token(), slot);}
 @template.layout(frame = frame,
-    lead = "Token " + found.token() + ". The target generates a transport key, the security officer of the source trusts it, and the source wraps keys for it.",
+    lead = "Token " + found.token() + ". To copy a key to another token, generate a transport key in the receiving token."
+        + " A security officer marks it as trusted in the sending token. Then export the key from its page.",
     actions = @`
   @if(loggedIn && frame.may(AdminOperation.TRANSFER_PREPARE))
     @template.ui.dialog(frame = frame, label = "Generate transport key", submit = "Generate", action = "/slots/" + slot + "/transfer/prepare",

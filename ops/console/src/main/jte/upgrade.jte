@@ -30,7 +30,7 @@
         content = @`<a class="button quiet" href="/backups">Go to backups</a>`)
     @template.ui.step(title = "Drain a node",
         text = cluster.failureTolerance().nodes() > 0 ? "The cluster tolerates the restart of one node now."
-            : "No node may fail now: the cluster stops serving while one restarts.", done = installed,
+            : "The cluster has no spare node now, so it stops serving while one restarts.", done = installed,
         content = @`<a class="button quiet" href="/nodes">Go to members</a>`)
     @template.ui.step(title = "Install the package on its machine", text = "This restarts the node. When it serves again, drain the next one.",
         done = installed, content = @`@template.ui.code(value = "sudo apt-get install craton-hsm-node", what = "the command that installs the package")`)

@@ -9,10 +9,20 @@ import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.Format;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Formats the URL, commands and limits of an application for the templates. */
 public final class ApplicationFormat {
+    private static final Pattern FINGERPRINT = Pattern.compile("\\b\\p{XDigit}{64}\\b");
+
     private ApplicationFormat() {}
+
+    /** A credential for a list, with only the start of a fingerprint. */
+    public static String brief(Rule credential) {
+        return FINGERPRINT
+                .matcher(Format.capitalized(credential.words()))
+                .replaceAll(it -> Format.shortened(it.group()));
+    }
 
     public static String page(String name) {
         return "/applications/" + PercentEncoding.encode(name);

@@ -49,7 +49,8 @@ public record FoundRecords(List<AuditRecord> records, List<String> gaps, String 
                 .filter(it -> !it.label().isEmpty())
                 .forEach(it -> repeated.addAll(List.of(it.role(), it.role() + AuditRecord.ID)));
         String all = Printable.of(record.otherDetails().stream()
-                .filter(it -> !repeated.contains(it.getKey()))
+                .filter(it -> !repeated.contains(it.getKey())
+                        && !it.getValue().asText().isEmpty())
                 .map(it -> it.getKey().replace('_', ' ') + ": " + it.getValue().asText())
                 .collect(Collectors.joining(", ")));
         return all.length() <= MAX_DETAIL_CHARS ? all : all.substring(0, MAX_DETAIL_CHARS) + "…";

@@ -2,10 +2,12 @@ package io.craton.hsm.ops.console.key;
 
 import io.craton.hsm.formats.inventory.InventoryRule;
 import io.craton.hsm.ops.api.ApiJson;
+import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.inventory.Cbom;
 import io.craton.hsm.ops.api.inventory.InventoryApi;
 import io.craton.hsm.ops.api.inventory.InventoryPage;
-import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
+import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.InventoryTotals;
@@ -21,6 +23,7 @@ import io.craton.hsm.ops.route.Cursor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -71,7 +74,7 @@ public final class InventoryPages implements Area {
         }
         StringBuilder command = new StringBuilder("craton-admin key inventory");
         filter.forEach((name, value) -> command.append(" --" + name + " " + value));
-        Frame frame = writer.frame(request, Frame.Section.INVENTORY, "Key inventory", command.toString());
+        Frame frame = writer.frame(request, Frame.Section.INVENTORY, "Inventory", command.toString());
         String format = parameters.queryParam("format").orElse("");
         // A download could not say that earlier keys are missing.
         String cursor =
@@ -100,6 +103,7 @@ public final class InventoryPages implements Area {
                                 "report", report,
                                 "totals", totals,
                                 "isPart", isPart,
+                                "tokens", tokens(request),
                                 "list", listing(report, parameters)));
             }
         };
@@ -118,6 +122,15 @@ public final class InventoryPages implements Area {
                 Map.of(
                         "totals", after.or(() -> before).orElseGet(() -> InventoryTotals.of(filter)),
                         "continues", after.flatMap(InventoryTotals::next).isPresent()));
+    }
+
+    /** The options of the filter by token. */
+    private List<String> tokens(SignedInRequest request) {
+        Stream<String> tokens = api.call(request.caller(), TokenApi.LIST, new Empty()).answer().stream()
+                .flatMap(all -> all.slots().stream())
+                .filter(SlotView::hasToken)
+                .flatMap(it -> Stream.of(Integer.toString(it.slot()), it.label()));
+        return Stream.concat(Stream.of("", "All"), tokens).toList();
     }
 
     private static Optional<InventoryTotals> saved(SignedInRequest request, Map<String, String> filter) {
@@ -149,23 +162,24 @@ public final class InventoryPages implements Area {
         return report;
     }
 
-    private static Listing<InventoryKey> listing(InventoryPage report, PageParameters parameters) {
+    private static Listing<InventoryRow> listing(InventoryPage report, PageParameters parameters) {
         Optional<String> finding = parameters.queryParam("finding");
         return Listing.of(
                 "/inventory",
                 parameters,
-                report.keys().stream()
+                InventoryRow.of(report.keys()).stream()
                         .filter(key -> finding.isEmpty() || key.findings().contains(finding.get()))
                         .toList(),
                 Map.of(
                         "label",
-                        Listing.byText(InventoryKey::label),
+                        Listing.byText(key -> key.current().label()),
                         "algorithm",
-                        Listing.byText(InventoryKey::algorithm),
+                        Listing.byText(key -> key.current().algorithm()),
                         "state",
-                        Listing.byText(InventoryKey::state),
+                        Listing.byText(key -> key.current().state()),
                         "age",
-                        Comparator.comparingLong(key -> Objects.requireNonNullElse(key.ageDays(), 0L)),
+                        Comparator.comparingLong(
+                                key -> Objects.requireNonNullElse(key.current().ageDays(), 0L)),
                         "last-used",
                         Comparator.comparing(key -> Objects.requireNonNullElse(key.lastUsedAt(), Instant.MIN))),
                 "",

@@ -23,6 +23,7 @@ import io.craton.hsm.ops.console.page.TextResult;
 import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.TokenCredential;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -48,6 +49,12 @@ public record KeyForms(RouteCaller api, PageWriter writer) implements Area {
 
     private static final String VERSIONS = KEY + "?view=versions";
 
+    /** The forms that can make another version the current one. */
+    private static final List<Change<?, ?>> ROTATIONS = List.of(
+            Change.of(KEY + "/rotate", KeyApi.ROTATE, VERSIONS, ""),
+            Change.of(KEY + "/undo-rotation", KeyApi.UNDO_ROTATION, VERSIONS, ""),
+            Change.of(KEY + "/complete-rotation", KeyApi.COMPLETE_ROTATION, VERSIONS, ""));
+
     /** The forms that need nothing but their request. */
     private static final List<Change<?, ?>> CHANGES = List.of(
             Change.of(KEY + "/certificates", KeyApi.IMPORT, CERTIFICATES, ""),
@@ -62,9 +69,6 @@ public record KeyForms(RouteCaller api, PageWriter writer) implements Area {
             Change.of(KEY + "/schedule-deletion", KeyApi.SCHEDULE_DELETION, KEY, ""),
             Change.of(KEY + "/cancel-deletion", KeyApi.CANCEL_DELETION, KEY, ""),
             Change.of(KEY + "/rename", KeyApi.RENAME, KEY, ""),
-            Change.of(KEY + "/rotate", KeyApi.ROTATE, VERSIONS, ""),
-            Change.of(KEY + "/undo-rotation", KeyApi.UNDO_ROTATION, VERSIONS, ""),
-            Change.of(KEY + "/complete-rotation", KeyApi.COMPLETE_ROTATION, VERSIONS, ""),
             Change.of(KEY + "/schedule", KeyApi.SCHEDULE_ROTATION, VERSIONS, ""),
             Change.of(KEY + "/unschedule", KeyApi.UNSCHEDULE_ROTATION, VERSIONS, ""),
             Change.of(KEY + "/suspend", KeyApi.SUSPEND, KEY, "Key suspended."),
@@ -92,6 +96,7 @@ public record KeyForms(RouteCaller api, PageWriter writer) implements Area {
         inToken(routes, CSR, this::csr);
         inToken(routes, EXPORT, this::export);
         CHANGES.forEach(routes::change);
+        ROTATIONS.forEach(change -> inToken(routes, change, (request, path) -> rotate(change, request, path)));
         inToken(routes, DESTROY, this::destroy);
         BULK_CHANGES.forEach(
                 bulk -> inToken(routes, bulk.change(), (request, path) -> bulk.make(api, writer, request, path)));
@@ -154,6 +159,18 @@ public record KeyForms(RouteCaller api, PageWriter writer) implements Area {
                                 .map(it -> list + "/" + KeyFormat.address(it))
                                 .orElse(list))
                 : result;
+    }
+
+    /** Goes to the version that is current afterwards. */
+    private FormResult rotate(Change<?, ?> change, SignedInRequest request, Map<String, String> path) {
+        Reply<?> reply = change.ask(api, request, path);
+        Map<String, String> next = new HashMap<>(path);
+        if (reply.answer().isPresent()) {
+            KeyReader.of(api, request, path)
+                    .currentVersion(path.getOrDefault("key", ""))
+                    .ifPresent(key -> next.put("key", key));
+        }
+        return change.result(reply, next);
     }
 
     private FormResult csr(SignedInRequest request, Map<String, String> path) {

@@ -44,7 +44,7 @@ public record KeyPages(RouteCaller api, PageWriter writer) implements Area {
     /** The query parameters of the list that are passed on to the API. */
     private static final List<String> FILTERS = Stream.of(KeySearch.class.getRecordComponents())
             .map(RecordComponent::getName)
-            .filter(name -> !name.equals("cursor") && !name.equals("limit"))
+            .filter(name -> !List.of("perKey", "cursor", "limit").contains(name))
             .toList();
 
     /** The commands for the views of a key, where they differ from {@code key show}. */
@@ -115,6 +115,7 @@ public record KeyPages(RouteCaller api, PageWriter writer) implements Area {
                 .orElse(1);
         int size = Listing.size(parameters, Listing.PAGE_SIZE);
         Map<String, String> query = new HashMap<>(Map.of(
+                "perKey", "true",
                 "limit", Integer.toString(size),
                 "cursor",
                         parameters

@@ -1,11 +1,13 @@
 package io.craton.hsm.ops.console.key;
 
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.api.key.KeyList;
 import io.craton.hsm.ops.api.key.KeySearch;
+import io.craton.hsm.ops.api.key.VersionList;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.ConsoleSession;
 import io.craton.hsm.ops.console.page.PageParameters;
@@ -13,6 +15,7 @@ import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads keys through the admin API. Thread-safe. */
 record KeyReader(RouteCaller api, RouteCaller.Caller caller, String slot) {
@@ -40,6 +43,15 @@ record KeyReader(RouteCaller api, RouteCaller.Caller caller, String slot) {
     /** @param filters the fields of a {@link KeySearch}, as the operator has entered them */
     Reply<KeyList> list(Map<String, ?> filters) {
         return api.submit(caller, KeyApi.LIST, Map.of("slot", slot), RouteCaller.json(filters));
+    }
+
+    /** The handle of the current version of a key; empty if it cannot be read. */
+    Optional<String> currentVersion(String key) {
+        return ofKey(KeyApi.VERSIONS, key).answer().stream()
+                .flatMap(it -> it.versions().stream())
+                .filter(it -> it.stage() == Key.Stage.CURRENT)
+                .map(VersionList.VersionEntry::key)
+                .findFirst();
     }
 
     Reply<KeyList> search(String label) {

@@ -84,10 +84,11 @@ public record Chart(
 
     /** The top of the axis: a round number that is at least the peak. */
     public double top() {
-        double peak = Math.max(peak(), style == Style.BARS ? 2 : 0);
-        if (peak <= 0) {
+        if (style == Style.LINES && peak() <= 0) {
             return 1;
         }
+        // The middle of the axis must have a label too: counts are whole, and other values have one decimal.
+        double peak = Math.max(peak(), style == Style.BARS ? 2 : 0.2);
         double magnitude = Math.pow(10, Math.floor(Math.log10(peak)));
         for (double round : ROUND_STEPS) {
             if (round * magnitude >= peak) {

@@ -243,6 +243,7 @@ class KeyPagesTest {
         assertThat(page("/slots/{slot}/keys/{key}", key, Map.of()))
                 .contains(
                         "Sign and verify signatures",
+                        "Generated in software",
                         "Has never been exportable",
                         "Uses per day",
                         "3 recorded uses, most recently by application");
@@ -335,11 +336,57 @@ class KeyPagesTest {
         String key = keys.generate("ec", "tls");
         open();
 
-        assertThat(post("/slots/{slot}/keys/{key}/rotate", "0", key, "overlap=1d"))
-                .isInstanceOf(FormResult.Done.class);
-        assertThat(page("/slots/{slot}/keys/{key}", "name:tls", Map.of())).contains("2 (current)", "2 versions");
+        FormResult rotated = post("/slots/{slot}/keys/{key}/rotate", "0", key, "overlap=1d");
+
+        assertThat(rotated)
+                .isInstanceOfSatisfying(
+                        FormResult.Done.class,
+                        done -> assertThat(done.next())
+                                .isEqualTo("/slots/0/keys/"
+                                        + keys.show("tls").at("/key/key").asText() + "?view=versions"));
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of()))
+                .contains("version 1 of tls, which is not the current one");
+        assertThat(page("/slots/{slot}/keys/{key}", "name:tls", Map.of()))
+                .contains("2 (current)", "2 versions", "Destroy version 2 of tls?")
+                .doesNotContain("not the current one");
         assertThat(page("/slots/{slot}/keys/{key}", "name:tls", Map.of("view", "versions")))
                 .contains("tls.v1", "Rotate now", "key rotate --token demo tls", "--label tls --as-new-version");
+    }
+
+    @Test
+    void listsAKeyInOneRowWithTheUsesOfAllItsVersions() {
+        String first = keys.withAllSlots().generate("ec", "tls");
+        keys.sign("web", first, Mechanism.ECDSA, 3);
+        open();
+        assertThat(post("/slots/{slot}/keys/{key}/rotate", "0", first, "overlap=0"))
+                .isInstanceOf(FormResult.Done.class);
+
+        for (String sort : List.of("label", "handle")) {
+            assertThat(page("/keys", "", Map.of("sort", sort)))
+                    .containsOnlyOnce("<th scope=\"row\">")
+                    .contains(">tls<", ">2 versions<", "by web");
+        }
+        assertThat(page("/keys", "", Map.of("unusedDays", "7"))).contains("No matching keys");
+        assertThat(page("/keys", "", Map.of("state", "deactivated"))).contains(">tls.v1<", "version 1, one of");
+        assertThat(page("/inventory", "", Map.of()))
+                .containsOnlyOnce("Token demo")
+                .contains(">tls<", ">2 versions<", "Version 1: EC P-256, deactivated");
+    }
+
+    @Test
+    void suspendsAllVersionsOfTheSelectedKeys() {
+        String first = keys.generate("ec", "tls");
+        open();
+        assertThat(post("/slots/{slot}/keys/{key}/rotate", "0", first, "overlap=1d"))
+                .isInstanceOf(FormResult.Done.class);
+
+        assertThat(post(
+                        "/slots/{slot}/selected-keys/suspend",
+                        "0",
+                        "",
+                        "reason=audit&allVersions=true&item[]=" + first + "+tls"))
+                .isInstanceOf(FormResult.Shown.class);
+        assertThat(keys.list(Map.of("state", "suspended")).path("keys")).hasSize(2);
     }
 
     @Test
@@ -350,7 +397,8 @@ class KeyPagesTest {
                 .isInstanceOf(FormResult.Done.class);
 
         assertThat(post("/slots/{slot}/keys/{key}/undo-rotation", "0", "name:tls", "overlap=1d"))
-                .isInstanceOf(FormResult.Done.class);
+                .isInstanceOfSatisfying(
+                        FormResult.Done.class, done -> assertThat(done.next()).contains("/keys/" + key + "?"));
         assertThat(post("/slots/{slot}/keys/{key}/rename", "0", "name:tls", "label=web"))
                 .isInstanceOf(FormResult.Done.class);
 

@@ -93,6 +93,18 @@ class ComponentsTest {
     }
 
     @Test
+    void labelsTheAxisOfASmallRateWithDifferentNumbers() {
+        for (double rate : new double[] {0.001, 0.03, 0.1, 0.2}) {
+            Series series = new Series("rate", List.of(rate));
+            Chart chart = new Chart(
+                    "Rate", Chart.Style.LINES, Instant.EPOCH, Duration.ofMinutes(1), List.of(series), Format::rate);
+
+            assertThat(List.of(Format.rate(chart.top()), Format.rate(chart.top() / 2)))
+                    .containsExactly("0.2", "0.1");
+        }
+    }
+
+    @Test
     void readsGroupsOfCheckboxesUpToTheFieldLimit() {
         try (Form form = Form.read("a%5B%5D=x&a%5B%5D=&a%5B%5D=y".getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()) {
