@@ -7,6 +7,7 @@ import static io.craton.hsm.ops.cluster.ConsoleBrowser.seen;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.formats.log.SegmentFiles;
@@ -181,6 +182,7 @@ class ConsoleMaintenanceIT {
         assertThat(rejection()).contains("differs from the approved request");
         field(page, "Passphrase").fill(PASSPHRASE);
         submit(page);
+        failToDownloadTheBackup();
         Path file = download("Download the backup");
         check("token-backup");
         assertThat(admin.done("token restore %s --dry-run --passphrase-file %s --so-pin-file %3$s --pin-file %3$s"
@@ -210,7 +212,8 @@ class ConsoleMaintenanceIT {
         field(page, "User PIN").fill(pin);
         assertThat(submit(page)).contains("Request completed");
         assertThat(admin.done("key show root --token signing --pin-file " + cluster.pinFile()))
-                .containsPattern("Kept in +device hsm");
+                .containsPattern("Kept in +device hsm")
+                .doesNotContain("in software");
         open("/keys");
         button(page, "Close token").click();
         seen(page.getByText("Token closed."));
@@ -321,6 +324,19 @@ class ConsoleMaintenanceIT {
                 .pollInterval(Duration.ofSeconds(1))
                 .atMost(Duration.ofMinutes(4))
                 .until(() -> page.reload().text().contains(text));
+    }
+
+    /** Asks for a file that the node does not have. The page of the backup must survive that. */
+    private void failToDownloadTheBackup() {
+        Locator form = page.locator("form[action^='/token-backups/']");
+        String action = form.getAttribute("action");
+        String setAction = "(form, action) => form.setAttribute('action', action)";
+        form.evaluate(setAction, "/token-backups/" + "0".repeat(64) + "/download");
+        try (Page error = page.context()
+                .waitForPage(() -> button(page, "Download the backup").click())) {
+            seen(error.getByText("The download failed"));
+        }
+        form.evaluate(setAction, action);
     }
 
     private Path download(String action) {

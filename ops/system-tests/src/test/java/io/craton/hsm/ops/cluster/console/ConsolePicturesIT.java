@@ -135,6 +135,8 @@ class ConsolePicturesIT {
             post(page, "/slots/0/generate", "label", service + "-archive", "type", "aes");
             post(page, "/slots/0/generate", "label", service + "-tokens", "type", "ed25519");
         }
+        post(page, "/slots/0/keys/name:billing-archive/rotate", "overlap", "7d");
+        post(page, "/slots/0/keys/name:billing-archive/rotate", "overlap", "7d");
     }
 
     private void addApplications(Page page) {

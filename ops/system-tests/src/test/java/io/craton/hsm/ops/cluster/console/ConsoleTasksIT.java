@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.ops.cluster.AdminProgram;
 import io.craton.hsm.ops.cluster.ConsoleBrowser;
 import io.craton.hsm.ops.cluster.LoopClient;
 import io.craton.hsm.ops.cluster.TestCluster;
@@ -87,7 +88,9 @@ class ConsoleTasksIT {
         approveTheDeletion(officer);
         searchEverything(officer);
         destroyTheKey(keys);
+        useAKeyOnApproval(officer, keys);
         // Last, because a rule for suspending also applies to destroying.
+        ConsoleBrowser.openKeys(keys, cluster.token());
         generateTheKey(keys);
         suspendTheSelectedKeysWithApproval(officer, keys);
         assertThat(checks.problems()).isEmpty();
@@ -191,6 +194,12 @@ class ConsoleTasksIT {
                 .content()
                 .contains("application.grant");
 
+        field(page, "Operator").fill("carol");
+        leave(page, button(page, "Filter"));
+        assertThat(page.locator("tbody th").allInnerTexts())
+                .as("one row for each action")
+                .containsExactly("key.csr", "key.generate", "SignIn");
+
         follow(page, "Who used a key");
         field(page, "Key label").fill(KEY);
         leave(page, button(page, "Show users"));
@@ -211,6 +220,7 @@ class ConsoleTasksIT {
         submit(page);
         follow(page, "Tokens");
         follow(page, "trial");
+        seen(page.getByText("Unattended."));
         button(page, "Manage").click();
         button(page, "Delete").click();
         field(page, "Type trial").fill("trial");
@@ -239,6 +249,36 @@ class ConsoleTasksIT {
             assertThat(page.locator(".hits a").allInnerTexts()).contains(name);
         }
         checks.check(page, "/search", Set.of(Role.SECURITY_OFFICER));
+    }
+
+    private void useAKeyOnApproval(Page officer, Page page) {
+        AdminProgram admin = AdminProgram.demo(cluster, cluster.home());
+        String token = " --token " + cluster.token();
+        admin.done("key generate --type ec --label release" + token);
+        admin.done("application onboard ci --for pkcs11 --key release --allow on-approval --out "
+                + cluster.applicationFiles("ci") + token);
+        admin.done("approval require use 1" + token);
+        assertThat(admin.done("key show release" + token)).contains("demo-local, ci (needs approval)");
+
+        follow(officer, "Applications");
+        assertThat(officer.locator("tbody").innerText()).contains("SHA-256").doesNotContainPattern("\\p{XDigit}{64}");
+        assertThat(officer.locator("tbody td").getByText("Request approval").boundingBox().width)
+                .isGreaterThan(190);
+
+        ConsoleBrowser.openKeys(page, cluster.token());
+        follow(page, "release");
+        seen(page.locator("[aria-labelledby=permitted]").getByText("demo-local, ci (needs approval)"));
+        button(page, "Require approval").click();
+        submit(page);
+        seen(page.getByText("Every use of this key needs an approval."));
+        seen(page.locator("[aria-labelledby=permitted]").getByText("demo-local (needs approval)"));
+
+        button(page, "Request access").click();
+        Map.of("Application", "ci", "Number of uses", "3", "Reason", "Release 2.4")
+                .forEach((label, value) -> field(page, label).fill(value));
+        submit(page);
+        seen(page.locator("tbody th")
+                .getByText(Pattern.compile("Let application \"ci\" sign .*\"release\".* 3 times")));
     }
 
     private void suspendTheSelectedKeysWithApproval(Page officer, Page page) {

@@ -30,6 +30,7 @@ import picocli.CommandLine;
 final class PageChecks {
     private static final int MAX_SCREENS = 3;
     private static final ViewportSize SMALL_PHONE = new ViewportSize(360, PHONE.height);
+    private static final ViewportSize LAPTOP = new ViewportSize(1_366, 768);
     private static final Pattern SHELL_WORD = Pattern.compile("(?:'[^']*'|[^ '])+");
 
     private final CommandLine cli = AdminCli.commandLine();
@@ -140,6 +141,7 @@ final class PageChecks {
             analyse(new AxeBuilder(page), kind + " on a phone");
         }
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.LIGHT));
+        measure(page, kind, LAPTOP, false);
         measure(page, kind, DESKTOP, true);
         analyse(new AxeBuilder(page), kind);
     }
