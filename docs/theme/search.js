@@ -71,9 +71,9 @@ function excerpt(text, terms) {
   return rest.length > EXCERPT_CHARS ? rest.slice(0, EXCERPT_CHARS).replace(/\S*$/, "…") : rest;
 }
 
-function showResults(place, question) {
+function showResults(place, question, results) {
   const add = (parent, tag, properties) => Object.assign(parent.appendChild(document.createElement(tag)), properties);
-  const results = searchIn(PAGES)(question);
+  place.replaceChildren();
   add(place, "h1", { textContent: `${results.length ? "Results" : "No results"} for “${question}”` });
   const list = add(place, "ul", { className: "search" });
   for (const { page, section, terms } of results) {
@@ -84,9 +84,18 @@ function showResults(place, question) {
     });
     add(item, "p", { className: "context", textContent: excerpt(section.text, terms) });
   }
-  document.querySelector(".sidebar-search").value = question;
 }
 
-document.addEventListener("DOMContentLoaded", () =>
-  showResults(document.getElementById("search-results"), new URLSearchParams(location.search).get("q") ?? ""),
-);
+document.addEventListener("DOMContentLoaded", () => {
+  const search = searchIn(PAGES);
+  const field = document.querySelector(".sidebar-search");
+  const answer = () => showResults(document.getElementById("search-results"), field.value, search(field.value));
+  field.value = new URLSearchParams(location.search).get("q") ?? "";
+  answer();
+  // Loading the page again would build the index again.
+  field.form.addEventListener("submit", (event) => {
+    event.preventDefault();
+    history.replaceState(null, "", "?" + new URLSearchParams({ q: field.value }));
+    answer();
+  });
+});

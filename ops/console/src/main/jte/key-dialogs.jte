@@ -54,7 +54,7 @@
           options = List.of("", "Default for the type", "sign", "Sign", "encrypt", "Decrypt", "wrap", "Unwrap keys", "derive", "Agree on keys"))
       @template.ui.field(label = "ID (optional)", name = "id", pattern = "([0-9a-fA-F]{2})*", placeholder = "random")
     </div>
-    @template.ui.check(label = "Exportable", name = "exportable", hint = "(every user of the token can read the key)")
+    @template.ui.check(label = "Exportable", name = "exportable", hint = "(operators, and applications that may export, can read it)")
   `)
   @template.ui.dialog(frame = frame, label = "Store secret", action = "/slots/" + slot + "/import", fields = Map.of("secret", "true"),
       cli = "craton-admin secret put" + token + " NAME FILE", content = @`

@@ -56,6 +56,7 @@ import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -63,6 +64,7 @@ import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The components that serve applications: the actor system, its actors, the gateway and the KMS listener. They start and
@@ -308,16 +310,20 @@ final class ServingParts implements AutoCloseable {
     private void ensureBreakGlass() {
         OperatorAdministration register =
                 new OperatorAdministration(new AgreedOperators(agreed.state(AgreedOperators.KIND)), TimeOfDay.CLOCK);
-        try {
-            if (configuration
-                    .admin()
-                    .flatMap(admin -> admin.operators().breakGlass())
-                    .filter(register::createBreakGlass)
-                    .isPresent()) {
-                LOG.info("created the break-glass account");
+        var account = configuration.admin().flatMap(admin -> admin.operators().breakGlass());
+        for (boolean isFirst = true; !closed; isFirst = false) {
+            try {
+                if (account.filter(register::createBreakGlass).isPresent()) {
+                    LOG.info("created the break-glass account");
+                } else if (!isFirst) {
+                    LOG.info("found the break-glass account");
+                }
+                return;
+            } catch (OperatorState.OperatorStateUnavailableException e) {
+                LOG.atLevel(isFirst ? Level.WARN : Level.DEBUG)
+                        .log("cannot check yet whether the break-glass account exists, will retry: {}", e.getMessage());
+                LockSupport.parkNanos(TOKEN_TIMEOUT.toNanos());
             }
-        } catch (OperatorState.OperatorStateUnavailableException e) {
-            LOG.warn("cannot check yet whether the break-glass account exists: {}", e.getMessage());
         }
     }
 

@@ -416,7 +416,7 @@ public final class TestCluster implements AutoCloseable {
         Awaitility.await()
                 .until(() -> nodes().stream()
                         .anyMatch(node -> read(home.resolve(node).resolve("log/node.log"))
-                                .contains("created the break-glass account")));
+                                .matches("(?s).*(created|found) the break-glass account.*")));
         return home.resolve("operators/break-glass.password");
     }
 

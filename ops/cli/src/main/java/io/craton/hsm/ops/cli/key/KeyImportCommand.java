@@ -86,7 +86,7 @@ final class KeyImportCommand extends AdminCommand {
             description = "Read the key password from FILE, if it differs from the keystore password.")
     private @Nullable String keyPasswordFile;
 
-    @Option(names = "--exportable", description = "Allow every user of the token to read and export the keys.")
+    @Option(names = "--exportable", description = "Let operators, and applications that may export, read the keys.")
     private boolean exportable;
 
     @Option(

@@ -14,8 +14,6 @@ import io.craton.hsm.ops.cluster.ConsoleBrowser;
 import io.craton.hsm.ops.cluster.TestCluster;
 import io.craton.hsm.ops.console.page.Documentation;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,7 +81,6 @@ class DocumentationSiteIT {
     }
 
     @Test
-    @Timeout(600)
     void findsTheRightPageAmongTheFirstThreeForNineOfTenQuestions() throws IOException {
         List<List<String>> questions = Files.readAllLines(QUESTIONS).stream()
                 .filter(line -> !line.startsWith("#"))
@@ -92,6 +89,7 @@ class DocumentationSiteIT {
         List<String> missed = new ArrayList<>();
         try (BrowserContext stranger = browser.stranger()) {
             Page page = stranger.newPage();
+            page.navigate(url("search.md"));
             for (List<String> question : questions) {
                 List<String> hits = search(page, question.getFirst());
                 assertThat(hits).noneMatch(hit -> hit.matches("docs/(adr|fips|internals)/.*"));
@@ -109,11 +107,15 @@ class DocumentationSiteIT {
 
     /** Returns the pages that are found, such as {@code docs/operate/keys}. */
     private static List<String> search(Page page, String question) {
-        page.navigate(url("search.md") + "?q=" + URLEncoder.encode(question, StandardCharsets.UTF_8));
-        seen(page.locator("#search-results h1"));
-        return page.locator("#search-results a").all().stream()
-                .map(hit -> hit.getAttribute("href").replaceFirst("\\.html.*", ""))
-                .toList();
+        page.fill(".sidebar-search", question);
+        page.press(".sidebar-search", "Enter");
+        assertThat(page.textContent("#search-results h1")).contains(question);
+        Object found =
+                page.locator("#search-results a").evaluateAll("hits => hits.map(hit => hit.getAttribute('href'))");
+        return ((List<?>) found)
+                .stream()
+                        .map(hit -> hit.toString().replaceFirst("\\.html.*", ""))
+                        .toList();
     }
 
     @Test

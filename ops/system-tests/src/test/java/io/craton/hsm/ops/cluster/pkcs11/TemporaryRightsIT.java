@@ -56,8 +56,8 @@ class TemporaryRightsIT {
             }
             assertThat(sign(cluster, credential)).contains("\"signature\"");
 
-            admin.done("application revoke ci --yes");
-            admin.done("application delete ci --yes");
+            admin.doneWhenAvailable("application revoke ci --yes");
+            admin.doneWhenAvailable("application delete ci --yes");
             assertThat(sign(cluster, register(admin, root.resolve("second"))))
                     .contains("waits for approval")
                     .doesNotContain(request);
@@ -79,7 +79,7 @@ class TemporaryRightsIT {
 
     /** Returns the API token. */
     private static String register(AdminProgram admin, Path files) {
-        admin.done(
+        admin.doneWhenAvailable(
                 "application onboard ci --for native --token signing --key release --allow on-approval --out " + files);
         return admin.done("application credential create ci").strip();
     }
