@@ -67,9 +67,11 @@ class OperatorPagesIT extends PackagedPages {
 
     @Test
     void applicationsAreRegisteredAndRevoked() throws IOException {
-        String script = commands(page("applications")).replace("payments", "$CRATON_TOKEN");
+        // CredentialsIT has the files and the ID that these commands need.
+        String script =
+                without("jwt|revoke shop ID", commands(page("applications"))).replace("payments", "$CRATON_TOKEN");
 
-        assertThat(run(script)).contains("Web shop");
+        assertThat(run(script)).contains("reports", "session-*");
     }
 
     @Test
