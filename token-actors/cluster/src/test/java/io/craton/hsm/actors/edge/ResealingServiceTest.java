@@ -16,19 +16,20 @@ import io.craton.hsm.core.object.Template;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The cluster gets a new key while an application uses its objects. */
-@ExtendWith(FakeCluster.Shared.class)
 class ResealingServiceTest {
     private static final int GROUP = 1;
     private static final byte[] DATA = {1, 2, 3};
 
-    private final FakeCluster cluster;
+    /** Not the shared one: all tokens of a group are counted, and a large one of another test needs several calls. */
+    private final FakeCluster cluster = FakeCluster.ofThreeNodes();
 
-    ResealingServiceTest(FakeCluster cluster) {
-        this.cluster = cluster;
+    @AfterEach
+    void stop() {
+        cluster.close();
     }
 
     private static Template publicHmacKey() {
