@@ -11,7 +11,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  * may repeat (RFC 9113, section 8.7). Thread-safe.
  */
 final class OpenStreams {
-    /** About 30 MiB. */
     static final int MAX_STREAMS = 4_096;
 
     /** What one connection may have open. Jetty announces this number. */
@@ -24,9 +23,9 @@ final class OpenStreams {
     private final AtomicInteger total = new AtomicInteger();
 
     /**
-     * Counts a stream that has opened or ended.
+     * Counts streams that have opened or ended.
      *
-     * @param change 1 or -1
+     * @param change positive if they have opened, and never 0
      * @return how many streams a connection from this address may now have
      */
     int add(String source, int change) {

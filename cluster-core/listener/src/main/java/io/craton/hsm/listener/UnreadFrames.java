@@ -82,22 +82,12 @@ final class UnreadFrames implements FlowControlStrategy.Factory {
         private final AtomicInteger unread = new AtomicInteger();
         private volatile boolean isEnded;
 
-        /** The address for which {@link OpenStreams} counts it. Null if it began on an anonymous connection. */
-        private final @Nullable String openedBy;
-
         /** Guarded by the lock. */
         private int counted;
 
         Body(OfConnection connection, Stream stream) {
             this.connection = connection;
             this.stream = stream;
-            this.openedBy = connection.source;
-        }
-
-        void countAsOpen(int change) {
-            if (openedBy != null) {
-                ((HTTP2Session) stream.getSession()).setMaxRemoteStreams(openStreams.add(openedBy, change));
-            }
         }
 
         String source() {
@@ -141,25 +131,37 @@ final class UnreadFrames implements FlowControlStrategy.Factory {
         /** Written under the lock. Null while the connection is anonymous: it then has a budget of its own. */
         private volatile @Nullable String source;
 
+        /** How many of its streams {@link OpenStreams} counts. Guarded by this object. */
+        private int countedAsOpen;
+
         private OfConnection() {
             super(RENEWAL_RATIO);
         }
 
-        /** Counts this connection's frames from now on, including those that are waiting. */
+        /** Counts this connection's streams and frames from now on, including those that it already has. */
         void identified(InetSocketAddress client) {
             synchronized (lock) {
                 source = AddressBlock.ofClient(client.getAddress());
                 bodies.values().forEach(Body::recount);
             }
+            bodies.keySet().stream().findAny().ifPresent(this::countOpenStreams);
             makeRoom();
+        }
+
+        /** @param any a present or former stream of this connection */
+        private synchronized void countOpenStreams(Stream any) {
+            int more = bodies.size() - countedAsOpen;
+            if (source instanceof String client && more != 0) {
+                countedAsOpen += more;
+                ((HTTP2Session) any.getSession()).setMaxRemoteStreams(openStreams.add(client, more));
+            }
         }
 
         @Override
         public void onStreamCreated(Stream stream) {
             super.onStreamCreated(stream);
-            Body body = new Body(this, stream);
-            body.countAsOpen(1);
-            bodies.put(stream, body);
+            bodies.put(stream, new Body(this, stream));
+            countOpenStreams(stream);
         }
 
         @Override
@@ -184,7 +186,7 @@ final class UnreadFrames implements FlowControlStrategy.Factory {
         public void onStreamDestroyed(Stream stream) {
             if (bodies.remove(stream) instanceof Body body) {
                 body.isEnded = true;
-                body.countAsOpen(-1);
+                countOpenStreams(stream);
                 if (body.unread.get() > UNCOUNTED_FRAMES_EACH) {
                     body.recount();
                 }

@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,10 +137,8 @@ class IdentifiedConnectionTest {
 
     @Test
     void theFramesOfAStrangerCountOnlyOnceItHasShownACredential() throws Exception {
-        SSLContext withoutCertificate = SSLContext.getInstance("TLS");
-        withoutCertificate.init(null, new TrustManager[] {tls.trustManager()}, null);
         try (RawHttp2 honest = post("/honest", HALF);
-                RawHttp2 _ = post(RawHttp2.to(withoutCertificate, port, 0), "/stranger", UnreadFrames.MAX_FRAMES)) {
+                RawHttp2 _ = post(RawHttp2.to(withoutCertificate(), port, 0), "/stranger", UnreadFrames.MAX_FRAMES)) {
             assertThat(read("/honest", 1)).isOne();
 
             socketOf("/stranger").identified();
@@ -149,18 +148,27 @@ class IdentifiedConnectionTest {
     }
 
     @Test
-    void theAddressThatFillsThePortWithRequestsIsRefusedMoreUntilItEndsSome() throws IOException {
+    void theAddressThatFillsThePortWithRequestsIsRefusedMoreUntilItEndsSome() throws Exception {
         List<RawHttp2> filling = new ArrayList<>();
         Socket elsewhere = new Socket(InetAddress.getLoopbackAddress(), port, InetAddress.ofLiteral("127.0.0.2"), 0);
         try (RawHttp2 honest = new RawHttp2(tls.context(), elsewhere, 0);
                 RawHttp2 greedy = RawHttp2.to(tls.context(), port, 0)) {
+            // The first requests begin before their connection has shown a credential.
+            filling.add(RawHttp2.to(withoutCertificate(), port, 0));
+            open(filling.getLast(), "/early", OpenStreams.PER_CONNECTION_WHEN_FULL);
+            socketOf("/early/0").identified();
             while (held.size() < OpenStreams.MAX_STREAMS) {
                 filling.add(RawHttp2.to(tls.context(), port, 0));
-                open(filling.getLast(), "/filling" + filling.size(), OpenStreams.PER_CONNECTION);
+                open(
+                        filling.getLast(),
+                        "/filling" + filling.size(),
+                        Math.min(OpenStreams.PER_CONNECTION, OpenStreams.MAX_STREAMS - held.size()));
             }
+            filling.getLast().send(RawHttp2.request(999, 0, "POST", "/refused"), 1);
+            assertThat(filling.getLast().receive(RawHttp2.RESET).stream()).isEqualTo(999);
+
             open(honest, "/honest", OpenStreams.PER_CONNECTION);
             open(greedy, "/greedy", OpenStreams.PER_CONNECTION_WHEN_FULL);
-
             greedy.send(RawHttp2.request(99, 0, "POST", "/refused"), 1);
 
             assertThat(greedy.receive(RawHttp2.RESET).payload()).endsWith(ErrorCode.REFUSED_STREAM_ERROR.code);
@@ -174,6 +182,12 @@ class IdentifiedConnectionTest {
         try (RawHttp2 later = RawHttp2.to(tls.context(), port, 0)) {
             open(later, "/later", OpenStreams.PER_CONNECTION);
         }
+    }
+
+    private SSLContext withoutCertificate() throws GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, new TrustManager[] {tls.trustManager()}, null);
+        return context;
     }
 
     private void open(RawHttp2 client, String prefix, int requests) throws IOException {

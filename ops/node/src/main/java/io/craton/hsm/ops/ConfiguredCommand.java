@@ -18,7 +18,7 @@ abstract class ConfiguredCommand implements Callable<Integer> {
             names = "--config",
             required = true,
             paramLabel = "FILE",
-            description = "The node's configuration file. The installed command fills in /etc/craton-hsm/node.conf.")
+            description = "The node's configuration file, such as /etc/craton-hsm/node.conf.")
     private Path config = Path.of("");
 
     @Spec

@@ -92,6 +92,7 @@ class LimitsPageTest {
             | Limit | Value |
             |---|---|
             | Headers of an HTTPS request | {listener.HttpsConnector.MAX_HEADER_BYTES} |
+            | Open HTTP/2 requests | {listener.OpenStreams.PER_CONNECTION} for a connection, {listener.OpenStreams.MAX_STREAMS} for a port |
             | Requests of an application that wait for a node's processors | {actors.crypto.CryptoDispatcher.MAX_WAITING} |
             | Waiting requests for slow operations, such as RSA key generation | {actors.crypto.CryptoDispatcher.MAX_WAITING_SLOW} |
             | Time that `craton-admin` waits for a node | {ops.cli.client.AdminClient.READ_TIMEOUT}, or {ops.cli.client.AdminClient.PATIENT_TIMEOUT} for a backup |

@@ -619,7 +619,7 @@ public enum AdminOperation {
             "/api/v1/applications/{name}",
             MANAGE_APPLICATIONS,
             "Delete a revoked application, which unblocks its credentials",
-            Set.of(STOP),
+            Set.of(ACCESS),
             Trait.TEAMS),
     API_TOKEN_CREATE(
             "api-token.create",

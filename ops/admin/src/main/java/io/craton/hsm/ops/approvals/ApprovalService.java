@@ -46,7 +46,6 @@ import org.slf4j.LoggerFactory;
 public final class ApprovalService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ApprovalService.class);
     private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(1);
-    private static final Duration FIRST_SWEEP_DELAY = Duration.ofSeconds(1);
     private static final int ID_BYTES = 6;
 
     /** For this long after an execution, the same request counts as a retry and does not ask for a new approval. */
@@ -297,7 +296,7 @@ public final class ApprovalService implements AutoCloseable {
         return state.submit(new ApprovalCommand.Deny(clock.millis(), id, by));
     }
 
-    /** Denies the open requests of an application and ends its rights. Returns their IDs. */
+    /** Denies the open requests of an application and ends its rights, each with an audit record. Returns their IDs. */
     public List<String> denyAccessOf(String application, OperatorId by) {
         List<String> open = list().stream()
                 .filter(it -> it.request().isOpen(clock.millis())
@@ -305,7 +304,7 @@ public final class ApprovalService implements AutoCloseable {
                         && access.request().application().equals(application))
                 .map(StoredRequest::id)
                 .toList();
-        open.forEach(id -> deny(id, by));
+        open.forEach(id -> expire(new ApprovalCommand.Deny(clock.millis(), id, by)));
         return open;
     }
 
@@ -351,37 +350,21 @@ public final class ApprovalService implements AutoCloseable {
         }
     }
 
-    /** Makes a node that has just started a witness of the rights, before the next node is restarted. Does not block. */
-    public void sweepWhenAvailable() {
-        try {
-            var _ = scheduler.schedule(
-                    () -> {
-                        if (!trySweep()) {
-                            sweepWhenAvailable();
-                        }
-                    },
-                    FIRST_SWEEP_DELAY.toMillis(),
-                    TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("stopped checking for expired requests: the node is shutting down");
-        }
-    }
-
-    /** Returns false if the cluster did not answer. */
-    private boolean trySweep() {
+    private void trySweep() {
         try {
             sweep();
         } catch (OperatorStateUnavailableException e) {
-            LOG.debug("cannot check for expired requests, will retry: {}", e.getMessage());
-            return false;
+            LOG.info("cannot check for expired requests, will retry: {}", e.getMessage());
         } catch (RuntimeException e) {
             LOG.error("failed to close expired requests", e);
         }
-        return true;
     }
 
-    /** Closes expired requests, and renews the witnesses of rights, so that these outlast a rolling restart. */
-    void sweep() {
+    /**
+     * Closes expired requests, and renews the witnesses of rights. This happens every minute. A node that has just
+     * started must also call it, so that rights outlast a rolling restart.
+     */
+    public void sweep() {
         expire(new ApprovalCommand.Sweep(clock.millis()));
         if (state.recent().all().values().stream().anyMatch(it -> it.isRight(clock.millis()))) {
             var _ = witness();

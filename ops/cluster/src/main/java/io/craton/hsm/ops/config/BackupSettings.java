@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code backup} section: where cluster backups are stored.
@@ -91,13 +92,14 @@ public record BackupSettings(Path directory, Optional<S3> s3, boolean allowsToke
                         section,
                         "prefix",
                         "([\\w-][\\w.-]{0,63}/){0,7}[\\w-][\\w.-]{0,63}/?",
-                        "a path such as hsm/prod")
+                        "a path such as hsm/prod",
+                        null)
                 : "";
         S3 s3 = new S3(
                 url,
-                matching(section, "bucket", "[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]", "the name of a bucket"),
+                matching(section, "bucket", "[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]", "the name of a bucket", null),
                 prefix.isEmpty() || prefix.endsWith("/") ? prefix : prefix + "/",
-                region(section),
+                matching(section, "region", "[\\w-]{1,64}", "a region", "us-east-1"),
                 section.flag("path-style", true),
                 NodeConfigurationReader.checked(
                         section, "credentials-file", section.path("credentials-file"), FileChecks::secret),
@@ -110,16 +112,10 @@ public record BackupSettings(Path directory, Optional<S3> s3, boolean allowsToke
         return s3;
     }
 
-    private static String region(Section section) {
-        String region = section.string("region", "a region", "us-east-1");
-        if (!region.matches("[\\w-]{0,64}")) {
-            section.refuse("region", "expected a region");
-        }
-        return region;
-    }
-
-    private static String matching(Section section, String key, String pattern, String expected) {
-        String text = section.string(key, expected);
+    /** @param whenAbsent null if the setting has no default */
+    private static String matching(
+            Section section, String key, String pattern, String expected, @Nullable String whenAbsent) {
+        String text = whenAbsent == null ? section.string(key, expected) : section.string(key, expected, whenAbsent);
         if (!text.isEmpty() && !text.matches(pattern)) {
             section.refuse(key, "expected " + expected);
         }

@@ -214,7 +214,6 @@ final class ServingParts implements AutoCloseable {
                     OperatorSignInService.CLOCK,
                     new MemberRuns(admin),
                     webhook(configuration, started)));
-            approvals.sweepWhenAvailable();
             node.useApprovalsOf(new ApprovedAccess(
                     approvals,
                     () -> foundation.operatorSettings().latest().settings().approvals(),
@@ -295,7 +294,10 @@ final class ServingParts implements AutoCloseable {
         boolean isFirst = !tokens.hasEverAnswered();
         Duration pause = tokens.record(node.tokensAnswer(TOKEN_TIMEOUT), System.nanoTime());
         if (isFirst && tokens.hasEverAnswered()) {
-            Thread.ofVirtual().name("craton-break-glass").start(this::ensureBreakGlass);
+            Thread.ofVirtual().name("craton-first-duties").start(() -> {
+                repeatUntilAvailable("renew the approved rights", services.approvals()::sweep);
+                repeatUntilAvailable("look for the break-glass account", this::ensureBreakGlass);
+            });
         }
         if (!timer.isShutdown()) {
             var _ = timer.schedule(() -> askTokens(timer), pause.toMillis(), TimeUnit.MILLISECONDS);
@@ -311,17 +313,19 @@ final class ServingParts implements AutoCloseable {
         OperatorAdministration register =
                 new OperatorAdministration(new AgreedOperators(agreed.state(AgreedOperators.KIND)), TimeOfDay.CLOCK);
         var account = configuration.admin().flatMap(admin -> admin.operators().breakGlass());
+        if (account.filter(register::createBreakGlass).isPresent()) {
+            LOG.info("created the break-glass account");
+        }
+    }
+
+    private void repeatUntilAvailable(String duty, Runnable work) {
         for (boolean isFirst = true; !closed; isFirst = false) {
             try {
-                if (account.filter(register::createBreakGlass).isPresent()) {
-                    LOG.info("created the break-glass account");
-                } else if (!isFirst) {
-                    LOG.info("found the break-glass account");
-                }
+                work.run();
                 return;
             } catch (OperatorState.OperatorStateUnavailableException e) {
-                LOG.atLevel(isFirst ? Level.WARN : Level.DEBUG)
-                        .log("cannot check yet whether the break-glass account exists, will retry: {}", e.getMessage());
+                LOG.atLevel(isFirst ? Level.INFO : Level.DEBUG)
+                        .log("cannot {} yet, will retry: {}", duty, e.getMessage());
                 LockSupport.parkNanos(TOKEN_TIMEOUT.toNanos());
             }
         }

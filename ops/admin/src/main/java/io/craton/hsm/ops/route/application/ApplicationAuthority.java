@@ -53,12 +53,28 @@ record ApplicationAuthority(Operator operator, AdminOperation operation) {
             case ApplicationCommand.RemoveGrant(String name, var grant) ->
                 in(registry, name, Optional.of(grant.slots()));
             case ApplicationCommand.Revoke(String name) -> in(registry, name, Optional.empty());
-            case ApplicationCommand.Delete(String name) -> in(registry, name, Optional.empty());
+            case ApplicationCommand.Delete(String name) -> {
+                SlotSet opened = openedByDeleting(registry, name);
+                Impact impact = in(registry, name, Optional.of(opened));
+                yield opened.isEmpty() ? impact.only(Effect.STOP) : impact;
+            }
             case ApplicationCommand.SetIssuer _,
                     ApplicationCommand.RemoveIssuer _,
                     ApplicationCommand.WithdrawSlot _,
                     ApplicationCommand.Own _ -> Impact.of(operation);
         };
+    }
+
+    /** The tokens of the other applications that could admit a client which this one still blocks. */
+    private static SlotSet openedByDeleting(ApplicationRegistry registry, String name) {
+        List<Credential> blocked =
+                registry.find(name).map(RegisteredApplication::blocked).orElse(List.of());
+        return registry.applications().stream()
+                .filter(other -> other.credentials().stream()
+                        .anyMatch(admitted -> blocked.stream()
+                                .anyMatch(it -> CredentialOverlap.isPossible(it, admitted, registry.issuers()))))
+                .map(other -> other.policy().slots())
+                .reduce(SlotSet.NONE, SlotSet::or);
     }
 
     /** Refuses a credential that could take clients away from an application that is not the operator's. */

@@ -90,7 +90,13 @@ public final class ApprovalViews {
 
     private static State state(ChangeRequest request) {
         if (request.access().isPresent()) {
-            return State.valueOf(request.accessState(TimeOfDay.CLOCK.millis()).name());
+            return switch (request.accessState(TimeOfDay.CLOCK.millis())) {
+                case PENDING -> State.PENDING;
+                case ACTIVE -> State.ACTIVE;
+                case USED -> State.USED;
+                case DENIED -> State.DENIED;
+                case EXPIRED -> State.EXPIRED;
+            };
         }
         return switch (request.progress()) {
             case Progress.Open _ -> request.isApproved() ? State.APPROVED : State.PENDING;

@@ -8,14 +8,18 @@ import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.edge.AgreedCluster;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.audit.MemoryTrail;
+import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.Roles;
+import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.ApprovalPreset;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ApplicationRegistry;
@@ -415,6 +419,27 @@ class RegistryResourceTest {
                                 .map(it -> it.application())
                                 .toList()))
                 .isEqualTo(Outcome.done(List.of(other)));
+    }
+
+    @Test
+    void deletingAnApplicationWidensAccessOnlyIfAnotherWouldAdmitItsClients() throws UnavailableException {
+        changed(AdminOperation.APPLICATION_CREATE, named("stolen", "subject:CN=shop,O=Example"), "");
+        changed(AdminOperation.APPLICATION_REVOKE, new Empty(), "stolen");
+        Operator officer = new Operator(
+                new OperatorId("certificate", "anne"),
+                Roles.of(Set.of(Role.SECURITY_OFFICER)),
+                Operator.SecondFactorUse.NOT_REQUIRED,
+                Membership.UNKNOWN);
+        ApplicationAuthority authority = new ApplicationAuthority(officer, AdminOperation.APPLICATION_DELETE);
+        ApprovalRules rules = ApprovalRules.of(ApprovalPreset.TWO_PERSON);
+        ApplicationCommand delete = new ApplicationCommand.Delete("stolen");
+        assertThat(authority.impact(first.read(), delete).approvals(rules, officer))
+                .isZero();
+
+        create("shop", "slot=0 label=shop");
+
+        assertThat(authority.impact(first.read(), delete).approvals(rules, officer))
+                .isPositive();
     }
 
     @Test

@@ -14,10 +14,12 @@ import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.AccessStatus;
 import io.craton.hsm.core.access.AccessTerms;
+import io.craton.hsm.core.access.Approval;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.MissingApproval;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Effect;
+import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
@@ -99,6 +101,12 @@ class UseOnApprovalTest {
         return new OperationSpec(mechanism, MechanismParameters.None.NONE, key);
     }
 
+    private Principal granted(String name, String rights) {
+        keys.grant(name, "keys=all allow=" + rights);
+        return new Principal.Application(
+                Caller.application(name, "192.0.2.7"), keys.node().policies.get(name));
+    }
+
     private final class Application {
         private final HsmService hsm = keys.node().served;
         private final Principal principal;
@@ -107,10 +115,12 @@ class UseOnApprovalTest {
         private long sequence;
 
         Application(String name, String rights) {
-            keys.grant(name, "keys=all allow=" + rights);
-            principal = new Principal.Application(
-                    Caller.application(name, "192.0.2.7"), keys.node().policies.get(name));
-            id = hsm.admit(new Peer.Named(name, "test")).application();
+            this(granted(name, rights));
+        }
+
+        Application(Principal principal) {
+            this.principal = principal;
+            id = hsm.admit(new Peer.Named(principal.caller().name(), "test")).application();
             session = Refusal.valueOf(ask(new HsmRequest.OpenSession(new SlotId(0), true)));
             Refusal.valueOf(ask(
                     new HsmRequest.Login(session, Role.USER, Fixture.pin("1234").into(hsm.secrets()))));
@@ -200,6 +210,36 @@ class UseOnApprovalTest {
                         .contains(request, Sha256.hex(FILE), "ldap:alice", "ldap:bob"));
         trail.fails = true;
         assertThat(ci.sign(FILE).isDone()).isFalse();
+    }
+
+    @Test
+    void anOperatorsUseIsOnDiskWithItsApprovers() {
+        requireApproval(release);
+        Approval approval = new Approval("0123456789ab", List.of("ldap:alice"));
+        Application olga = new Application(new Principal.Operator(
+                Caller.operator("olga"), new Actor.Person("olga", ""), "", Optional.of(approval)));
+        trail.awaited.clear();
+
+        assertThat(olga.sign(FILE).isDone()).isTrue();
+
+        assertThat(trail.awaited)
+                .singleElement()
+                .satisfies(entry -> assertThat(entry.act().details().toString())
+                        .contains(approval.id(), Sha256.hex(FILE), "ldap:alice"));
+    }
+
+    @Test
+    void theEndOfAnApplicationEndsOnlyItsOwnRights() {
+        Application ci = new Application("ci", "on-approval");
+        Application other = new Application("other", "on-approval");
+        String request = ci.approved(release, "sign", 3);
+        other.approved(release, "sign", 3);
+
+        assertThat(approvals.denyAccessOf("ci", new OperatorId("ldap", "olga"))).containsExactly(request);
+
+        assertThat(List.of(ci.sign(FILE), other.sign(FILE)))
+                .map(Outcome::isDone)
+                .containsExactly(false, true);
     }
 
     @Test

@@ -220,10 +220,12 @@ public final class ApplicationCommands {
 
     @Command(
             name = "grant",
-            footerHeading = "%nWithout --allow, the application may use the keys, but not export them.%n" + EXAMPLES,
+            footerHeading = EXAMPLES,
             footer = {
                 "  craton-admin application grant web --token payments --key tls",
-                "  craton-admin application grant ca --token pki --key 'ca-*' --allow use,create"
+                "  craton-admin application grant ca --token pki --key 'ca-*' --allow use,create",
+                "",
+                "Without --allow, the application may use the keys, but not export them."
             })
     static final class AddGrant extends Named {
         @Mixin
@@ -250,12 +252,12 @@ public final class ApplicationCommands {
 
     @Command(
             name = "ungrant",
-            footerHeading =
-                    "%nName the same token and keys as in the grant. Without --allow, all operations are removed.%n"
-                            + EXAMPLES,
+            footerHeading = EXAMPLES,
             footer = {
                 "  craton-admin application ungrant web --token payments --key tls",
-                "  craton-admin application ungrant ca --token pki --key 'ca-*' --allow create"
+                "  craton-admin application ungrant ca --token pki --key 'ca-*' --allow create",
+                "",
+                "Name the same token and keys as in the grant. Without --allow, all operations are removed."
             })
     static final class RemoveGrant extends Named {
         @Mixin

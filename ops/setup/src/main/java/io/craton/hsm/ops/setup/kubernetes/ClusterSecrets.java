@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,6 +33,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the two Secrets of a release, and keeps their certificates complete ({@code docs/adr/0068}). Any number of
@@ -136,7 +138,7 @@ record ClusterSecrets(SecretStore store, String release, List<Node> nodes, Set<G
         store.create(clusterName(), entries);
     }
 
-    /** Issues the certificates that are missing, and deletes those of former pods. The Secrets must have been created. */
+    /** Issues the certificates that are missing or about to expire, and deletes those of former pods. The Secrets must have been created. */
     void certify() {
         for (int attempt = 0; attempt < MAX_CONFLICTS; attempt++) {
             if ((!generated.contains(Generated.NODES) || certifyNodes())
@@ -184,14 +186,14 @@ record ClusterSecrets(SecretStore store, String release, List<Node> nodes, Set<G
         }
     }
 
-    /** Does nothing if the Secret was taken offline. */
+    /** Does nothing if the Secret, or the key of its CA, was taken offline. */
     private boolean certifyOperators() {
         Secret secret = store.read(authorityName()).orElse(null);
-        if (secret == null) {
+        if (secret == null || !secret.entries().containsKey(Purpose.OPERATORS.stem() + ".key")) {
             return true;
         }
         List<Subject> lacking = Operators.FIRST.stream()
-                .filter(operator -> !secret.entries().containsKey(operator.name() + ".pem"))
+                .filter(operator -> isDue(secret.entries().get(operator.name() + ".pem")))
                 .toList();
         if (lacking.isEmpty()) {
             return true;
@@ -204,6 +206,13 @@ record ClusterSecrets(SecretStore store, String release, List<Node> nodes, Set<G
             }
         }
         return store.replace(secret);
+    }
+
+    /** Whether an operator's certificate is missing, or in the last quarter of its life. */
+    private static boolean isDue(byte @Nullable [] certificate) {
+        Instant soon = Instant.now().plus(Lifetimes.OPERATOR.dividedBy(4));
+        return certificate == null
+                || Pem.certificate(certificate).getNotAfter().toInstant().isBefore(soon);
     }
 
     /** Unpacks one CA, if it is the one that the nodes trust. */

@@ -4,10 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.ops.setup.cluster.Node;
 import io.craton.hsm.ops.setup.cluster.Ports;
 import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.pki.Pem;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -134,6 +137,26 @@ class ClusterSecretsTest {
         install(3, EMPTY);
         assertThatThrownBy(() -> install(5, EMPTY)).hasMessageContaining("hsm-authority is needed");
         assertThat(store.secrets).containsOnlyKeys("hsm-cluster");
+    }
+
+    @Test
+    void anUpgradeReplacesOnlyTheOperatorCertificatesThatExpireSoon() throws Exception {
+        install(3, EMPTY);
+        Map<String, byte[]> first = Map.copyOf(entries("hsm-authority"));
+        SecretStore.Secret aged = store.read("hsm-authority").orElseThrow();
+        aged.entries()
+                .put(
+                        "security-officer.pem",
+                        Files.readAllBytes(
+                                TestAuthority.create(scratch, "short").certificate()));
+        assertThat(store.replace(aged)).isTrue();
+
+        install(3, EMPTY);
+
+        assertConsistent(3);
+        assertThat(entries("hsm-authority")).containsEntry("auditor.pem", first.get("auditor.pem"));
+        assertThat(entries("hsm-authority").get("security-officer.key"))
+                .isNotEqualTo(first.get("security-officer.key"));
     }
 
     @Test

@@ -68,11 +68,13 @@ public final class UseApprovals {
         this.applications = applications;
     }
 
+    private record OperatorsUse(AccessTerms terms, Approval approval) {}
+
     /** The approval that one call needs, if any. Not thread-safe. */
     final class Claim {
         private final DataPlane.Use use;
         private @Nullable AccessRequest due;
-        private @Nullable Runnable operatorsNote;
+        private @Nullable OperatorsUse ofOperator;
         private boolean hasComputed;
 
         private Claim(DataPlane.Use use) {
@@ -82,7 +84,7 @@ public final class UseApprovals {
         /** Refuses a computation that no right covers. It is called again if the node has to request the key again. */
         Outcome<Outcome.Unit> admit(ObjectResolver.Resolved key, Optional<Slice> input) {
             due = null;
-            operatorsNote = null;
+            ofOperator = null;
             hasComputed = false;
             if (key.toApprove().isEmpty()) {
                 return Outcome.OK;
@@ -93,10 +95,9 @@ public final class UseApprovals {
             AccessTerms terms = AccessTerms.ofCall(key.toApprove(), mechanism, digest);
             Call call = use.call();
             if (call.principal() instanceof Principal.Operator operator) {
-                Optional<Approval> given = operator.keyUse();
-                operatorsNote =
-                        () -> given.ifPresent(it -> noteUse(call, use.spec().key(), terms, it));
-                return given.isPresent() ? Outcome.OK : Outcome.refused(KeyRule.KEY_NEEDS_APPROVAL);
+                ofOperator =
+                        operator.keyUse().map(it -> new OperatorsUse(terms, it)).orElse(null);
+                return ofOperator != null ? Outcome.OK : Outcome.refused(KeyRule.KEY_NEEDS_APPROVAL);
             }
             AccessRequest wanted =
                     request(call, nameOf(call), use.slot(), use.spec().key(), key.object(), terms);
@@ -115,8 +116,8 @@ public final class UseApprovals {
 
         /** Returns the result if its use is committed. A refused decryption or verification also tells the caller something. */
         <T> Outcome<T> release(Outcome<T> result) {
-            if (operatorsNote != null && result.isDone()) {
-                operatorsNote.run();
+            if (ofOperator != null && result.isDone()) {
+                noteUse(use.call(), use.spec().key(), ofOperator.terms(), ofOperator.approval());
             }
             Right right = Right.of(use.operation());
             boolean tellsSomething = result.isDone() || right == Right.DECRYPT || right == Right.VERIFY;
