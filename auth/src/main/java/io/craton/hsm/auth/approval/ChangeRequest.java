@@ -129,6 +129,11 @@ public record ChangeRequest(
         return subject instanceof Access it ? Optional.of(it) : Optional.empty();
     }
 
+    /** Whether it is about the use of a key by this application. */
+    public boolean isFor(String application) {
+        return subject instanceof Access it && it.request().application().equals(application);
+    }
+
     /** Whether it is an application's temporary right at this time. */
     public boolean isRight(long atMillis) {
         return subject instanceof Access && isApproved() && isOpen(atMillis);
@@ -166,7 +171,7 @@ public record ChangeRequest(
     }
 
     /** Whether {@code operator} has approved the request, through any provider. */
-    boolean isApprovedBy(OperatorId operator) {
+    public boolean isApprovedBy(OperatorId operator) {
         return approvals.keySet().stream().anyMatch(approver -> approver.isSamePerson(operator));
     }
 

@@ -59,6 +59,11 @@ public record Assignee(String provider, Kind kind, String name) implements Compa
                         && operator.groups().mayInclude(name));
     }
 
+    /** As {@link #mayInclude}, for an operator whose groups are not known. */
+    public boolean mayName(OperatorId operator) {
+        return isOnePerson() ? names(operator) : provider.equals(operator.provider());
+    }
+
     /** Whether this is the person's name, or the subject of a certificate with that name. */
     public boolean names(OperatorId person) {
         return (kind == Kind.OPERATOR ? Stream.of(name) : commonNames())
@@ -75,7 +80,7 @@ public record Assignee(String provider, Kind kind, String name) implements Compa
                     .getRdns().stream()
                             .filter(rdn -> rdn.getType().equalsIgnoreCase("CN"))
                             .map(rdn -> String.valueOf(rdn.getValue()));
-        } catch (InvalidNameException | IllegalArgumentException e) {
+        } catch (InvalidNameException | IllegalArgumentException | IndexOutOfBoundsException e) {
             // No certificate has such a subject.
             return Stream.empty();
         }

@@ -36,8 +36,9 @@ public final class OperatorSettingsCodec {
 
     private OperatorSettingsCodec() {}
 
-    public static boolean fits(OperatorSettings settings) {
-        return write(settings).getSerializedSize() <= MAX_BYTES;
+    /** The encoded size, which must not exceed {@link #MAX_BYTES}. */
+    public static int bytes(OperatorSettings settings) {
+        return write(settings).getSerializedSize();
     }
 
     public static byte[] encode(OperatorSettings settings) {

@@ -174,6 +174,15 @@ public final class AccessPolicy {
                         .noneMatch(own -> own.keys().isEmpty() || !Collections.disjoint(own.names(), names));
     }
 
+    /** Whether a grant for creating objects accepts this label, whatever else it demands of them. */
+    public boolean mayGiveLabel(SlotId slot, Octets label) {
+        Attributes named = Attributes.builder().put(AttributeType.LABEL, label).build();
+        return grants.stream()
+                .filter(grant -> grant.covers(slot) && grant.rights().contains(Right.CREATE))
+                .anyMatch(grant -> grant.keys().stream()
+                        .allMatch(condition -> condition.type() != AttributeType.LABEL || condition.matches(named)));
+    }
+
     /** Whether a grant permits at least one of the operations on a token object. */
     public boolean permitsOneOf(Set<Right> rights, SlotId slot, Attributes object) {
         return rights.stream().anyMatch(right -> permits(right, slot, object));

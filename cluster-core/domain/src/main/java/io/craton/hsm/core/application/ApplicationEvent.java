@@ -23,6 +23,6 @@ public sealed interface ApplicationEvent {
         }
     }
 
-    /** Changes nothing. It forces a snapshot when the cluster key is replaced. */
+    /** Changes nothing. It forces a snapshot, or makes concurrent changes be decided again. */
     record Renewed() implements ApplicationEvent {}
 }

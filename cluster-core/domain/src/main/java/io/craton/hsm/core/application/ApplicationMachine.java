@@ -305,7 +305,8 @@ public final class ApplicationMachine {
     }
 
     private Decision withdraw(SlotId slot) {
-        List<ApplicationEvent> events = new ArrayList<>();
+        // Even without a grant to remove, a concurrent grant for this slot must be decided again.
+        List<ApplicationEvent> events = new ArrayList<>(List.of(new ApplicationEvent.Renewed()));
         for (RegisteredApplication application : registry.applications()) {
             List<Grant> grants = new ArrayList<>();
             for (Grant grant : application.policy().grants()) {

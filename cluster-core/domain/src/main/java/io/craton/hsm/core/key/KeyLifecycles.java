@@ -9,6 +9,7 @@ import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.limit.LimitLedger;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -67,11 +68,18 @@ public record KeyLifecycles(
                 .reindexed(withCompanions(object));
     }
 
-    /** Only copies follow the constraints of a destroyed key, so those of others need not displace older records. */
+    /**
+     * Only copies follow the constraints of a destroyed key, so those of others need not displace older records. The copies
+     * of a key with limits cannot be used, and destroying the key must not change that.
+     */
     private KeyStates statesWithout(ObjectHandle object) {
-        boolean isFollowed = duplicates.copied().containsKey(object);
-        return (isFollowed || !states.records().containsKey(object) ? states : states.with(object, Constraints.NONE))
-                .without(object);
+        KeyStates kept = states;
+        if (!duplicates.copied().containsKey(object)) {
+            kept = states.records().containsKey(object) ? states.with(object, Constraints.NONE) : states;
+        } else if (!limits.key(object).limits().isEmpty()) {
+            kept = states.with(List.of(object), KeyHold.OPERATOR, true);
+        }
+        return kept.without(object);
     }
 
     public KeyLifecycles withParts(Collection<PartRecord> changed) {

@@ -15,6 +15,7 @@ import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -243,6 +244,11 @@ final class KeyDecisions {
                         .outline(key)
                         .flatMap(StoredObject::material)
                         .isPresent());
+        boolean addsLimit = it.change() instanceof LimitChange.SetLimits
+                && keys.state().lifecycles().limits().key(key).limits().isEmpty();
+        if (addsLimit && keys.destroyedOriginals(key).findAny().isPresent()) {
+            return Decision.refused(KeyRefusal.COPY_OF_DELETED_KEY);
+        }
         return isKey
                 ? new LimitDecisions(clock.epoch()).change(keys.state(), key, it.change(), clock.today())
                 : Decision.refused(KeyRefusal.NOT_A_KEY);

@@ -126,11 +126,17 @@ final class KeyStateDecisions {
                 : Decision.unchanged();
     }
 
-    /** The event that places or lifts a hold on the keys of these versions, if it matters. Copies follow them. */
+    /**
+     * The event that places or lifts a hold on the keys of these versions, if it matters. Copies follow them. An operator
+     * cannot name a destroyed original, so their hold on one of its copies also reaches the others.
+     */
     Stream<TokenEvent> hold(List<ObjectHandle> mains, KeyHold hold, boolean isPlaced) {
         List<ObjectHandle> changed = mains.stream()
                 // A certificate can be archived.
-                .flatMap(main -> isPlaced ? keys.keysOf(main) : keys.partsOf(main).stream())
+                .flatMap(main -> Stream.concat(
+                        isPlaced ? keys.keysOf(main) : keys.partsOf(main).stream(),
+                        hold == KeyHold.OPERATOR ? keys.destroyedOriginals(main) : Stream.empty()))
+                .distinct()
                 .filter(part ->
                         states().of(part).holds().contains(hold) != isPlaced || (isPlaced && hold == KeyHold.OPERATOR))
                 .toList();
@@ -169,10 +175,18 @@ final class KeyStateDecisions {
         return object.objectClass().filter(ObjectClass::isKey).isPresent();
     }
 
-    /** An original that no longer exists gets a record too, because its other copies follow it. */
     static TokenState evolve(TokenState state, TokenEvent.KeyStatesChanged it) {
-        KeyStates states = state.lifecycles().states().with(it.keys(), it.change(), it.effect());
-        for (ObjectHandle key : it.keys()) {
+        return recorded(state, it.keys(), state.lifecycles().states().with(it.keys(), it.change(), it.effect()));
+    }
+
+    static TokenState evolve(TokenState state, TokenEvent.HoldChanged it) {
+        return recorded(state, it.objects(), state.lifecycles().states().with(it.objects(), it.hold(), it.isPlaced()));
+    }
+
+    /** An original that no longer exists gets a record too, because its other copies follow it. */
+    private static TokenState recorded(TokenState state, List<ObjectHandle> changed, KeyStates after) {
+        KeyStates states = after;
+        for (ObjectHandle key : changed) {
             if (state.outline(key).isEmpty() && !states.destroyed().containsKey(key)) {
                 states = states.without(key);
             }

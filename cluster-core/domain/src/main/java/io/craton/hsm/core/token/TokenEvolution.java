@@ -201,8 +201,7 @@ final class TokenEvolution {
             case TokenEvent.PartsDestroyed it -> without(state, it.objects());
             case TokenEvent.KeyRotated it -> keyRotated(state, it);
             case TokenEvent.KeyStatesChanged it -> KeyStateDecisions.evolve(state, it);
-            case TokenEvent.HoldChanged it ->
-                state.withLifecycles(keys.with(keys.states().with(it.objects(), it.hold(), it.isPlaced())));
+            case TokenEvent.HoldChanged it -> KeyStateDecisions.evolve(state, it);
             case TokenEvent.ConstraintsChanged it -> EditDecisions.evolve(state, it);
             case TokenEvent.AttributesChanged it -> state.withObjects(it.objects());
             case TokenEvent.LimitsChanged it -> LimitDecisions.evolve(state, it.change());

@@ -177,6 +177,13 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
                 .distinct();
     }
 
+    /** The keys that a key was copied from, and that no longer exist. Empty if it cannot be read. */
+    Stream<ObjectHandle> destroyedOriginals(ObjectHandle key) {
+        return part(key).stream()
+                .flatMap(it -> KeyCopies.originals(it.attributes()).stream())
+                .filter(original -> state.outline(original).isEmpty());
+    }
+
     VersionLedger versions() {
         return state.lifecycles().versions();
     }

@@ -139,6 +139,42 @@ final class KeyDecisionsTest {
         assertThat(dependsOn(new KeyQuestion.ListPage("", copy, 1), other)).isTrue();
     }
 
+    private ObjectHandle copyOf(ObjectHandle original, String label) {
+        token.done(new TokenCommand.Duplicate(original, false));
+        return create(Refusal.valueOf(KeyCopies.linked(privateKey(label), original)));
+    }
+
+    @Test
+    void destroyingAKeyWithALimitDoesNotFreeItsCopies() {
+        ObjectHandle original = create(privateKey("original"));
+        ObjectHandle copy = copyOf(original, "copy");
+        change(original, limit());
+
+        change(original, new KeyChange.Destroy(true));
+
+        assertThat(key(copy).state()).isEqualTo(KeyState.DISABLED);
+    }
+
+    @Test
+    void aCopyOfADestroyedKeyTakesNoLimitAndIsDisabledWithTheOtherCopies() {
+        ObjectHandle original = create(privateKey("original"));
+        ObjectHandle shown = copyOf(original, "shown");
+        ObjectHandle hidden = copyOf(original, "hidden");
+        change(original, new KeyChange.Destroy(true));
+
+        assertThat(change(shown, limit())).isEqualTo(refused(KeyRefusal.COPY_OF_DELETED_KEY));
+        change(shown, new KeyChange.SetHold(KeyHold.OPERATOR, true));
+        assertThat(key(hidden).state()).isEqualTo(KeyState.DISABLED);
+        change(shown, new KeyChange.SetHold(KeyHold.OPERATOR, false));
+        assertThat(Stream.of(shown, hidden)).allMatch(it -> key(it).state() == KeyState.ACTIVE);
+    }
+
+    private static KeyChange limit() {
+        Optional<Long> none = Optional.empty();
+        return new KeyChange.SetLimits(
+                new LimitChange.SetLimits(LimitedOperation.SIGN, Optional.of(2L), none, none, none));
+    }
+
     private boolean dependsOn(KeyQuestion question, ObjectHandle object) {
         ReadSet readSet = ReadSet.of(keysIn(token.state()), question);
         ask(readSet.keys(), question);

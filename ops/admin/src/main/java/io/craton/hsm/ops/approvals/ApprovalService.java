@@ -35,6 +35,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -296,12 +297,10 @@ public final class ApprovalService implements AutoCloseable {
         return state.submit(new ApprovalCommand.Deny(clock.millis(), id, by));
     }
 
-    /** Denies the open requests of an application and ends its rights, each with an audit record. Returns their IDs. */
-    public List<String> denyAccessOf(String application, OperatorId by) {
+    /** Denies the open requests that match, each with an audit record. This also ends rights. Returns their IDs. */
+    public List<String> denyAll(Predicate<ChangeRequest> matches, OperatorId by) {
         List<String> open = list().stream()
-                .filter(it -> it.request().isOpen(clock.millis())
-                        && it.request().subject() instanceof ChangeRequest.Access access
-                        && access.request().application().equals(application))
+                .filter(it -> it.request().isOpen(clock.millis()) && matches.test(it.request()))
                 .map(StoredRequest::id)
                 .toList();
         open.forEach(id -> expire(new ApprovalCommand.Deny(clock.millis(), id, by)));

@@ -56,7 +56,7 @@ final class FileSettings {
                     it.roles());
         }
         read = read.with(configuration.approvals());
-        if (!OperatorSettingsCodec.fits(read)) {
+        if (OperatorSettingsCodec.bytes(read) > OperatorSettingsCodec.MAX_BYTES) {
             throw new IllegalArgumentException(
                     "the roles and sign-in providers exceed " + OperatorSettingsCodec.MAX_BYTES / 1024 + " KiB");
         }

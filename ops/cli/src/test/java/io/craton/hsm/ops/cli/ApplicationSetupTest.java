@@ -16,7 +16,7 @@ class ApplicationSetupTest {
     private static final String WEB = """
                 "name": "web", "description": "", "profile": "none", "state": "active", "limits": {}, "grants": [],
                 "credentials": [{"text": "cn:web"}], "blockedCredentials": [], "interfaces": ["pkcs11"],
-                "changedBy": "certificate:anne", "apiTokens": [], "accessKeys": [],
+                "changedBy": "certificate:web", "provider": "certificate", "apiTokens": [], "accessKeys": [],
         "keys": {"found": [], "complete": true, "unmatchedGrants": ["slot=0 label=tsl allow=sign"]},
                 "settings": {"hints": [], "silentNodes": ["n3"],
                   "interfaces": [{"name": "pkcs11", "text": "ca.pem client.pem client.key"}]}
@@ -56,9 +56,9 @@ class ApplicationSetupTest {
     }
 
     @Test
-    void givesNoFirstGrantToAnothersApplicationWithACredentialThatTheFileLacks() throws Exception {
+    void givesNoFirstGrantToAnApplicationWithACredentialThatTheFileLacks() throws Exception {
         assertThat(run(200, ExitCode.FAILED, apply("applications: {web: {grants: [{token: shop, key: tls}]}}")))
-                .contains("last changed by anne");
+                .contains("may be another team's");
 
         assertThat(changes).isEmpty();
     }

@@ -236,6 +236,7 @@ final class ServingParts implements AutoCloseable {
                             applications,
                             foundation.operatorSettings(),
                             new OperatorAdministration(operators, TimeOfDay.CLOCK),
+                            approvals,
                             audit.operators())
                     .repeatAll(DisasterRecovery.raftDirectory(configuration));
             AttestationService attestation = new AttestationService(

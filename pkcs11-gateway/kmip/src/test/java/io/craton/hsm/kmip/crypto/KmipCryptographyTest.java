@@ -238,6 +238,18 @@ class KmipCryptographyTest {
     }
 
     @Test
+    void aFurtherNameNeedsAGrantLikeTheFirst() {
+        KmipClient tenant =
+                KmipClient.of(FIXTURE, FIXTURE.application("tenant", "slot=0 label=own-* allow=use,create"));
+
+        assertThat(tenant.refused(Operation.CREATE, tenant.aes(KmipClient.name("own-1"), KmipClient.name("master"))))
+                .isEqualTo(ResultReason.PERMISSION_DENIED);
+        assertThat(tenant.createAes(KmipClient.name("own-1"), KmipClient.name("own-2"))
+                        .text())
+                .isNotEmpty();
+    }
+
+    @Test
     void givesNoKeyStreamToAnApplicationThatMayOnlyEncrypt() {
         KmipClient writer = KmipClient.of(FIXTURE, FIXTURE.application("writer", "slot=0 keys=all allow=encrypt"));
         Ttlv key = client.register(KEY, CIPHER);

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class TemplateReader {
     private static final Wire.Attribute PUBLIC = new Wire.Attribute(Cka.PRIVATE, Slice.of(new byte[1]));
+
+    /** KMIP, AWS and Azure trust what they have stored in these, such as the identifier of an imported key. */
+    private static final Set<Long> OF_OTHER_INTERFACES =
+            Set.of(Cka.VENDOR_METADATA, Cka.VENDOR_AWS_POLICY, Cka.VENDOR_AZURE_NOTES);
 
     private final SecretStore secrets;
     private final boolean withoutLogin;
@@ -60,6 +65,9 @@ final class TemplateReader {
         Optional<Fault> fault = faultOf(template);
         if (fault.isPresent()) {
             return Outcome.refused(fault.get());
+        }
+        if (template.stream().anyMatch(attribute -> OF_OTHER_INTERFACES.contains(attribute.type()))) {
+            return Outcome.refused(Fault.ATTRIBUTE_READ_ONLY);
         }
         ObjectClass named = classIn(template);
         List<Wire.Attribute> given = withoutEmptyLists(template);

@@ -55,6 +55,13 @@ class TemplateReaderTest {
     }
 
     @Test
+    void refusesTheAttributesThatOtherInterfacesTrust() {
+        for (long type : new long[] {Cka.VENDOR_METADATA, Cka.VENDOR_AWS_POLICY, Cka.VENDOR_AZURE_NOTES}) {
+            assertThat(refusal(new WireTemplate().bytes(type, new byte[16]))).isEqualTo(Fault.ATTRIBUTE_READ_ONLY);
+        }
+    }
+
+    @Test
     void keepsTheValueOfACertificateAmongItsAttributes() {
         Template template =
                 read(new WireTemplate().number(Cka.CLASS, Cko.CERTIFICATE).bytes(Cka.VALUE, new byte[16]), null);

@@ -189,8 +189,11 @@ public final class ReadableKey implements AutoCloseable {
             throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right export on the key.");
         }
         if (material.isEmpty()) {
-            throw refused("the token does not reveal its value. Approved mode and standard mode"
-                    + " do not reveal each other's keys");
+            throw refused(
+                    keys.find(main.handle()).constraints().needsApproval()
+                            ? "it needs approval for each use, which a copy would not enforce"
+                            : "the token does not reveal its value. Approved mode and standard mode do not reveal"
+                                    + " each other's keys");
         }
         return Template.of(main.attributes(), material);
     }

@@ -39,6 +39,7 @@ import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.ServingServices;
+import io.craton.hsm.ops.route.operator.ApprovalGate;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -249,9 +250,15 @@ public final class RegistryResource {
      */
     private Predicate<ApplicationRegistry> stillAllows(
             AdminOperation operation, ApplicationCommand command, ApiCall<?> call, Supplier<ChangeSummary> summary) {
-        ApplicationAuthority authority = new ApplicationAuthority(call.caller(), operation);
         ApprovalRules rules = access.local().approvalRules();
-        Predicate<ApplicationRegistry> isCleared = now -> call.isClearedFor(authority.impact(now, command), rules);
+        Predicate<ApplicationRegistry> isCleared = now -> {
+            // Deleting a token removes its roles and then its grants, and no grant may slip in after that.
+            ApiCall<?> current = command instanceof ApplicationCommand.AddGrant
+                    ? ApprovalGate.confirmed(access, call, operation)
+                    : call;
+            return current.isClearedFor(
+                    new ApplicationAuthority(current.caller(), operation).impact(now, command), rules);
+        };
         if (call.clearance().approved().isEmpty()) {
             return isCleared;
         }
@@ -271,7 +278,9 @@ public final class RegistryResource {
             // A temporary right names its application, and must not pass to the next one with that name.
             var _ = accepting(command);
             var _ = Refusals.ofApprovals(
-                    access, it -> it.denyAccessOf(name, call.caller().id()));
+                    access,
+                    it -> it.denyAll(
+                            request -> request.isFor(name), call.caller().id()));
         }
         return serve(service -> switch (service.change(
                 command, call.caller().id().toString(), isAllowed)) {

@@ -73,7 +73,7 @@ public final class ApprovalGate {
         }
         boolean isGuarded = operation.supportsApproval() || operation == AdminOperation.APPROVAL_APPROVE;
         return route.handledBy(received -> {
-            ApiCall<Q> call = isGuarded ? received.by(SettingsRoutes.confirm(node, received, operation)) : received;
+            ApiCall<Q> call = isGuarded || operation.changesState() ? confirmed(node, received, operation) : received;
             if (!isGuarded && call.caller().tokensFor(operation).isAll()) {
                 return route.handle(call);
             }
@@ -81,6 +81,11 @@ public final class ApprovalGate {
             int needed = impact.approvals(node.local().approvalRules(), call.caller());
             return needed == 0 ? route.handle(call) : ask(route, impact, needed, call);
         });
+    }
+
+    /** The call with the roles that its caller has now. Throws a {@link Refusal} if they no longer allow the operation. */
+    public static <Q> ApiCall<Q> confirmed(NodeAccess node, ApiCall<Q> call, AdminOperation operation) {
+        return call.by(SettingsRoutes.confirm(node, call, operation));
     }
 
     /** The impact of a call, if the caller's roles cover it. */

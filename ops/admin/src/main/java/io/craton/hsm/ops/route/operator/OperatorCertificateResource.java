@@ -298,8 +298,9 @@ public final class OperatorCertificateResource {
                                             + " and any matching certificate of a CA."
                                             + remaining(registry, revocation)));
                 }));
+        OperatorId holder = new OperatorId(OperatorId.CERTIFICATE, revocation.name());
+        var _ = Refusals.ofApprovals(node, it -> it.denyAll(request -> request.isApprovedBy(holder), revocation.by()));
         try {
-            OperatorId holder = new OperatorId(OperatorId.CERTIFICATE, revocation.name());
             Refusals.ofSignIn(node, signIn -> signIn.register().endSessions(holder));
         } catch (Refusal e) {
             // A sign-in is usable only together with a valid certificate, so the revocation holds anyway.

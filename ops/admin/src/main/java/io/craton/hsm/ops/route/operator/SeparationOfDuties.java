@@ -11,6 +11,7 @@ import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.GivenApprovals;
@@ -29,6 +30,15 @@ final class SeparationOfDuties {
             throw Refusal.conflict(GivenApprovals.OVERTAKEN);
         }
         call.clearance().requireAsApproved(() -> change);
+    }
+
+    /** Whether a change of the settings may take a role from an approver of the request, in all tokens of the request. */
+    static boolean losesAnApprover(ChangeRequest request, OperatorSettings before, OperatorSettings after) {
+        SlotSet tokens = ChangeText.parse(request.text()).tokens();
+        return before.roles().entrySet().stream()
+                .filter(held -> request.approvals().keySet().stream().anyMatch(held.getKey()::mayName))
+                .map(held -> held.getValue().minus(after.rolesOf(held.getKey())))
+                .anyMatch(lost -> !lost.isEmpty() && lost.allTokens().hasAll(tokens));
     }
 
     /** Whether a request changes, or may change, the approver's own access: by name, by a group or by their provider. */

@@ -5,6 +5,7 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.Roles;
+import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.settings.AccessRules;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.OperatorSettingsCodec;
@@ -26,12 +27,12 @@ import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Refusals;
 import io.craton.hsm.ops.route.Route;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the routes that read and change the operator settings, with the checks that all changes share. */
@@ -101,14 +102,21 @@ final class SettingsRoutes {
             BiFunction<CertificateDuties, ApiCall<Q>, Edit> editor,
             ApiCall<Q> call) {
         AtomicReference<String> done = new AtomicReference<>("");
+        AtomicReference<Predicate<ChangeRequest>> undermined = new AtomicReference<>(_ -> false);
         boolean changed = service.change(now -> {
             CertificateDuties duties = new CertificateDuties(
                     new AccessRules(now), service.certificates().fence());
-            Edit edit = checked(editor, duties, call);
-            SeparationOfDuties.requireCleared(call, edit.impactOf(operation), now, edit.summary());
+            ApiCall<Q> current = call.by(revised(duties.rules(), call, operation));
+            Edit edit = checked(editor, duties, current);
+            SeparationOfDuties.requireCleared(current, edit.impactOf(operation), now, edit.summary());
             done.set(edit.done());
+            undermined.set(request -> SeparationOfDuties.losesAnApprover(request, now, edit.settings()));
             return edit.settings();
         });
+        var _ = Refusals.ofApprovals(
+                node,
+                it -> it.denyAll(
+                        Objects.requireNonNull(undermined.get()), call.caller().id()));
         return new ActionResult(changed, null, changed ? Objects.requireNonNull(done.get()) : "Nothing to change.");
     }
 
@@ -117,14 +125,12 @@ final class SettingsRoutes {
         Edit edit = editor.apply(duties, call);
         OperatorSettings now = duties.rules().settings();
         OperatorSettings next = edit.settings();
-        if (grows(now.providers(), next.providers(), OperatorSettings.MAX_PROVIDERS)
-                || grows(now.roles(), next.roles(), OperatorSettings.MAX_ASSIGNMENTS)
-                || !OperatorSettingsCodec.fits(next.next())) {
+        if (!hasRoom(now, next, call.caller())) {
             throw new Refusal(
                     ProblemKind.FULL,
                     "The cluster can store " + OperatorSettings.MAX_PROVIDERS + " providers and "
                             + OperatorSettings.MAX_ASSIGNMENTS + " role assignments, in "
-                            + OperatorSettingsCodec.MAX_BYTES / 1024 + " KiB.");
+                            + OperatorSettingsCodec.MAX_BYTES / 1024 + " KiB. Teams can fill only the first half.");
         }
         if (!call.caller().id().equals(BreakGlass.ID)) {
             refuseLockOut(now, next);
@@ -132,8 +138,20 @@ final class SettingsRoutes {
         return edit;
     }
 
-    private static boolean grows(Map<?, ?> now, Map<?, ?> next, int limit) {
-        return next.size() > Math.max(now.size(), limit);
+    /** Teams get only half, so that they cannot leave the officers of the whole cluster without room. */
+    static boolean hasRoom(OperatorSettings now, OperatorSettings next, Operator caller) {
+        int share = caller.may(Permission.MANAGE_OPERATORS) ? 1 : 2;
+        return !grows(now.providers().size(), next.providers().size(), OperatorSettings.MAX_PROVIDERS)
+                && !grows(now.roles().size(), next.roles().size(), OperatorSettings.MAX_ASSIGNMENTS / share)
+                && !grows(
+                        OperatorSettingsCodec.bytes(now),
+                        OperatorSettingsCodec.bytes(next),
+                        OperatorSettingsCodec.MAX_BYTES / share)
+                && OperatorSettingsCodec.bytes(next.next()) <= OperatorSettingsCodec.MAX_BYTES;
+    }
+
+    private static boolean grows(int now, int next, int limit) {
+        return next > Math.max(now, limit);
     }
 
     private static void refuseLockOut(OperatorSettings now, OperatorSettings next) {
@@ -166,14 +184,18 @@ final class SettingsRoutes {
             if (rules.revision() > 0) {
                 CertificateDuties.refuseRevoked(service.certificates().latest(), call);
             }
-            return rules.revised(call.caller())
-                    .filter(operator -> operator.may(operation))
-                    .orElseThrow(() -> new Refusal(
-                            ProblemKind.NOT_ALLOWED,
-                            PermissionTable.denial(operation.permission().orElseThrow())));
+            return revised(rules, call, operation);
         } catch (OperatorStateUnavailableException | AgreedState.UnavailableException e) {
             throw new Refusal(ProblemKind.UNAVAILABLE, "Nothing was changed: " + e.getMessage() + ".");
         }
+    }
+
+    private static Operator revised(AccessRules rules, ApiCall<?> call, AdminOperation operation) {
+        return rules.revised(call.caller())
+                .filter(operator -> operator.may(operation))
+                .orElseThrow(() -> new Refusal(
+                        ProblemKind.NOT_ALLOWED,
+                        PermissionTable.denial(operation.permission().orElseThrow())));
     }
 
     /** Calls the settings service, and turns its exceptions into refusals. */

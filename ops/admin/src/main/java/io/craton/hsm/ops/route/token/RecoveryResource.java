@@ -77,9 +77,10 @@ public final class RecoveryResource {
             throw refused(Fault.SESSION_EXISTS);
         }
         new SlotReader(access).expect(slot, call, now -> !serial.equals(now.serial()));
-        // Grants, roles and requests go first: after a crash in between, they must not remain for the next token.
-        new TokenApplications(access).withdraw(slot, call);
+        // Roles, grants and requests go first: after a crash in between, they must not remain for the next token.
+        // Without their roles, the token's officers can add no further ones.
         changeSettings(now -> now.withoutRolesIn(slot));
+        new TokenApplications(access).withdraw(slot, call);
         Refusals.ofApprovals(access, approvals -> approvals.disown(slot));
         try {
             require(access.serving().admin().blankToken(slot, serial, request(access, call), call.deadlineNanos()));

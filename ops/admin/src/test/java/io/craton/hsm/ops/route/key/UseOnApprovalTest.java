@@ -235,7 +235,8 @@ class UseOnApprovalTest {
         String request = ci.approved(release, "sign", 3);
         other.approved(release, "sign", 3);
 
-        assertThat(approvals.denyAccessOf("ci", new OperatorId("ldap", "olga"))).containsExactly(request);
+        assertThat(approvals.denyAll(it -> it.isFor("ci"), new OperatorId("ldap", "olga")))
+                .containsExactly(request);
 
         assertThat(List.of(ci.sign(FILE), other.sign(FILE)))
                 .map(Outcome::isDone)

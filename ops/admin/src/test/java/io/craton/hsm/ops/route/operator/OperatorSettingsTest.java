@@ -22,6 +22,8 @@ import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Effect;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.http.JsonCaller.Reply;
@@ -150,6 +152,10 @@ class OperatorSettingsTest {
     @Test
     void refusesInvalidAssignments() {
         refused(node.post(olga(), ROLE_GRANT, roles("name", "vera", "king")), 400, "unknown role");
+        done(node.post(
+                olga(),
+                ROLE_GRANT,
+                Map.of("provider", "certificate", "group", "subject=CN=\"\"", "roles", List.of("viewer"))));
         refused(node.post(olga(), ROLE_GRANT, roles("group", "guests", "viewer")), 400, "ou=NAME");
         refused(node.post(olga(), ROLE_GRANT, "{'provider':'certificate','name':'x','roles':[null]}"), 400, "roles");
         refused(node.post(olga(), ROLE_GRANT, "{'provider':'certificate','name':'x','roles':[]}"), 400, "roles");
@@ -268,6 +274,48 @@ class OperatorSettingsTest {
         refused(node.post(olga, APPROVAL_RULE_SET, rule("stop", 0)), 409, "came first");
         assertThat(node.settings.current().settings().approvals())
                 .isEqualTo(ApprovalRules.STANDARD.with(Effect.STOP, 1));
+    }
+
+    @Test
+    void aChangeThatWasAdmittedBeforeItsCallerLostTheRoleIsRefused() {
+        Caller olga = olga();
+        store.beforeCommit =
+                () -> done(node.post(anne(), ROLE_REVOKE, roles("group", "ou=officers", "security-officer")));
+
+        refused(node.post(olga, ROLE_GRANT, roles("name", "vera", "viewer")), 403, "");
+        assertThat(node.holder("vera").operator().roles()).isEmpty();
+    }
+
+    @Test
+    void revokingTheRoleOfAnApproverEndsTheRequestsThatTheyHaveApproved() {
+        done(node.post(BREAK_GLASS, ROLE_GRANT, roles("name", "carl", "approver")));
+        require("operators", 2);
+        refused(node.post(olga(), ROLE_GRANT, roles("name", "vera", "viewer")), 202, "");
+        done(node.approve(node.holder("carl", "officers")));
+
+        done(node.post(olga(), ROLE_REVOKE, roles("name", "carl", "approver")));
+
+        assertThat(node.get(olga(), AdminOperation.APPROVAL_LIST).findValuesAsText("state"))
+                .containsExactly("denied");
+    }
+
+    @Test
+    void teamsLeaveHalfOfTheRoomToTheOfficersOfTheWholeCluster() {
+        OperatorSettings settings = node.settings.current().settings();
+        Operator team = new Operator(
+                new OperatorId("certificate", "tina"),
+                Roles.of(Set.of(Role.SECURITY_OFFICER), SlotSet.of(new SlotId(0))),
+                Operator.SecondFactorUse.NOT_REQUIRED,
+                Membership.UNKNOWN);
+        for (int i = settings.roles().size(); i < OperatorSettings.MAX_ASSIGNMENTS / 2; i++) {
+            settings = settings.withRoles(settings.group("certificate", "ou=" + i), Set.of(Role.VIEWER));
+        }
+        OperatorSettings oneMore = settings.withRoles(settings.group("certificate", "ou=last"), Set.of(Role.VIEWER));
+
+        assertThat(SettingsRoutes.hasRoom(node.settings.current().settings(), settings, team))
+                .isTrue();
+        assertThat(SettingsRoutes.hasRoom(settings, oneMore, team)).isFalse();
+        assertThat(SettingsRoutes.hasRoom(settings, oneMore, olga().operator())).isTrue();
     }
 
     @Test

@@ -70,7 +70,7 @@ final class ApplicationPlanner {
         } else if (isStrangers(present.get(), wanted, operator)) {
             subject.conflict(
                     "it was last changed by " + Wording.operator(present.get().changedBy())
-                            + ", and has none of the file's tokens; use another name, or check it with 'craton-admin"
+                            + ", and has no access to these tokens yet, so it may be another team's; use another name, or check it with 'craton-admin"
                             + " application show' and add its first grant with 'craton-admin application grant'");
         } else {
             change(present.get(), wanted);
@@ -86,9 +86,7 @@ final class ApplicationPlanner {
     private boolean isStrangers(ApplicationEntry present, DesiredState.Application wanted, String operator)
             throws CliException {
         List<Access> grants = Objects.requireNonNullElse(wanted.grants(), List.of());
-        if (grants.isEmpty()
-                || present.changedBy().equals(operator)
-                || present.state() == ApplicationEntry.State.REVOKED) {
+        if (grants.isEmpty() || present.state() == ApplicationEntry.State.REVOKED) {
             return false;
         }
         SlotSet held = texts(present.grants()).stream()
@@ -101,8 +99,9 @@ final class ApplicationPlanner {
                 return false;
             }
         }
-        // An earlier run may have registered it, with the credentials of the file.
-        return !held.isEmpty()
+        // An earlier run may have registered it, with the credentials of the file. No team can change it then.
+        return !present.changedBy().equals(operator)
+                || !held.isEmpty()
                 || !present.apiTokens().isEmpty()
                 || !present.accessKeys().isEmpty()
                 || !Objects.requireNonNullElse(wanted.credentials(), List.<String>of())

@@ -52,6 +52,7 @@ import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.formats.record.AuditRecord;
 import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -82,6 +83,7 @@ public record PendingRevocations(
         ApplicationService applications,
         OperatorSettingsService operators,
         OperatorAdministration signIns,
+        ApprovalService approvals,
         OperatorTrail trail) {
     private static final Logger LOG = LoggerFactory.getLogger(PendingRevocations.class);
     private static final String FILE = "revocations";
@@ -209,6 +211,7 @@ public record PendingRevocations(
                         deadlineNanos);
             case Revocation.OfExemption(int slot, Exemption exemption) ->
                 tighten(slot, new TokenPolicy.Change(Optional.empty(), List.of(), List.of(exemption)), deadlineNanos);
+            case Revocation.OfApproval(String id) -> approvals.deny(id, AUTHOR);
             case Revocation.OfBreakGlass _ -> signIns.disableBreakGlass();
             case Revocation.OfSignIns it when it.withSecondFactor() -> signIns.resetSecondFactor(it.operator());
             case Revocation.OfSignIns it -> signIns.endSessions(it.operator());

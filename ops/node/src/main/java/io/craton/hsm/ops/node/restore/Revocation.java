@@ -83,6 +83,9 @@ sealed interface Revocation {
 
     record OfProvider(String name) implements Revocation {}
 
+    /** A request was denied or has ended, so its approvals no longer count. */
+    record OfApproval(String id) implements Revocation {}
+
     /**
      * What a record has revoked. A destroyed key is only suspended, because getting it back may be the
      * reason for the restore.
@@ -112,6 +115,9 @@ sealed interface Revocation {
         }
         if (record.operation().equals("RevokeCredential")) {
             return credentials(details, "credential");
+        }
+        if (record.operation().equals("ExpireApproval")) {
+            return approval(details);
         }
         if (record.operation().equals("RevokeSignInToken")) {
             return signInToken(details);
@@ -148,6 +154,7 @@ sealed interface Revocation {
             case OPERATOR_END_SESSIONS -> signIns(details, false);
             case OPERATOR_RESET_SECOND_FACTOR -> signIns(details, true);
             case ROLE_REVOKE -> roles(details);
+            case APPROVAL_DENY -> approval(details);
             case PROVIDER_REMOVE ->
                 List.of(new OfProvider(details.path("provider").asText()));
             case null, default -> List.of();
@@ -194,7 +201,8 @@ sealed interface Revocation {
                         : List.of();
             case JWT_ISSUER_SET -> isInBackup ? List.of(new OfJwtIssuer(name)) : List.of();
             case TOKEN_SET_POLICY -> policy(record, KeyPolicy.COMPATIBLE, "allow");
-            case ROLE_GRANT -> roles(details);
+            // A grant for some tokens does not give back a role that was revoked for others.
+            case ROLE_GRANT -> details.has("tokens") ? List.of() : roles(details);
             case APPLICATION_CREATE ->
                 isInBackup ? List.of(new OfApplication(name, false), new OfApplication(name, true)) : List.of();
             case OPERATOR_CERTIFICATE_CREATE -> isInBackup ? List.of(new OfCertificate(name, "")) : List.of();
@@ -248,6 +256,10 @@ sealed interface Revocation {
                                 .flatMap(word -> Exemption.named(word).stream())
                                 .map(it -> new OfExemption(record.slot(), it)))
                 .toList();
+    }
+
+    private static List<Revocation> approval(JsonNode details) {
+        return List.of(new OfApproval(details.path("approval").asText()));
     }
 
     private static List<Revocation> pin(AuditRecord record) {

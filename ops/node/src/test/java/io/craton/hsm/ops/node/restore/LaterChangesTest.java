@@ -95,6 +95,28 @@ class LaterChangesTest {
     }
 
     @Test
+    void onlyAGrantForTheWholeClusterGivesARevokedRoleBack() throws IOException {
+        AuditAction.Detail provider = detail("provider", "ldap");
+        AuditAction.Detail role = detail("roles", List.of("auditor"));
+        done(1, "role.revoke", provider, detail("name", "demoted"), role);
+        done(2, "role.grant", provider, detail("name", "demoted"), role, detail("tokens", List.of("web")));
+        done(3, "role.revoke", provider, detail("name", "returned"), role);
+        done(4, "role.grant", provider, detail("name", "returned"), role);
+
+        assertThat(pending(read(log.toString())))
+                .containsExactly(new Revocation.OfRole("ldap", "", "demoted", Role.AUDITOR));
+    }
+
+    @Test
+    void aRequestThatWasDeniedStaysDenied() throws IOException {
+        done(1, "approval.deny", detail("approval", "0a"));
+        done(2, "ExpireApproval", detail("approval", "0b"));
+
+        assertThat(pending(read(log.toString())))
+                .containsExactly(new Revocation.OfApproval("0a"), new Revocation.OfApproval("0b"));
+    }
+
+    @Test
     void repeatsTheStepsThatSucceededAlsoIfTheirRequestFailed() throws IOException {
         AuditAction first = AuditAction.of("DestroyObject", detail("slot", 1), detail("object", new ObjectHandle(10)));
         AuditAction second = AuditAction.of("DestroyObject", detail("slot", 1), detail("object", new ObjectHandle(12)));

@@ -347,7 +347,13 @@ class PendingRevocationsTest {
         LaterChanges.read(List.of(Files.writeString(directory.resolve("log"), lines)), backup)
                 .saveTo(directory);
         new PendingRevocations(
-                        keys.token().admin(), node.hsm, node.applications, null, null, new MemoryTrail().operators())
+                        keys.token().admin(),
+                        node.hsm,
+                        node.applications,
+                        null,
+                        null,
+                        null,
+                        new MemoryTrail().operators())
                 .repeatAll(directory);
     }
 }

@@ -86,6 +86,8 @@ class TeamsIT {
         Ended applied = admin.run("apply --yes " + file);
         assertThat(applied.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(applied.out()).contains("last changed by wanda");
+        admin.done("application set refunds --description checked");
+        assertThat(admin.run("apply --yes " + file).out()).contains("may be another team's");
     }
 
     private void theNextTeamInASlotInheritsNothing(Path pin) {
