@@ -6,7 +6,7 @@
 
   <groupId>io.craton.hsm</groupId>
   <artifactId>craton-hsm</artifactId>
-  <version>1.0.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>Craton HSM</name>
   <description>A clustered software HSM: PKCS#11 over event-sourced actors on Raft.</description>

@@ -199,7 +199,13 @@ final class TreeCheck {
         List<NoteKey> own =
                 keys.stream().filter(key -> key.name().endsWith("/" + node)).toList();
         if (!keys.isEmpty() && own.stream().noneMatch(anchor::isBy)) {
-            report(index, index, "an anchor of " + node + " is not signed by any of that node's keys");
+            report(
+                    index,
+                    index,
+                    "an anchor of " + node + " is not signed by any of that node's keys"
+                            + (own.isEmpty()
+                                    ? "; you have given none, so save the keys again if the node is new"
+                                    : ""));
         }
     }
 

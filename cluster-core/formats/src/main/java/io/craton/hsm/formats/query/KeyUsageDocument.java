@@ -120,7 +120,7 @@ public record KeyUsageDocument(
                     new UsageWarning(
                             WarningCode.KEY_NOT_FOUND,
                             "No record since the start of the period names such a key. Either it does not exist (labels"
-                                    + " must match exactly), or it was not used. To be sure, include its creation in the period."));
+                                    + " must match exactly), or it was not used on the present nodes. To be sure, include its creation in the period."));
         }
         return warnings;
     }

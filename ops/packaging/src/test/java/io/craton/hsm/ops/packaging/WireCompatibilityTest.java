@@ -16,37 +16,11 @@ class WireCompatibilityTest {
     private static final String SCHEMA = "pkcs11-gateway/src/main/schema/wire.schema";
 
     @Test
-    void theSchemaOnlyAddsToThatOfThePreviousVersionOrRefusesItsPeers() throws IOException {
+    void theSchemaOnlyAddsToThatOfThePreviousVersion() throws IOException {
         String before = PreviousVersion.pinned().source(SCHEMA);
         String now = Files.readString(Repository.resolve(SCHEMA));
 
-        assertThat(isReleased() || haveACommonVersion(before, now) ? broken(before, now) : List.of())
-                .isEmpty();
-    }
-
-    /** Until then, the protocol may change in any way, if the handshake refuses an older peer. */
-    private static boolean isReleased() throws IOException {
-        // The heading gets its date at the release.
-        return Files.readString(Repository.resolve("CHANGELOG.md")).contains("\n## 1.0.0 (20");
-    }
-
-    @Test
-    void anOlderPeerIsRefusedOnlyIfTheLowestVersionIsAboveItsHighest() {
-        assertThat(haveACommonVersion("version 1 2\n", "version 2 3\n")).isTrue();
-        assertThat(haveACommonVersion("version 1 2\n", "version 3 3\n")).isFalse();
-    }
-
-    private static boolean haveACommonVersion(String before, String now) {
-        return version(now, 1) <= version(before, 2);
-    }
-
-    /** @param which 1 for the lowest version of the protocol, and 2 for the highest */
-    private static int version(String schema, int which) {
-        return Integer.parseInt(schema.lines()
-                .filter(line -> line.startsWith("version "))
-                .findFirst()
-                .orElseThrow()
-                .split(" ")[which]);
+        assertThat(broken(before, now)).isEmpty();
     }
 
     @Test

@@ -27,7 +27,8 @@ public final class NodeCommands {
     private static String removal(String node) {
         return "This removes " + node
                 + " from the cluster. Its key is revoked: it can join again only with a new certificate and without its data."
-                + " Its audit log is on no other node: run 'audit export' for it first, or keep its directory 'audit'.";
+                + " Its audit log is on no other node: run 'audit export' for it first, or keep its directory 'audit'."
+                + " Also save any backups that are stored on it.";
     }
 
     private static String keepLog(String node) {
