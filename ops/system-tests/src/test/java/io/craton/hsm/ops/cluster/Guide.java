@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.cluster;
 
-import java.util.Locale;
 import io.craton.hsm.core.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,7 +42,8 @@ public record Guide(ProgramHost host, String text) {
     /** A section, with its headings one level higher. */
     private static String asPage(String text, String anchor) {
         return Stream.of(text.split("(?m)^(?=## )"))
-                .filter(section -> anchor.equals(anchor(section.lines().findFirst().orElse(""))))
+                .filter(section ->
+                        anchor.equals(anchor(section.lines().findFirst().orElse(""))))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("the page has no section " + anchor))
                 .replaceAll("(?m)^#(#+ )", "$1");

@@ -104,8 +104,7 @@ class AttestationIT {
         assumeTrue(shell("/usr/bin/python3 -c 'import cryptography; print(\"found\")' 2>&1 || true")
                 .startsWith("found"));
         Files.writeString(
-                directory.resolve("verify.py"),
-                DocumentedPage.blocks("docs/advanced/attestation.md", "python"));
+                directory.resolve("verify.py"), DocumentedPage.blocks("docs/advanced/attestation.md", "python"));
         String command = "/usr/bin/python3 verify.py ca.pem statement.pem release.csr ";
 
         assertThat(shell(command + nonce)).contains("never extractable");

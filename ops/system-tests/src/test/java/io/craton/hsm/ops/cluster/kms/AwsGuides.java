@@ -103,7 +103,8 @@ record AwsGuides(KmsGuides guides) {
     }
 
     ProgramHost registered(String application, Path... programs) throws IOException {
-        ProgramHost host = guides.registered("apis.md#programs-written-for-aws-kms", Guide.SET_UP, application, programs);
+        ProgramHost host =
+                guides.registered("apis.md#programs-written-for-aws-kms", Guide.SET_UP, application, programs);
         Files.writeString(host.root().resolve("etc/craton-hsm/aws.env"), ISOLATION, StandardOpenOption.APPEND);
         return host;
     }

@@ -104,7 +104,8 @@ class VaultProgramsIT {
     @Test
     void theVaultCommandSignsInWithAClientCertificate() throws IOException {
         ProgramHost host = guides.registered("certified", CondaProgram.VAULT.path());
-        Guide guide = host.guide("vault.md#the-vault-command").with("n1.example.org:7110", "127.0.0.1:" + cluster.kmsPort("n1"));
+        Guide guide = host.guide("vault.md#the-vault-command")
+                .with("n1.example.org:7110", "127.0.0.1:" + cluster.kmsPort("n1"));
         guide.follow(SET_UP);
         assertThat(guide.follow("With a child token")).contains("token_duration", "Success");
         AdminProgram.demo(cluster, host.root())
