@@ -2,7 +2,7 @@ package io.craton.hsm.core.admin;
 
 /** An action that an operator may be allowed to perform. None of them replaces a token's PIN, which private keys need. */
 public enum Permission {
-    VIEW_STATUS("see nodes, groups, slots, sessions and metrics"),
+    VIEW_STATUS("see nodes, tokens, sessions and metrics"),
     OPERATE_NODES("drain a node, move leadership, close sessions, run self-tests, collect diagnostics"),
     MAKE_BACKUP("make, download and verify backups"),
     EXPIRE_BACKUPS("delete old backups"),
@@ -15,7 +15,7 @@ public enum Permission {
     READ_AUDIT("read the audit log"),
     VERIFY_AUDIT("export the audit log and verify it"),
     CHANGE_MEMBERSHIP("add, remove and replace nodes"),
-    UPGRADE_CLUSTER("raise the feature level of the cluster");
+    UPGRADE_CLUSTER("turn on new features after an upgrade");
 
     private final String meaning;
 
