@@ -51,6 +51,7 @@ class ReferencePageTest {
               it [depends on other attributes](deviations.md#templates-and-attributes).
 
             The `CKA_VENDOR_` attributes are [explained with their numbers](deviations.md#vendor-defined-attributes).
+            Those that are marked there as read-only can be set only through other interfaces.
             """;
 
     @Test
