@@ -160,6 +160,11 @@ public final class KeyService {
         return token.permits(right, key.main().attributes());
     }
 
+    /** Whether the caller may give an object this name. The token checks labels by itself, but not further names. */
+    public boolean mayGiveName(String name) {
+        return token.policy().mayGiveLabel(slot(), Octets.wrap(name.getBytes(StandardCharsets.UTF_8)));
+    }
+
     /**
      * Refuses unless the caller has the right, so that a request with several changes is not refused halfway.
      *

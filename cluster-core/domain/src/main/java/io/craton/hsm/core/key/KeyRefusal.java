@@ -54,8 +54,8 @@ public enum KeyRefusal implements Reason.WithFault {
     DELETION_PROTECTED(
             "Deletion is not allowed for this key. An application can allow it in the key's configuration, and an"
                     + " operator by removing the constraint deletion-protection."),
-    CANNOT_NEED_APPROVAL(
-            "Only a secret or private key can require approval. For a copy, require it for the original, or generate a new key."),
+    CANNOT_NEED_APPROVAL("Only a secret or private key can require approval. For a copy, require it for the original,"
+            + " or generate a new key."),
     COPY_OF_DELETED_KEY(
             "This key is a copy of a deleted key, so a limit would miss the other copies. Generate a new key."),
     IMPORT_ONLY("This imported key does not allow generated versions. Import the next version."),

@@ -116,11 +116,11 @@ public record KeyUsageDocument(
                     "The period is not fully covered. These audit logs begin after its start: " + late + "."));
         }
         if (!namesKey(report)) {
-            warnings.add(
-                    new UsageWarning(
-                            WarningCode.KEY_NOT_FOUND,
-                            "No record since the start of the period names such a key. Either it does not exist (labels"
-                                    + " must match exactly), or it was not used on the present nodes. To be sure, include its creation in the period."));
+            warnings.add(new UsageWarning(
+                    WarningCode.KEY_NOT_FOUND,
+                    "No record since the start of the period names such a key. Either it does not exist (labels"
+                            + " must match exactly), or it was not used on the present nodes. To be sure,"
+                            + " include its creation in the period."));
         }
         return warnings;
     }

@@ -158,6 +158,7 @@ public final class Fixture extends FakeNode implements AutoCloseable {
 
     @Override
     public void close() {
+        approvals.close();
         credential.close();
         following.close();
     }

@@ -296,8 +296,8 @@ final class ServingParts implements AutoCloseable {
         Duration pause = tokens.record(node.tokensAnswer(TOKEN_TIMEOUT), System.nanoTime());
         if (isFirst && tokens.hasEverAnswered()) {
             Thread.ofVirtual().name("craton-first-duties").start(() -> {
-                repeatUntilAvailable("renew the approved rights", services.approvals()::sweep);
                 repeatUntilAvailable("look for the break-glass account", this::ensureBreakGlass);
+                repeatUntilAvailable("renew the approved rights", services.approvals()::sweep);
             });
         }
         if (!timer.isShutdown()) {

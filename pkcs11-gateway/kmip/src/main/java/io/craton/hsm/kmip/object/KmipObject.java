@@ -131,7 +131,7 @@ public final class KmipObject {
     public static void check(KmipCall call, Ttlv attribute, String replacedId) {
         AttributeTable.check(attribute);
         Optional<String> name = AttributeTable.term(attribute).filter(_ -> attribute.is(Tag.NAME));
-        if (name.isPresent() && !call.keys().token().mayGiveName(name.get())) {
+        if (name.isPresent() && !call.keys().mayGiveName(name.get())) {
             throw ResultReason.PERMISSION_DENIED.because("The application has no grant to create keys named "
                     + Wording.quote(Printable.shortened(name.get())) + ".");
         }

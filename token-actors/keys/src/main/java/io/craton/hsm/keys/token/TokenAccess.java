@@ -1,6 +1,5 @@
 package io.craton.hsm.keys.token;
 
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Owner;
@@ -37,7 +36,6 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.ModeRefusal;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.core.usage.KeyUser;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -132,11 +130,6 @@ public final class TokenAccess {
     /** Whether the caller's grants have the right. The token checks every request itself. */
     public boolean permits(Right right, Attributes object) {
         return policy().permits(right, scope().slot(), object);
-    }
-
-    /** Whether the caller may give an object this name. The token checks labels by itself, but not further names. */
-    public boolean mayGiveName(String name) {
-        return policy().mayGiveLabel(scope().slot(), Octets.wrap(name.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** The caller, as the token records the creator of an object. */

@@ -70,8 +70,9 @@ final class ApplicationPlanner {
         } else if (isStrangers(present.get(), wanted, operator)) {
             subject.conflict(
                     "it was last changed by " + Wording.operator(present.get().changedBy())
-                            + ", and has no access to these tokens yet, so it may be another team's; use another name, or check it with 'craton-admin"
-                            + " application show' and add its first grant with 'craton-admin application grant'");
+                            + ", and has no access to these tokens yet, so it may be another team's; use another name,"
+                            + " or check it with 'craton-admin application show' and add its first grant with"
+                            + " 'craton-admin application grant'");
         } else {
             change(present.get(), wanted);
         }
