@@ -1,6 +1,7 @@
 package io.craton.hsm.listener;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -91,7 +92,9 @@ class IdentifiedConnectionTest {
     /** Reads the frames that are waiting, up to this many, and returns their number. */
     private int read(String path, int frames) {
         int count = 0;
-        while (count < frames && held.get(path).read() instanceof Content.Chunk chunk && chunk.hasRemaining()) {
+        while (count < frames
+                && requireNonNull(held.get(path)).read() instanceof Content.Chunk chunk
+                && chunk.hasRemaining()) {
             chunk.release();
             count++;
         }
@@ -199,7 +202,8 @@ class IdentifiedConnectionTest {
     }
 
     private ClientEndPoint socketOf(String path) {
-        return ClientEndPoint.of(held.get(path).getConnectionMetaData().getConnection());
+        return ClientEndPoint.of(
+                requireNonNull(held.get(path)).getConnectionMetaData().getConnection());
     }
 
     @Test

@@ -6,6 +6,7 @@ import static io.craton.hsm.cryptoki.TestKeys.generatePair;
 import static io.craton.hsm.cryptoki.TestKeys.hasEnded;
 import static io.craton.hsm.cryptoki.TestKeys.helpers;
 import static io.craton.hsm.cryptoki.TestKeys.sign;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -119,7 +120,8 @@ class DeviceServerIT {
 
         TlsFiles foreign = TestAuthority.create(directory, "other", "ca").issue("n1");
         assertUnavailable(
-                client(new TlsFiles(n1.authorities(), foreign.certificate(), foreign.privateKey()))::describe,
+                client(new TlsFiles(requireNonNull(n1.authorities()), foreign.certificate(), foreign.privateKey()))
+                        ::describe,
                 "craton-device at");
         assertUnavailable(client(authority.issue("n3"))::describe, "craton-device at");
         assertUnavailable(client("localhost", n1)::describe, "matching localhost");

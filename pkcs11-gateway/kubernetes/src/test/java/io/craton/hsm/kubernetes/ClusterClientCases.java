@@ -1,5 +1,6 @@
 package io.craton.hsm.kubernetes;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -117,7 +118,10 @@ abstract class ClusterClientCases {
         for (SlowPeer.Stall stall : SlowPeer.Stall.values()) {
             try (SlowPeer peer = new SlowPeer(stall, longSettingsFrame)) {
                 assertUnavailable(
-                        owned(token.client(SlowPeer.files().authorities(), null, SlowPeer.HOST + ":" + peer.port())),
+                        owned(token.client(
+                                requireNonNull(SlowPeer.files().authorities()),
+                                null,
+                                SlowPeer.HOST + ":" + peer.port())),
                         "no answer");
             }
         }
@@ -171,7 +175,8 @@ abstract class ClusterClientCases {
         TlsFiles used = token.authority.issue("stranger");
         TlsFiles next = token.authority.issue("owner");
         var identity = new NodeChannels.Identity(used.certificate(), used.privateKey());
-        RemoteKey key = key(token.client(used.authorities(), identity, "127.0.0.1:" + token.port), () -> "");
+        RemoteKey key =
+                key(token.client(requireNonNull(used.authorities()), identity, "127.0.0.1:" + token.port), () -> "");
 
         Files.write(used.certificate(), Files.readAllBytes(next.certificate()));
         assertThatThrownBy(key::describe).hasMessageStartingWith("UNAUTHENTICATED");

@@ -1,6 +1,7 @@
 package io.craton.hsm.kubernetes;
 
 import static io.craton.hsm.kubernetes.ListeningToken.ask;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -83,7 +84,7 @@ abstract class CsiProviderCases {
     @Test
     void deliversACertificateWithItsIssuerAndItsPublicKey() throws Exception {
         TlsFiles www = token.authority.issue("www");
-        List<ParsedCertificate> chain = List.of(parsed(www.certificate()), parsed(www.authorities()));
+        List<ParsedCertificate> chain = List.of(parsed(www.certificate()), parsed(requireNonNull(www.authorities())));
         KeyService keys = token.keys();
         try (SuppliedKey material =
                 SuppliedKey.ofPkcs8(PemFiles.privateKey(www.privateKey(), "EC").getEncoded(), keys.secretMemory())) {

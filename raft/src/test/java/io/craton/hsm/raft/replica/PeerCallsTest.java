@@ -580,7 +580,7 @@ class PeerCallsTest {
                 .sslContext(GrpcUtil.buildSslContextForClient(new GrpcTlsConfig(
                         files.privateKey().toFile(),
                         files.certificate().toFile(),
-                        files.authorities().toFile(),
+                        Objects.requireNonNull(files.authorities()).toFile(),
                         true)))
                 .build();
         try {

@@ -1,6 +1,7 @@
 package io.craton.hsm.raft.replica;
 
 import static io.craton.hsm.raft.replica.TestCluster.G1;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -88,7 +89,9 @@ class RaftStartTest {
     void refusesAClientWithoutACertificateOfTheCluster() throws IOException {
         try (RaftNode node = RaftNode.start(founding("strangers"))) {
             assertClientRefused(
-                    node, new GrpcTlsConfig(null, null, tls.authorities().toFile(), false));
+                    node,
+                    new GrpcTlsConfig(
+                            null, null, requireNonNull(tls.authorities()).toFile(), false));
             assertClientRefused(
                     node,
                     new GrpcTlsConfig(
@@ -107,7 +110,7 @@ class RaftStartTest {
                     new GrpcTlsConfig(
                             tls.privateKey().toFile(),
                             tls.certificate().toFile(),
-                            tls.authorities().toFile(),
+                            requireNonNull(tls.authorities()).toFile(),
                             true));
         }
     }

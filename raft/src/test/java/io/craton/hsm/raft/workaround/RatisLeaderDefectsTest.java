@@ -48,6 +48,7 @@ class RatisLeaderDefectsTest {
     private RaftServer.Division second;
     private RaftServer.Division third;
 
+    @SuppressWarnings("NullAway.Init")
     RatisLeaderDefectsTest(@TempDir Path directory) {
         this.ratis = new PlainRatis(directory);
     }

@@ -27,6 +27,7 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.AwaitForSignal;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Defects and missing APIs of unmodified Ratis that show without a server. A test fails once Ratis has the fix. */
@@ -107,6 +108,7 @@ class RatisLibraryDefectsTest {
 
     /** The other end of a stream of chunks that has a window of one. */
     private static final class Follower extends Channel implements StreamObserver<Object> {
+        @SuppressWarnings("NullAway.Init")
         private ClientCall.Listener<?> answers;
 
         StreamObserver<Object> stream() {
@@ -126,7 +128,7 @@ class RatisLibraryDefectsTest {
                 public void request(int messages) {}
 
                 @Override
-                public void cancel(String message, Throwable cause) {}
+                public void cancel(@Nullable String message, @Nullable Throwable cause) {}
 
                 @Override
                 public void halfClose() {}

@@ -1,5 +1,6 @@
 package io.craton.hsm.audit;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.audit.Actor;
@@ -47,7 +48,7 @@ class SyslogCollectorTest {
         TlsFiles files = TestAuthority.create(temporary, "collectors").issue("collector");
         collector = (SSLServerSocket)
                 TestAuthority.tls(files).context().getServerSocketFactory().createServerSocket(0);
-        trusting = TrustedTls.of(Set.copyOf(PemFiles.certificates(files.authorities())))
+        trusting = TrustedTls.of(Set.copyOf(PemFiles.certificates(requireNonNull(files.authorities()))))
                 .getSocketFactory();
     }
 

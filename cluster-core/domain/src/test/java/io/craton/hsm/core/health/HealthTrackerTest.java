@@ -1,6 +1,7 @@
 package io.craton.hsm.core.health;
 
 import static io.craton.hsm.core.health.HealthTracker.MIN_PATIENCE;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.health.Backlog.Work;
@@ -10,11 +11,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -342,7 +343,7 @@ class HealthTrackerTest {
     }
 
     private Verdict verdict(String node) {
-        return verdicts.get(node);
+        return requireNonNull(verdicts.get(node));
     }
 
     private void run(int rounds) {
@@ -367,7 +368,7 @@ class HealthTrackerTest {
                         others.stream()
                                 .filter(from -> !lostOnRaftPort.test(from, node))
                                 .collect(Collectors.toSet()),
-                        Stream.ofNullable(backlogs.get(node)).toList(),
+                        Optional.ofNullable(backlogs.get(node)).stream().toList(),
                         Set.of(leader),
                         silenceLimit,
                         rebuilding.getOrDefault(node, List.of())));

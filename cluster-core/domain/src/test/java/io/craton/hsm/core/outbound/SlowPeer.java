@@ -1,5 +1,6 @@
 package io.craton.hsm.core.outbound;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.tls.PemFiles;
@@ -25,6 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
 
 /** A server on the loopback address that never completes an answer. */
 public final class SlowPeer implements AutoCloseable {
@@ -42,7 +44,7 @@ public final class SlowPeer implements AutoCloseable {
 
     private static final Duration BYTE_INTERVAL = Duration.ofMillis(20);
 
-    private static TlsFiles files;
+    private static @Nullable TlsFiles files;
 
     public enum Stall {
         /** Accepts the connection, and sends nothing. */
@@ -82,7 +84,7 @@ public final class SlowPeer implements AutoCloseable {
     }
 
     public static Set<X509Certificate> authorities() throws IOException {
-        return Set.copyOf(PemFiles.certificates(files().authorities()));
+        return Set.copyOf(PemFiles.certificates(requireNonNull(files().authorities())));
     }
 
     /** A call that checks its own outcome. */

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.separation;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
@@ -42,6 +43,10 @@ class UseTableTest {
             "expand", new MechanismParameters.Hkdf(false, true, Hash.SHA_256, Octets.EMPTY, null, IV),
             "CMAC", new MechanismParameters.CounterKdf(null, List.of()));
 
+    private static MechanismParameters named(String parameters) {
+        return requireNonNull(PARAMETERS.get(parameters));
+    }
+
     @ParameterizedTest
     @EnumSource(Mechanism.class)
     void hasARowForEveryOperationWithAKey(Mechanism mechanism) {
@@ -52,7 +57,7 @@ class UseTableTest {
 
     @Test
     void listsNoShapeThatWasNotAnalysed() {
-        assertThat(UseTable.lists(Attributes.NONE, Operation.ENCRYPT, Mechanism.AES_CBC, PARAMETERS.get("token IV")))
+        assertThat(UseTable.lists(Attributes.NONE, Operation.ENCRYPT, Mechanism.AES_CBC, named("token IV")))
                 .isFalse();
     }
 
@@ -109,7 +114,7 @@ class UseTableTest {
             """)
     void needsTheRightForEveryOperationThatAUseAmountsTo(
             String usages, Operation operation, Mechanism mechanism, String parameters, String rights) {
-        assertThat(RequiredRights.toUse(key(usages), operation, mechanism, PARAMETERS.get(parameters), 0))
+        assertThat(RequiredRights.toUse(key(usages), operation, mechanism, named(parameters), 0))
                 .isEqualTo(Right.parse(rights));
     }
 
@@ -132,7 +137,7 @@ class UseTableTest {
     void imitatesOnlyMechanismsThatTheKeyAllows() {
         Attributes key = allowing(key("ENCRYPT SIGN"), Mechanism.AES_GCM, Mechanism.AES_CMAC);
 
-        assertThat(RequiredRights.toUse(key, Operation.ENCRYPT, Mechanism.AES_GCM, PARAMETERS.get("token IV"), 0))
+        assertThat(RequiredRights.toUse(key, Operation.ENCRYPT, Mechanism.AES_GCM, named("token IV"), 0))
                 .containsExactly(Right.ENCRYPT);
     }
 
@@ -140,11 +145,11 @@ class UseTableTest {
     void refusesAChosenIvToABoundKeyThatDoesNotDecrypt() {
         Attributes key = allowing(key("ENCRYPT"), Mechanism.AES_GCM);
 
-        assertThat(ObjectRules.usable(key, Operation.ENCRYPT, Mechanism.AES_GCM, PARAMETERS.get("own IV")))
+        assertThat(ObjectRules.usable(key, Operation.ENCRYPT, Mechanism.AES_GCM, named("own IV")))
                 .isEqualTo(Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED));
-        assertThat(ObjectRules.usable(key, Operation.ENCRYPT, Mechanism.AES_GCM, PARAMETERS.get("token IV")))
+        assertThat(ObjectRules.usable(key, Operation.ENCRYPT, Mechanism.AES_GCM, named("token IV")))
                 .isEqualTo(Outcome.OK);
-        assertThat(ObjectRules.usable(key("ENCRYPT"), Operation.ENCRYPT, Mechanism.AES_GCM, PARAMETERS.get("own IV")))
+        assertThat(ObjectRules.usable(key("ENCRYPT"), Operation.ENCRYPT, Mechanism.AES_GCM, named("own IV")))
                 .isEqualTo(Outcome.OK);
     }
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.tls;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -231,7 +232,9 @@ class RenewableTlsTest {
     @Test
     void refusesToDropTheAuthorityOfItsOwnCertificate() throws IOException {
         RenewableTls tls = open();
-        replace(files.authorities(), TestAuthority.create(folder, "next").certificate());
+        replace(
+                requireNonNull(files.authorities()),
+                TestAuthority.create(folder, "next").certificate());
         afterAChange(tls);
         assertThat(said).hasSize(1).first().asString().contains("not signed by any CA");
         assertThat(tls.trustManager().getAcceptedIssuers()).hasSize(1);
@@ -244,7 +247,7 @@ class RenewableTlsTest {
         X509Certificate[] peer = {in(next.issue("n2").certificate())};
         assertThatThrownBy(() -> tls.trustManager().checkClientTrusted(peer, "EC"))
                 .isInstanceOf(CertificateException.class);
-        append(files.authorities(), next.certificate());
+        append(requireNonNull(files.authorities()), next.certificate());
         afterAChange(tls);
         tls.trustManager().checkClientTrusted(peer, "EC");
         assertThat(tls.trustManager().getAcceptedIssuers()).hasSize(2);
@@ -293,7 +296,7 @@ class RenewableTlsTest {
     @Test
     void showsOperatorsACertificateOfAnyAuthority() {
         TlsFiles foreign = TestAuthority.create(folder, "operators").issue("n1");
-        TlsFiles mixed = new TlsFiles(files.authorities(), foreign.certificate(), foreign.privateKey());
+        TlsFiles mixed = new TlsFiles(requireNonNull(files.authorities()), foreign.certificate(), foreign.privateKey());
         assertThat(open(TlsUse.ADMIN, mixed).current().certificate()).isEqualTo(in(foreign.certificate()));
         assertThatThrownBy(() -> open(TlsUse.NODE, mixed)).isInstanceOf(TlsFilesException.class);
     }
@@ -320,18 +323,22 @@ class RenewableTlsTest {
         TlsFiles stranger = TestAuthority.create(folder, "other").issue("stranger");
         Path large = Files.write(folder.resolve("large.pem"), new byte[1024 * 1024 + 1]);
         assertRefused(new TlsFiles(missing, files.certificate(), files.privateKey()), missing.toString());
-        assertRefused(new TlsFiles(files.authorities(), missing, files.privateKey()), missing.toString());
-        assertRefused(new TlsFiles(files.authorities(), files.certificate(), missing), missing.toString());
+        assertRefused(
+                new TlsFiles(requireNonNull(files.authorities()), missing, files.privateKey()), missing.toString());
+        assertRefused(
+                new TlsFiles(requireNonNull(files.authorities()), files.certificate(), missing), missing.toString());
         assertRefused(new TlsFiles(large, files.certificate(), files.privateKey()), large.toString());
         assertRefused(
                 new TlsFiles(files.privateKey(), files.certificate(), files.privateKey()),
                 files.privateKey().toString());
-        assertRefused(new TlsFiles(files.authorities(), files.certificate(), files.certificate()), "PEM private key");
         assertRefused(
-                new TlsFiles(files.authorities(), files.certificate(), stranger.privateKey()),
+                new TlsFiles(requireNonNull(files.authorities()), files.certificate(), files.certificate()),
+                "PEM private key");
+        assertRefused(
+                new TlsFiles(requireNonNull(files.authorities()), files.certificate(), stranger.privateKey()),
                 "does not match the certificate");
         assertRefused(
-                new TlsFiles(files.authorities(), stranger.certificate(), stranger.privateKey()),
+                new TlsFiles(requireNonNull(files.authorities()), stranger.certificate(), stranger.privateKey()),
                 "is not signed by any CA");
     }
 

@@ -3,7 +3,6 @@ package io.craton.hsm.ops.operators;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.auth.Credentials.ClientCertificate;
-import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.SessionToken;
@@ -79,10 +78,10 @@ class OperatorGatesTest {
             assertThat(gate.identify(List.of(), Optional.empty())).isEqualTo(Decision.Anonymous.ANONYMOUS);
 
             assertThat(gate.identify(vera, Optional.empty())).isInstanceOf(Decision.Known.class);
-            enrol(service, vera, "vera");
+            enrol(service, vera);
             assertRefused(gate.identify(vera, Optional.empty()), Reason.NO_SECOND_FACTOR);
 
-            SessionToken token = enrol(service, olga, "olga");
+            SessionToken token = enrol(service, olga);
             assertThat(gate.use(olga, token)).isInstanceOf(Decision.Known.class);
         }
     }
@@ -94,8 +93,7 @@ class OperatorGatesTest {
     }
 
     /** Signs in with the certificate and a first code. During this call every role requires a code. */
-    private SessionToken enrol(OperatorSignInService service, List<X509Certificate> chain, String name) {
-        OperatorId id = new OperatorId(CertificateProvider.NAME, name);
+    private SessionToken enrol(OperatorSignInService service, List<X509Certificate> chain) {
         CertificateProvider everybody = TestSignInService.certificates(new SecondFactorPolicy(Set.of(Role.values())));
         try (OperatorSignInService strict = service(everybody)) {
             SignIn.EnrolmentNeeded needed = (SignIn.EnrolmentNeeded) strict.signIn(new ClientCertificate(chain), HERE);

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.rest;
 
+import static java.util.Objects.requireNonNull;
+
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.VariableTree;
@@ -65,7 +67,7 @@ final class SourceDocumentation {
                     add(type + "." + field.getName(), trees.getDocComment(getCurrentPath()));
                     return null;
                 }
-            }.scan(file, file.getPackageName().toString());
+            }.scan(file, requireNonNull(file.getPackageName()).toString());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.backup;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.craton.hsm.core.outbound.SlowPeer;
@@ -25,7 +26,7 @@ class S3StoreTest {
                     "us-east-1",
                     true,
                     credentials,
-                    Optional.of(SlowPeer.files().authorities()),
+                    Optional.of(requireNonNull(SlowPeer.files().authorities())),
                     SlowPeer.LIMIT));
 
             assertThatIOException()

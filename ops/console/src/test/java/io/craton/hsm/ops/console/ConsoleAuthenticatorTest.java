@@ -81,7 +81,7 @@ class ConsoleAuthenticatorTest {
     @Test
     void acceptsAKnownCertificateWhileTheSignInStateIsUnavailable() {
         assertThat(nameOf(olga)).contains("olga");
-        node.signIn = null;
+        node.stopServing();
         assertThat(nameOf(olga)).contains("olga");
         assertThat(nameOf(vera)).isEmpty();
         assertThat(nameOf(List.of())).isEmpty();
@@ -89,7 +89,7 @@ class ConsoleAuthenticatorTest {
 
     @Test
     void rejectsAnUnknownSignInWhileTheSignInStateIsUnavailable() {
-        node.signIn = null;
+        node.stopServing();
         assertThat(nameOf(olga)).isEmpty();
     }
 }

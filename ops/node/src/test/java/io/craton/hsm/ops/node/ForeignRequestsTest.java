@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.node;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
@@ -86,7 +87,8 @@ class ForeignRequestsTest {
         TestAuthority operators = TestAuthority.create(directory, "operators");
         TlsFiles olga = operators.issue("olga");
         operators.revoke();
-        browser = TestAuthority.foreign(new TlsFiles(node.authorities(), olga.certificate(), olga.privateKey()));
+        browser = TestAuthority.foreign(
+                new TlsFiles(requireNonNull(node.authorities()), olga.certificate(), olga.privateKey()));
         service = TestSignInService.of(
                 new InMemoryOperatorState(), TestSignInService.certificates(SecondFactorPolicy.NONE));
         SignIn signedIn = service.signIn(

@@ -375,7 +375,7 @@ class KmipCryptographyTest {
                 kmip.call(operation, Stream.concat(ofEach.stream(), items).toArray(Ttlv[]::new));
         Ttlv stream = send.apply(Stream.of(ofFirst, Tag.DATA.of(Arrays.copyOf(data, 5)), Tag.INIT_INDICATOR.of(true)))
                 .get(Tag.CORRELATION_VALUE);
-        send.apply(Stream.of(stream, Tag.DATA.of(Arrays.copyOfRange(data, 5, data.length))));
+        var _ = send.apply(Stream.of(stream, Tag.DATA.of(Arrays.copyOfRange(data, 5, data.length))));
         return send.apply(Stream.concat(Stream.of(stream, Tag.FINAL_INDICATOR.of(true)), Stream.of(ofLast)));
     }
 

@@ -251,7 +251,7 @@ class AwsKeysTest {
         Key source = imported.get();
         byte[] blob = client.encrypt("moved").bytes("CiphertextBlob");
         fixture.keys().destroy(source, true);
-        imported.get();
+        var _ = imported.get();
 
         client.decrypt(blob).fails("NotFound");
         assertThat(client.call("Decrypt", "'KeyId':'moved','CiphertextBlob':'%s'", blob)

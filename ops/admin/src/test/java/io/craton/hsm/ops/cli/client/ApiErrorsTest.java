@@ -2,7 +2,6 @@ package io.craton.hsm.ops.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.Problem;
@@ -15,7 +14,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The command line maps every problem that the API can return to an exit code. */
 class ApiErrorsTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The switch is exhaustive, so a new kind must be handled here. */
     @ParameterizedTest

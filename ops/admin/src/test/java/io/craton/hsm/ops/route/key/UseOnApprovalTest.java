@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route.key;
 
 import static io.craton.hsm.ops.route.KeyFixture.done;
 import static io.craton.hsm.ops.route.KeyFixture.refusal;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.audit.MemoryTrail;
@@ -104,7 +105,8 @@ class UseOnApprovalTest {
     private Principal granted(String name, String rights) {
         keys.grant(name, "keys=all allow=" + rights);
         return new Principal.Application(
-                Caller.application(name, "192.0.2.7"), keys.node().policies.get(name));
+                Caller.application(name, "192.0.2.7"),
+                requireNonNull(keys.node().policies.get(name)));
     }
 
     private final class Application {

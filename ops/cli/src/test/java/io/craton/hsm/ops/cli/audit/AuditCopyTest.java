@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.audit;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,7 +31,7 @@ class AuditCopyTest {
     Path directory;
 
     private byte[] part(String name, long offset) {
-        byte[] file = node.get(name);
+        byte[] file = requireNonNull(node.get(name));
         return Arrays.copyOfRange(
                 file, (int) offset, (int) Math.min(file.length, offset + CopiedFile.OVERLAP_BYTES + 5));
     }

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.client;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -169,8 +170,8 @@ class AdminClientTest {
     void givesUpOnASlowNodeAndKnowsWhetherAChangeWasSent() throws Exception {
         SlowPeer.assertGivesUp(SlowPeer.HTTP, peer -> {
             String endpoint = peer.url().toString();
-            ConnectionSettings settings =
-                    new ConnectionSettings(List.of(endpoint), SlowPeer.files().authorities(), Optional.empty());
+            ConnectionSettings settings = new ConnectionSettings(
+                    List.of(endpoint), requireNonNull(SlowPeer.files().authorities()), Optional.empty());
             ApiTransport transport = new ApiTransport(settings, Optional.empty());
             ApiTransport.Request change = new ApiTransport.Request("POST", "/", Map.of(), new byte[1], SlowPeer.LIMIT);
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.setup.kubernetes;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -61,7 +62,7 @@ class StopGuardTest {
     void givesUpOnASlowHealthCheck() throws Exception {
         SlowPeer.assertGivesUp(SlowPeer.HTTP, peer -> {
             StopGuard.Health health =
-                    StopGuard.https(peer.url(), SlowPeer.files().authorities(), SlowPeer.LIMIT);
+                    StopGuard.https(peer.url(), requireNonNull(SlowPeer.files().authorities()), SlowPeer.LIMIT);
 
             assertThatThrownBy(() -> health.passes("quorum")).hasMessageContaining("no answer within 300 ms");
         });

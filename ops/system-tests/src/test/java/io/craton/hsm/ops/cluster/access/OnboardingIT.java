@@ -39,7 +39,7 @@ class OnboardingIT {
         . ./vault.env; cd /
         post() { curl -sS --cacert "$VAULT_CACERT" -H "X-Vault-Token: $VAULT_TOKEN" -d "$2" $VAULT_ADDR/v1/transit/$1; }
         encrypt() { post keys/$1 {}; post encrypt/$1 '{"plaintext":"YQ=="}'; }
-        encrypt\s\
+        encrypt \
         """;
 
     private final TestCluster cluster = TestCluster.shared().withOwnToken("onboarding");

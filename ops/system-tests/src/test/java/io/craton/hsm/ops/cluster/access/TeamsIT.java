@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The steps of docs/concepts/who-may-do-what.md, with the command line and a real node. */
 @Tag("cluster")
 @Tag("full")
+@SuppressWarnings("NullAway.Init")
 class TeamsIT {
     @TempDir
     Path directory;
