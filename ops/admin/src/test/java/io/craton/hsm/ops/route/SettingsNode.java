@@ -37,7 +37,7 @@ public final class SettingsNode implements AutoCloseable {
     public final OperatorSettingsService settings;
     public final OperatorSignInService signIn;
     private final ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES]);
-    private final ApprovalService approvals;
+    public final ApprovalService approvals;
     private final List<Route<?, ?>> routes;
     private final TestAuthority authority;
     private final CertificateProvider certificates;

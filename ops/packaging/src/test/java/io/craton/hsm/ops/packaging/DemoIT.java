@@ -18,9 +18,9 @@ class DemoIT {
             Result installation =
                     system.run("dpkg", "--install", Packages.deb("node-deb").toString());
             assertThat(installation.succeeds().err()).doesNotContain("was not created");
-            assertThat(system.shell("cd /var/cache/craton-hsm/startup && stat -c '%U %a' */*")
+            assertThat(system.shell("cd /var/cache/craton-hsm/startup/* && stat -c '%n %U %a' *")
                             .out())
-                    .isEqualTo("root 644\nroot 644\n");
+                    .isEqualTo("admin.aot root 644\ndev.aot root 644\nnode.aot root 644\n");
 
             system.run("useradd", "--create-home", "--user-group", "alice").succeeds();
             assertThat(system.runAs("alice", "craton-hsm", "demo", "--nodes", "1")

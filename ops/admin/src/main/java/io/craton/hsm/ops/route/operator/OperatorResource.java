@@ -62,7 +62,7 @@ public final class OperatorResource {
                         // The operator still has to sign in.
                         .assessedBy(
                                 _ -> Impact.of(AdminOperation.OPERATOR_UNLOCK).onlyItsOwnAnd(Effect.NONE)),
-                act(
+                signOut(
                                 OperatorApi.RESET_SECOND_FACTOR,
                                 (register, subject) -> done(
                                         subject,
@@ -75,7 +75,7 @@ public final class OperatorResource {
                                 + " and end their sessions; their password or certificate then suffices to"
                                 + " enrol a new one")
                         .assessedBy(call -> impact(AdminOperation.OPERATOR_RESET_SECOND_FACTOR, call, call.request())),
-                act(
+                signOut(
                                 OperatorApi.END_SESSIONS,
                                 (register, subject) -> done(
                                         subject,
@@ -100,6 +100,24 @@ public final class OperatorResource {
                 endpoint,
                 call -> forOperator(
                         call, call.request().provider(), call.request().name(), act));
+    }
+
+    /** The operator may have left, or an intruder may have voted in their name, so their votes end with their sessions. */
+    private Route<OperatorName, ActionResult> signOut(
+            Endpoint<OperatorName, ActionResult> endpoint,
+            BiFunction<OperatorAdministration, OperatorId, ActionResult> act) {
+        return Route.of(
+                endpoint,
+                call -> forOperator(
+                        call, call.request().provider(), call.request().name(), (register, subject) -> {
+                            ActionResult acted = act.apply(register, subject);
+                            var _ = Refusals.ofApprovals(
+                                    node,
+                                    it -> it.denyAll(
+                                            request -> request.isApprovedBy(subject),
+                                            call.caller().id()));
+                            return acted;
+                        }));
     }
 
     private static ActionResult done(OperatorId subject, boolean hasChanged, String changed, String unchanged) {

@@ -32,13 +32,19 @@ final class SeparationOfDuties {
         call.clearance().requireAsApproved(() -> change);
     }
 
-    /** Whether a change of the settings may take a role from an approver of the request, in all tokens of the request. */
+    /**
+     * Whether a change of the settings may take a role from an approver of the request, in a token of the request. Only
+     * cluster-wide roles count for a cluster-wide request, or a team could end it by granting and revoking a role.
+     */
     static boolean losesAnApprover(ChangeRequest request, OperatorSettings before, OperatorSettings after) {
         SlotSet tokens = ChangeText.parse(request.text()).tokens();
         return before.roles().entrySet().stream()
                 .filter(held -> request.approvals().keySet().stream().anyMatch(held.getKey()::mayName))
                 .map(held -> held.getValue().minus(after.rolesOf(held.getKey())))
-                .anyMatch(lost -> !lost.isEmpty() && lost.allTokens().hasAll(tokens));
+                .filter(lost -> !lost.isEmpty())
+                .map(lost -> lost.allTokens())
+                .anyMatch(lost -> lost.hasAll(tokens)
+                        || (!tokens.isAll() && !lost.and(tokens).isEmpty()));
     }
 
     /** Whether a request changes, or may change, the approver's own access: by name, by a group or by their provider. */

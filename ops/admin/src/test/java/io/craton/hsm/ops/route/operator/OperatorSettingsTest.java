@@ -17,7 +17,10 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.Roles;
+import io.craton.hsm.auth.approval.ChangeRequest;
+import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.auth.settings.ApprovalRules;
+import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -43,6 +46,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Roles, providers, the sign-in policy and approval rules through the API. */
 @Tag("full")
@@ -286,17 +291,56 @@ class OperatorSettingsTest {
         assertThat(node.holder("vera").operator().roles()).isEmpty();
     }
 
-    @Test
-    void revokingTheRoleOfAnApproverEndsTheRequestsThatTheyHaveApproved() {
+    @ParameterizedTest
+    @EnumSource(names = {"ROLE_REVOKE", "OPERATOR_END_SESSIONS", "OPERATOR_RESET_SECOND_FACTOR"})
+    void takingAccessFromAnApproverEndsTheRequestsThatTheyHaveApproved(AdminOperation taking) {
         done(node.post(BREAK_GLASS, ROLE_GRANT, roles("name", "carl", "approver")));
         require("operators", 2);
         refused(node.post(olga(), ROLE_GRANT, roles("name", "vera", "viewer")), 202, "");
         done(node.approve(node.holder("carl", "officers")));
 
-        done(node.post(olga(), ROLE_REVOKE, roles("name", "carl", "approver")));
+        done(node.post(
+                BREAK_GLASS,
+                taking,
+                taking == ROLE_REVOKE
+                        ? roles("name", "carl", "approver")
+                        : "{'provider':'certificate','name':'carl'}"));
 
         assertThat(node.get(olga(), AdminOperation.APPROVAL_LIST).findValuesAsText("state"))
                 .containsExactly("denied");
+    }
+
+    @Test
+    void theVoteOfAnApproverEndsWithTheirRoleInAnyTokenOfTheRequest() {
+        done(node.post(BREAK_GLASS, ROLE_GRANT, roles("name", "carl", "approver")));
+        require("operators", 2);
+        refused(node.post(olga(), ROLE_GRANT, roles("name", "vera", "viewer")), 202, "");
+        done(node.approve(node.holder("carl", "officers")));
+        ChangeRequest clusterWide = node.approvals.list().getFirst().request();
+        Assignee carl = new Assignee("certificate", Assignee.Kind.OPERATOR, "carl");
+        OperatorSettings settings = node.settings.current().settings();
+        OperatorSettings before =
+                settings.withRoles(carl, Roles.of(Set.of(Role.APPROVER), SlotSet.of(List.of(0, 1, 2))));
+        OperatorSettings after = settings.withRoles(carl, Roles.of(Set.of(Role.APPROVER), SlotSet.of(List.of(1, 2))));
+
+        assertThat(SeparationOfDuties.losesAnApprover(about(clusterWide, 0, 1), before, after))
+                .isTrue();
+        assertThat(SeparationOfDuties.losesAnApprover(about(clusterWide, 1, 2), before, after))
+                .isFalse();
+        assertThat(SeparationOfDuties.losesAnApprover(clusterWide, before, after))
+                .isFalse();
+    }
+
+    private static ChangeRequest about(ChangeRequest request, Integer... slots) {
+        return new ChangeRequest(
+                request.requester(),
+                request.operation(),
+                new ChangeText("", "", "", SlotSet.of(List.of(slots))).joined(),
+                request.subject(),
+                request.needed(),
+                request.askedMillis(),
+                request.approvals(),
+                request.progress());
     }
 
     @Test

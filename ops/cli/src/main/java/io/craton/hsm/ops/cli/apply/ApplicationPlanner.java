@@ -70,8 +70,8 @@ final class ApplicationPlanner {
         } else if (isStrangers(present.get(), wanted, operator)) {
             subject.conflict(
                     "it was last changed by " + Wording.operator(present.get().changedBy())
-                            + ", and has no access to these tokens yet, so it may be another team's; use another name,"
-                            + " or check it with 'craton-admin application show' and add its first grant with"
+                            + ", and has no access to some of these tokens yet, so it may be another team's; use another"
+                            + " name, or check it with 'craton-admin application show' and give it access with"
                             + " 'craton-admin application grant'");
         } else {
             change(present.get(), wanted);
@@ -93,12 +93,16 @@ final class ApplicationPlanner {
         SlotSet held = texts(present.grants()).stream()
                 .map(it -> Grant.parse(it).slots())
                 .reduce(SlotSet.NONE, SlotSet::or);
+        int known = 0;
         for (Access access : grants) {
             if (tokens.find(access.token())
                     .filter(it -> held.has(new SlotId(it.slot())))
                     .isPresent()) {
-                return false;
+                known++;
             }
+        }
+        if (known > 0) {
+            return known < grants.size() && !present.changedBy().equals(operator);
         }
         // An earlier run may have registered it, with the credentials of the file. No team can change it then.
         return !present.changedBy().equals(operator)

@@ -132,7 +132,9 @@ public final class OperatorCommands {
         }
     }
 
-    @Command(name = "end-sessions", description = "End all sessions of an operator.")
+    @Command(
+            name = "end-sessions",
+            description = "End all sessions of an operator, and deny the open requests that they have approved.")
     static final class EndSessions extends Act {
         @Override
         public Integer call() throws CliException {

@@ -73,9 +73,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repeats the revocations that {@code restore} has found, before the node serves anyone. They wait in the file {@code
- * revocations} of the Raft directory: the time of the backup, and then lines of audit logs. Each step is idempotent, and
- * the file is deleted after the last one.
+ * Denies the open requests for approval, and repeats the revocations that {@code restore} has found, before the node
+ * serves anyone. They wait in the file {@code revocations} of the Raft directory: the time of the backup, and then lines
+ * of audit logs. Each step is idempotent, and the file is deleted after the last one.
  */
 public record PendingRevocations(
         AdminService admin,
@@ -97,11 +97,9 @@ public record PendingRevocations(
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     static void save(Path raftDirectory, Instant backup, List<String> records) throws IOException {
-        if (!records.isEmpty()) {
-            PrivateFile.replace(
-                    raftDirectory.resolve(FILE),
-                    (backup + "\n" + String.join("\n", records)).getBytes(StandardCharsets.UTF_8));
-        }
+        PrivateFile.replace(
+                raftDirectory.resolve(FILE),
+                (backup + "\n" + String.join("\n", records)).getBytes(StandardCharsets.UTF_8));
     }
 
     public static boolean existIn(Path raftDirectory) {
@@ -146,6 +144,7 @@ public record PendingRevocations(
         Path file = raftDirectory.resolve(FILE);
         try {
             Map<Revocation, Instant> pending = load(raftDirectory);
+            repeatPatiently(new Revocation.OfApprovals(), Instant.EPOCH);
             for (Map.Entry<Revocation, Instant> each : pending.entrySet()) {
                 repeatPatiently(each.getKey(), each.getValue());
             }
@@ -211,7 +210,7 @@ public record PendingRevocations(
                         deadlineNanos);
             case Revocation.OfExemption(int slot, Exemption exemption) ->
                 tighten(slot, new TokenPolicy.Change(Optional.empty(), List.of(), List.of(exemption)), deadlineNanos);
-            case Revocation.OfApproval(String id) -> approvals.deny(id, AUTHOR);
+            case Revocation.OfApprovals _ -> approvals.denyAll(_ -> true, AUTHOR);
             case Revocation.OfBreakGlass _ -> signIns.disableBreakGlass();
             case Revocation.OfSignIns it when it.withSecondFactor() -> signIns.resetSecondFactor(it.operator());
             case Revocation.OfSignIns it -> signIns.endSessions(it.operator());

@@ -83,8 +83,8 @@ sealed interface Revocation {
 
     record OfProvider(String name) implements Revocation {}
 
-    /** A request was denied or has ended, so its approvals no longer count. */
-    record OfApproval(String id) implements Revocation {}
+    /** Any request that is open in the backup may have been carried out or denied since. No record is needed. */
+    record OfApprovals() implements Revocation {}
 
     /**
      * What a record has revoked. A destroyed key is only suspended, because getting it back may be the
@@ -116,9 +116,7 @@ sealed interface Revocation {
         if (record.operation().equals("RevokeCredential")) {
             return credentials(details, "credential");
         }
-        if (record.operation().equals("ExpireApproval")) {
-            return approval(details);
-        }
+
         if (record.operation().equals("RevokeSignInToken")) {
             return signInToken(details);
         }
@@ -154,7 +152,7 @@ sealed interface Revocation {
             case OPERATOR_END_SESSIONS -> signIns(details, false);
             case OPERATOR_RESET_SECOND_FACTOR -> signIns(details, true);
             case ROLE_REVOKE -> roles(details);
-            case APPROVAL_DENY -> approval(details);
+
             case PROVIDER_REMOVE ->
                 List.of(new OfProvider(details.path("provider").asText()));
             case null, default -> List.of();
@@ -256,10 +254,6 @@ sealed interface Revocation {
                                 .flatMap(word -> Exemption.named(word).stream())
                                 .map(it -> new OfExemption(record.slot(), it)))
                 .toList();
-    }
-
-    private static List<Revocation> approval(JsonNode details) {
-        return List.of(new OfApproval(details.path("approval").asText()));
     }
 
     private static List<Revocation> pin(AuditRecord record) {

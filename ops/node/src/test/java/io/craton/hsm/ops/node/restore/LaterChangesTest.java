@@ -108,15 +108,6 @@ class LaterChangesTest {
     }
 
     @Test
-    void aRequestThatWasDeniedStaysDenied() throws IOException {
-        done(1, "approval.deny", detail("approval", "0a"));
-        done(2, "ExpireApproval", detail("approval", "0b"));
-
-        assertThat(pending(read(log.toString())))
-                .containsExactly(new Revocation.OfApproval("0a"), new Revocation.OfApproval("0b"));
-    }
-
-    @Test
     void repeatsTheStepsThatSucceededAlsoIfTheirRequestFailed() throws IOException {
         AuditAction first = AuditAction.of("DestroyObject", detail("slot", 1), detail("object", new ObjectHandle(10)));
         AuditAction second = AuditAction.of("DestroyObject", detail("slot", 1), detail("object", new ObjectHandle(12)));

@@ -16,6 +16,8 @@ import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.application.IssuedSecret;
+import io.craton.hsm.auth.approval.ChangeRequest;
+import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationInterface;
@@ -36,6 +38,7 @@ import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
@@ -48,6 +51,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.token.UnattendedState;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.http.JsonCaller;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.Fixture;
@@ -86,6 +90,22 @@ class PendingRevocationsTest {
     @AfterEach
     void close() {
         keys.close();
+    }
+
+    @Test
+    void deniesTheRequestsThatWereOpenInTheBackupAlsoIfTheLogHasNoChange() throws IOException {
+        var wipe = new ApprovalService.ProposedChange(
+                new OperatorId("ldap", "olga"),
+                AdminOperation.TOKEN_FORCE_INIT,
+                1,
+                new ChangeText("", "", "", SlotSet.of(SLOT)).joined());
+        var _ = node.approvals.ask(wipe, "request".toCharArray(), "run");
+        var _ = node.approvals.approve(node.approvals.list().getFirst().id(), new OperatorId("ldap", "bob"));
+
+        restore();
+
+        assertThat(node.approvals.list().getFirst().request().progress())
+                .isInstanceOf(ChangeRequest.Progress.Denied.class);
     }
 
     @Test
@@ -352,7 +372,7 @@ class PendingRevocationsTest {
                         node.applications,
                         null,
                         null,
-                        null,
+                        node.approvals,
                         new MemoryTrail().operators())
                 .repeatAll(directory);
     }

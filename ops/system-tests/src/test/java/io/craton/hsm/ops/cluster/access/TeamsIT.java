@@ -89,6 +89,11 @@ class TeamsIT {
         assertThat(applied.out()).contains("last changed by wanda");
         admin.done("application set refunds --description checked");
         assertThat(admin.run("apply --yes " + file).out()).contains("may be another team's");
+
+        admin.done("application set refunds --description mine" + as("wanda"));
+        Files.writeString(
+                file, "applications: {refunds: {grants: [{token: web, key: tls}, {token: payments, key: receipts}]}}");
+        assertThat(admin.run("apply --yes " + file).out()).contains("may be another team's");
     }
 
     private void theNextTeamInASlotInheritsNothing(Path pin) {
