@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.ops.cluster.AccessKey;
 import io.craton.hsm.ops.cluster.AdminProgram;
 import io.craton.hsm.ops.cluster.TestCluster;
+import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,9 @@ class RestoredRevocationsIT {
             admin.done("operator grant auditor --provider certificate --name eve");
             admin.done("backup schedule --keep-count 7");
             cluster.changePolicy("--key-policy compatible --add-exemption sha1-signing,weak-rsa");
+            assertThat(admin.run("token delete --yes --token " + cluster.token())
+                            .exitCode())
+                    .isEqualTo(ExitCode.APPROVAL_PENDING);
             Path backup = Path.of(admin.json("backup create").path("file").asText());
             admin.done("key compromise leaked --reason test --yes" + token);
             cluster.changePolicy("--key-policy strict --remove-exemption sha1-signing");
@@ -82,6 +86,9 @@ class RestoredRevocationsIT {
             assertThat(admin.done("operator roles")).doesNotContain(" eve");
             assertThat(admin.done("operator certificate list")).contains("mallory");
             assertThat(admin.done("backup schedule")).contains("keep the newest 7");
+            assertThat(admin.json("approval list").findValuesAsText("state"))
+                    .contains("denied")
+                    .doesNotContain("pending");
             assertThat(cluster.home().resolve("n1/data/raft/revocations")).doesNotExist();
         }
     }
