@@ -59,51 +59,49 @@
     <accp.version>2.5.0</accp.version>
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.4.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <aws-client.version>0.1.24</aws-client.version>
     <bcfips.version>2.1.3</bcfips.version>
     <bcprov.version>1.87</bcprov.version>
-    <cyclonedx-schema.version>12.2.0</cyclonedx-schema.version>
-    <errorprone.version>2.50.0</errorprone.version>
-    <grpc.version>1.85.1</grpc.version>
+    <cyclonedx-schema.version>13.5.0</cyclonedx-schema.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <grpc.version>1.86.0</grpc.version>
     <jspecify.version>1.0.1</jspecify.version>
     <helm-java.version>0.0.21</helm-java.version>
-    <htmx.version>2.0.10</htmx.version>
+    <htmx.version>2.0.11</htmx.version>
     <javalin.version>7.3.0</javalin.version>
-    <jetty.version>12.1.15</jetty.version>
+    <jetty.version>12.1.16</jetty.version>
     <jte.version>3.2.5</jte.version>
     <junit.version>6.1.3</junit.version>
-    <ldapsdk.version>7.0.6</ldapsdk.version>
+    <ldapsdk.version>7.0.7</ldapsdk.version>
     <kubernetes-api.version>27.0.1</kubernetes-api.version>
     <kryo.version>5.7.1</kryo.version>
-    <logback.version>1.6.8</logback.version>
-    <micrometer.version>1.18.0</micrometer.version>
-    <nimbus-oidc.version>11.39</nimbus-oidc.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <logback.version>1.6.10</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
     <pcollections.version>5.0.0</pcollections.version>
     <pekko.version>1.7.0</pekko.version>
     <axe-core.version>4.11.3</axe-core.version>
-    <playwright.version>1.62.0</playwright.version>
-    <s3proxy.version>4.1.0</s3proxy.version>
+    <playwright.version>1.66.1</playwright.version>
+    <s3proxy.version>4.1.1</s3proxy.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
-    <mongodb.version>5.6.5</mongodb.version>
+    <mongodb.version>5.13.0</mongodb.version>
     <spring-vault.version>4.1.2</spring-vault.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <!-- The last release whose program for Linux is published. -->
-    <protoc-gen-grpc.version>1.83.0</protoc-gen-grpc.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <ratis.version>3.3.0</ratis.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
     <caffeine.version>3.3.1</caffeine.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <jsign.version>7.4</jsign.version>
-    <openapi-generator.version>7.27.0</openapi-generator.version>
+    <jsign.version>7.5</jsign.version>
+    <openapi-generator.version>7.29.0</openapi-generator.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <json-schema.version>3.0.9</json-schema.version>
     <picocli.version>4.7.7</picocli.version>
 
@@ -588,22 +586,22 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.2</version>
+          <version>5.1.14</version>
         </plugin>
         <plugin>
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
-          <version>2.9.2</version>
+          <version>2.9.3</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
           <!-- Modules that are programs bind these to a phase. -->
           <executions>
             <execution>
@@ -637,7 +635,7 @@
             <dependency>
               <groupId>org.apache.maven.reporting</groupId>
               <artifactId>maven-reporting-impl</artifactId>
-              <version>4.0.0</version>
+              <version>4.1.0</version>
               <exclusions>
                 <exclusion>
                   <groupId>*</groupId>
@@ -655,12 +653,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
           <configuration>
             <!-- Some modules have only tests. -->
             <allowIncompleteProjects>true</allowIncompleteProjects>
@@ -683,12 +681,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -696,7 +694,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>rules</id>
@@ -710,7 +708,8 @@
                   <message>Craton HSM builds on JDK 25; set JAVA_HOME or use bin/craton and bin/test, which find it.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8.7,)</version>
+                  <version>[3.10,)</version>
+                  <message>Craton HSM builds with Maven 3.10 or later; bin/craton and bin/test download it.</message>
                 </requireMavenVersion>
                 <requirePluginVersions/>
                 <bannedDependencies>
@@ -735,7 +734,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
@@ -764,7 +763,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>
@@ -789,7 +788,7 @@
         <!-- Runs the tests that need no node. bin/test skips this, and runs all tests out of one queue. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <includes>
             <include>**/*Test.java</include>
@@ -826,7 +825,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
         <configuration>
           <skipIfEmpty>true</skipIfEmpty>
           <archive>

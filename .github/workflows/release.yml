@@ -33,6 +33,10 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - uses: actions/setup-node@v5
+        with:
+          node-version: "26"
+          package-manager-cache: false
       - run: bin/release tag --expect "$GITHUB_REF_NAME"
       - run: .ci/run
       - name: Build the site

@@ -43,6 +43,10 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - uses: actions/setup-node@v5
+        with:
+          node-version: "26"
+          package-manager-cache: false
       - if: contains(matrix.options, '--full')
         uses: mamba-org/setup-micromamba@v2
         with:

@@ -6,7 +6,6 @@ missing_packages() {
     local name
     for name in "$@"; do
         case $name in
-            maven) command -v mvn >/dev/null || echo "maven mvn" ;;
             gcc) command -v gcc >/dev/null || echo "gcc gcc" ;;
             dpkg) command -v dpkg-deb >/dev/null || echo "dpkg dpkg-deb" ;;
             podman) command -v podman >/dev/null || echo "podman podman" ;;
@@ -90,7 +89,6 @@ missing_packages() {
             libtss2-tcti-tabrmd0) ls /usr/lib/*/libtss2-tcti-tabrmd.so.0 >/dev/null 2>&1 || echo "libtss2-tcti-tabrmd0 the client of tpm2-abrmd" ;;
             dbus-daemon) command -v dbus-daemon >/dev/null || echo "dbus-daemon dbus-daemon" ;;
             slapd) [ -x /usr/sbin/slapd ] || echo "slapd slapd" ;;
-            nodejs) command -v node >/dev/null || echo "nodejs node" ;;
             libengine-pkcs11-openssl) ls /usr/lib/*/engines-3/pkcs11.so >/dev/null 2>&1 || echo "libengine-pkcs11-openssl the OpenSSL engine for PKCS#11" ;;
             pkcs11-provider) ls /usr/lib/*/ossl-modules/pkcs11.so >/dev/null 2>&1 || echo "pkcs11-provider the OpenSSL provider for PKCS#11" ;;
             libjss-java) [ -e /usr/share/java/jss.jar ] || echo "libjss-java JSS" ;;

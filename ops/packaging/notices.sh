@@ -2,7 +2,7 @@
 # Collects the licence texts and notices of the components that components.sh finds. Sourced by lib.sh.
 
 # Many jars do not contain their licence. This one has the text for each SPDX identifier.
-readonly LICENCE_LIST=org.cyclonedx:cyclonedx-core-java:12.2.0
+readonly LICENCE_LIST=org.cyclonedx:cyclonedx-core-java:13.5.0
 
 # Writes the notices for the components $1 to standard output.
 print_notices() {

@@ -134,7 +134,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
+          <protoc>${protobuf.version}</protoc>
           <!-- The generated classes lack the comments, which the OpenAPI document needs. -->
           <outputDescriptorFile>${project.build.outputDirectory}/io/craton/hsm/kms/rpc/kms.binpb</outputDescriptorFile>
           <outputDescriptorIncludeSourceInfo>true</outputDescriptorIncludeSourceInfo>

@@ -13,17 +13,12 @@ import java.util.stream.Stream;
 
 /** Installs the npm packages that tests run. */
 public final class NpmPackages {
-    /** Downloaded because Debian's npm package has 300 dependencies. */
-    private static final String NPM = "https://registry.npmjs.org/npm/-/npm-10.9.4.tgz";
-
-    private static final String NPM_SHA256 = "4bfba8a0c823024d1926ec9d97a37a00eb60fd2adf44b3d34a686fc32e8f51e4";
-
     private NpmPackages() {}
 
     /** Installs once what the lock file in a folder of resources names, and copies the scripts there. Skips the test with a message if that fails. */
     public static void install(Path home, Class<?> owner, String folder, String... scripts)
             throws IOException, InterruptedException {
-        assumeTrue(isOnPath("node"), "skipped: node is not on PATH");
+        assumeTrue(isOnPath("npm"), "skipped: install Node.js 26 with npm");
         Files.createDirectories(home);
         for (String file : Stream.concat(Stream.of("package.json", "package-lock.json"), Stream.of(scripts))
                 .toList()) {
@@ -35,12 +30,7 @@ public final class NpmPackages {
             return;
         }
         Path log = home.resolve("npm.log");
-        Process npm = new ProcessBuilder("bash", "-euo", "pipefail", "-c", """
-                        curl -fsSL -o npm.tgz "$0"
-                        echo "$1  npm.tgz" | sha256sum -c
-                        tar -xzf npm.tgz
-                        node package/bin/npm-cli.js ci --no-audit --no-fund --ignore-scripts
-                        """, NPM, NPM_SHA256)
+        Process npm = new ProcessBuilder("npm", "ci", "--engine-strict", "--no-audit", "--no-fund", "--ignore-scripts")
                 .directory(home.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())

@@ -1,5 +1,4 @@
 // An OpenID provider for a test. Arguments: port, id of the signing key, client secret, callback, back-channel logout address.
-// Version 8 of the package runs on the Node.js of Debian; 9 does not.
 import { generateKeyPairSync } from 'node:crypto';
 import Provider from 'oidc-provider';
 
