@@ -97,8 +97,8 @@
     <typesafe-config.version>1.4.10</typesafe-config.version>
     <caffeine.version>3.3.1</caffeine.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <jsign.version>7.5</jsign.version>
-    <openapi-generator.version>7.29.0</openapi-generator.version>
+    <jsign.version>7.4</jsign.version>
+    <openapi-generator.version>7.27.0</openapi-generator.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
     <jackson.version>2.23.1</jackson.version>

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cluster.access;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.BrowserContext;
@@ -202,7 +203,7 @@ class SignInIT {
             seen(page, "text=Sign-in failed");
             page.locator("form[action='/sign-in/enrolment'] button").click();
             seen(page, ".qr svg");
-            String secret = page.locator("#secret").textContent();
+            String secret = page.locator("#secret").innerText();
             assertThat(secret).isNotEqualTo(forgotten);
             page.locator("#code").fill(code(secret));
             page.locator("form[action='/sign-in/code'] button").click();
@@ -214,8 +215,9 @@ class SignInIT {
             assertThat(context.cookies().stream().filter(cookie -> cookie.name.equals("__Host-craton-console")))
                     .singleElement()
                     .satisfies(cookie -> {
-                        assertThat(cookie.httpOnly && cookie.secure).isTrue();
-                        assertThat(cookie.sameSite.name()).isEqualTo("STRICT");
+                        assertThat(requireNonNull(cookie.httpOnly) && requireNonNull(cookie.secure))
+                                .isTrue();
+                        assertThat(requireNonNull(cookie.sameSite).name()).isEqualTo("STRICT");
                     });
             page.click(".who > button");
             page.click("text=Sign out");

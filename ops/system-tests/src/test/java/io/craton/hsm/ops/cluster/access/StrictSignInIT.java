@@ -93,7 +93,7 @@ class StrictSignInIT {
             assertThat(page.url()).as("before the code nobody is in").contains("/sign-in");
             page.click("text=Sign in as petra");
             ConsoleBrowser.seen(page.locator(".qr svg"));
-            String secret = page.locator("#secret").textContent();
+            String secret = page.locator("#secret").innerText();
             page.locator("#code").fill(code(secret));
             page.locator("form[action='/sign-in/code'] button").click();
             page.waitForURL(browser.url("n1") + "/");

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cluster.access;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -132,7 +133,8 @@ class TeamsIT {
             Page page = browser.signIn(context, "n1");
             for (String path : List.of(
                     "/", "/slots", "/keys", "/inventory", "/applications", "/sessions", "/approvals", "/audit")) {
-                assertThat(page.navigate(browser.url("n1") + path).status())
+                assertThat(requireNonNull(page.navigate(browser.url("n1") + path))
+                                .status())
                         .as(path)
                         .isEqualTo(200);
                 assertThat(page.content()).as(path).doesNotContain("payments", "receipts", "checkout");

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cluster.admin;
 
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.link;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.seen;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.BrowserContext;
@@ -112,7 +113,7 @@ class DocumentationSiteIT {
         assertThat(page.textContent("#search-results h1")).contains(question);
         Object found =
                 page.locator("#search-results a").evaluateAll("hits => hits.map(hit => hit.getAttribute('href'))");
-        return ((List<?>) found)
+        return ((List<?>) requireNonNull(found))
                 .stream()
                         .map(hit -> hit.toString().replaceFirst("\\.html.*", ""))
                         .toList();
@@ -143,8 +144,8 @@ class DocumentationSiteIT {
     }
 
     private static Object attempt(Page page, String expression) {
-        return page.evaluate(
-                "async () => { try { await " + expression + "; return 'allowed' } catch (e) { return e.name } }");
+        return requireNonNull(page.evaluate(
+                "async () => { try { await " + expression + "; return 'allowed' } catch (e) { return e.name } }"));
     }
 
     private static String url(String page) {

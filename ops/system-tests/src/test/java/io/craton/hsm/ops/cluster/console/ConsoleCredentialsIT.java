@@ -5,6 +5,7 @@ import static io.craton.hsm.ops.cluster.ConsoleBrowser.field;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.follow;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.seen;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.submit;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
@@ -94,9 +95,11 @@ class ConsoleCredentialsIT {
         follow(page, "shop");
         button(page, "Create API token").click();
         submit(page);
-        String id = page.getByLabel("the API token").textContent().split("_", -1)[2];
+        String id =
+                requireNonNull(page.getByLabel("the API token").textContent()).split("_", -1)[2];
         download(page, "the API token", "ca.pem");
-        String listKeys = page.getByLabel("the settings for REST").textContent();
+        String listKeys =
+                requireNonNull(page.getByLabel("the settings for REST").textContent());
         String encrypt = page.getByLabel("the settings for Vault").textContent() + """
             curl --cacert "$VAULT_CACERT" -H "X-Vault-Token: $VAULT_TOKEN" "$VAULT_ADDR/v1/transit/encrypt/orders" \\
               -d '{"type":"chacha20-poly1305","convergent_encryption":true,"context":"YQ==","plaintext":"YQ=="}'
@@ -129,7 +132,8 @@ class ConsoleCredentialsIT {
                 .isOne();
         assertThat(submit(page)).startsWith("Download the files now.");
         download(page, "api.token", "ca.pem");
-        assertThat(run(page.getByLabel("the settings").textContent())).contains("orders");
+        assertThat(run(requireNonNull(page.getByLabel("the settings").textContent())))
+                .contains("orders");
         checks.check(page, "onboarded", Set.of(Role.values()));
 
         follow(page, "Go to reports");
@@ -278,7 +282,7 @@ class ConsoleCredentialsIT {
         page.reload();
         seen(page.locator(".pill:text-is('expiring')"));
         assertThat(page.content()).doesNotContain(token);
-        return token;
+        return requireNonNull(token);
     }
 
     private void addAJwtCredential(Page page) {
@@ -340,7 +344,8 @@ class ConsoleCredentialsIT {
 
         button(page, "Create access key").click();
         assertThat(submit(page)).startsWith("Copy the access key now.");
-        String[] words = page.getByLabel("the access key").textContent().split("[=\n]", -1);
+        String[] words =
+                requireNonNull(page.getByLabel("the access key").textContent()).split("[=\n]", -1);
         String id = words[1];
         String secret = words[3];
         assertThat(page.getByLabel("the settings for AWS KMS").textContent()).contains(". '<directory>/access.key'\n");

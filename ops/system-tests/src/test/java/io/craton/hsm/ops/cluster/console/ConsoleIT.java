@@ -5,6 +5,7 @@ import static io.craton.hsm.ops.cluster.ConsoleBrowser.field;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.follow;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.seen;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.submit;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.BrowserContext;
@@ -205,11 +206,11 @@ class ConsoleIT {
             Locator time = page.locator("time").first();
             LocalDateTime expected =
                     LocalDateTime.ofInstant(Instant.parse(time.getAttribute("datetime")), ZoneId.of("Asia/Tokyo"));
-            assertThat(time.textContent().replace(' ', 'T'))
+            assertThat(requireNonNull(time.textContent()).replace(' ', 'T'))
                     .isEqualTo(expected.truncatedTo(ChronoUnit.MINUTES).toString());
             button(page, "Copy the command").click();
-            page.waitForCondition(
-                    () -> page.evaluate("navigator.clipboard.readText()").equals("craton-admin cluster certificates"));
+            page.waitForCondition(() -> requireNonNull(page.evaluate("navigator.clipboard.readText()"))
+                    .equals("craton-admin cluster certificates"));
         }
     }
 

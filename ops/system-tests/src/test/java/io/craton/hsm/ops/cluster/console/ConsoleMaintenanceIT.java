@@ -5,6 +5,7 @@ import static io.craton.hsm.ops.cluster.ConsoleBrowser.field;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.follow;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.seen;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.submit;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -323,7 +324,7 @@ class ConsoleMaintenanceIT {
                 .pollInSameThread()
                 .pollInterval(Duration.ofSeconds(1))
                 .atMost(Duration.ofMinutes(4))
-                .until(() -> page.reload().text().contains(text));
+                .until(() -> requireNonNull(page.reload()).text().contains(text));
     }
 
     /** Asks for a file that the node does not have. The page of the backup must survive that. */

@@ -7,6 +7,7 @@ import static io.craton.hsm.ops.cluster.ConsoleBrowser.leave;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.link;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.seen;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.submit;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
@@ -262,7 +263,10 @@ class ConsoleTasksIT {
 
         follow(officer, "Applications");
         assertThat(officer.locator("tbody").innerText()).contains("SHA-256").doesNotContainPattern("\\p{XDigit}{64}");
-        assertThat(officer.locator("tbody td").getByText("Request approval").boundingBox().width)
+        assertThat(requireNonNull(officer.locator("tbody td")
+                                .getByText("Request approval")
+                                .boundingBox())
+                        .width)
                 .isGreaterThan(190);
 
         ConsoleBrowser.openKeys(page, cluster.token());

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cluster.console;
 
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.DESKTOP;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.PHONE;
+import static java.util.Objects.requireNonNull;
 
 import com.deque.html.axecore.args.AxeRunOptions;
 import com.deque.html.axecore.playwright.AxeBuilder;
@@ -63,7 +64,7 @@ final class PageChecks {
         Deque<String> next = new ArrayDeque<>(List.of("/"));
         while (!next.isEmpty()) {
             String link = next.removeFirst();
-            Response response = page.navigate(base.resolve(link).toString());
+            Response response = requireNonNull(page.navigate(base.resolve(link).toString()));
             if (response.status() != 200) {
                 problems.add(link + ": status " + response.status() + " for " + roles);
                 continue;
@@ -148,10 +149,10 @@ final class PageChecks {
 
     private void measure(Page page, String kind, ViewportSize size, boolean length) {
         page.setViewportSize(size.width, size.height);
-        if ((int) page.evaluate("document.documentElement.scrollWidth") > size.width) {
+        if ((int) requireNonNull(page.evaluate("document.documentElement.scrollWidth")) > size.width) {
             problems.add(kind + ": scrolls sideways at " + size.width + " px");
         }
-        int height = (int) page.evaluate("document.documentElement.scrollHeight");
+        int height = (int) requireNonNull(page.evaluate("document.documentElement.scrollHeight"));
         if (length && height > MAX_SCREENS * size.height) {
             problems.add(kind + ": " + height + " px long at " + size.width + " px");
         }
@@ -196,7 +197,8 @@ final class PageChecks {
 
     private static List<String> attributes(Page page, String selector, String name) {
         Locator all = page.locator(selector);
-        return ((List<?>) all.evaluateAll("(all, name) => all.map(each => each.getAttribute(name))", name))
+        return ((List<?>) requireNonNull(
+                        all.evaluateAll("(all, name) => all.map(each => each.getAttribute(name))", name)))
                 .stream().map(String::valueOf).toList();
     }
 }
