@@ -22,13 +22,14 @@ find_jdk_25() {
     return 1
 }
 
-# Puts Maven 3.10 or later on the PATH. Debian's is older, so it may have to be downloaded, once, with curl.
+# Puts Maven 3.10 or later on the PATH. Debian's is older, so it may have to be downloaded, once. Needs packages.sh.
 require_maven() {
     local version=3.10.3 sha256=b1700e1b386c37af31b844749c33b478b7074646af6bd7f399eede47538176a1
     local home=${XDG_CACHE_HOME:-${HOME:-$repo/target}/.cache}/craton-hsm/apache-maven-$version jdk draft
     jdk=$(find_jdk_25) || return
     [[ ! $(JAVA_HOME=$jdk mvn -B --version 2>/dev/null) =~ Apache\ Maven\ (3\.[1-9][0-9]|[4-9]\.) ]] || return 0
     if [ ! -d "$home" ]; then
+        require_packages curl ca-certificates || return
         echo "Downloading Maven $version to $home" >&2
         mkdir -p "${home%/*}" && draft=$(mktemp -d "$home.XXXX") || return
         curl -fsS --max-time 300 --retry 2 -o "$draft/archive" \

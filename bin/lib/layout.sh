@@ -68,7 +68,7 @@ lock_build() {
 build_sources() {
     ! is_built || [ -n "$(newer_source)" ] || return 0
     find_java
-    require_packages curl ca-certificates gcc make libc6-dev libssl-dev && require_maven || exit 1
+    require_packages gcc make libc6-dev libssl-dev && require_maven || exit 1
     lock_build
     # Another process may have built it in the meantime.
     if ! is_built || [ -n "$(newer_source)" ]; then
