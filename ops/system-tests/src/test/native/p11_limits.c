@@ -2,6 +2,7 @@
  * Uses keys with usage limits:
  *
  *   p11_limits MODULE SLOT PIN_FILE create LABEL LIMITS            generates an EC key pair with these limits
+ *   p11_limits MODULE SLOT PIN_FILE copy LABEL NEW_LABEL           copies the private key
  *   p11_limits MODULE SLOT PIN_FILE counts LABEL                   prints CKA_VENDOR_USAGE_COUNTS
  *   p11_limits MODULE SLOT PIN_FILE sign LABEL COUNT               signs up to COUNT times
  *   p11_limits MODULE SLOT PIN_FILE exhaust LABEL THREADS GO_FILE  signs until CKR_KEY_EXHAUSTED; slowly until the file exists
@@ -121,6 +122,10 @@ static void run(CK_SESSION_HANDLE session, int argc, char **argv) {
     if (strcmp(argv[4], "sign") == 0 && argc == 7) {
         for (int left = atoi(argv[6]); left > 0 && sign(session); left--) {
         }
+    } else if (strcmp(argv[4], "copy") == 0 && argc == 7) {
+        CK_ATTRIBUTE label = {CKA_LABEL, argv[6], strlen(argv[6])};
+        CK_OBJECT_HANDLE copy;
+        expect_ok(p11->C_CopyObject(session, key, &label, 1, &copy), "C_CopyObject");
     } else if (strcmp(argv[4], "exhaust") == 0 && argc == 8) {
         go_file = argv[7];
         exhaust_in_threads(atoi(argv[6]));

@@ -56,8 +56,8 @@ public enum KeyRefusal implements Reason.WithFault {
                     + " operator by removing the constraint deletion-protection."),
     CANNOT_NEED_APPROVAL("Only a secret or private key can require approval. For a copy, require it for the original,"
             + " or generate a new key."),
-    COPY_OF_DELETED_KEY(
-            "This key is a copy of a deleted key, so a limit would miss the other copies. Generate a new key."),
+    LIMIT_ON_COPY("This key is a copy, so a limit would miss its original and the other copies. Limit the original,"
+            + " which stops all its copies, or generate a new key."),
     IMPORT_ONLY("This imported key does not allow generated versions. Import the next version."),
     NOT_MODIFIABLE("The key or secret is not modifiable (CKA_MODIFIABLE)."),
     INVALID_MINIMUM(

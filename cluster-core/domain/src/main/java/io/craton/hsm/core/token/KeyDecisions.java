@@ -15,7 +15,7 @@ import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
-import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -244,10 +244,9 @@ final class KeyDecisions {
                         .outline(key)
                         .flatMap(StoredObject::material)
                         .isPresent());
-        boolean addsLimit = it.change() instanceof LimitChange.SetLimits
-                && keys.state().lifecycles().limits().key(key).limits().isEmpty();
-        if (addsLimit && keys.destroyedOriginals(key).findAny().isPresent()) {
-            return Decision.refused(KeyRefusal.COPY_OF_DELETED_KEY);
+        boolean setsLimit = !it.change().applyTo(KeyLimits.NONE).isEmpty();
+        if (setsLimit && keys.originalsOf(key).findAny().isPresent()) {
+            return Decision.refused(KeyRefusal.LIMIT_ON_COPY);
         }
         return isKey
                 ? new LimitDecisions(clock.epoch()).change(keys.state(), key, it.change(), clock.today())

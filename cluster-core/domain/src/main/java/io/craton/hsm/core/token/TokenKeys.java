@@ -177,11 +177,14 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
                 .distinct();
     }
 
-    /** The keys that a key was copied from, and that no longer exist. Empty if it cannot be read. */
+    /** The keys that a key was copied from. Empty if it cannot be read. */
+    Stream<ObjectHandle> originalsOf(ObjectHandle key) {
+        return part(key).stream().flatMap(it -> KeyCopies.originals(it.attributes()).stream());
+    }
+
+    /** The {@linkplain #originalsOf originals} that no longer exist. */
     Stream<ObjectHandle> destroyedOriginals(ObjectHandle key) {
-        return part(key).stream()
-                .flatMap(it -> KeyCopies.originals(it.attributes()).stream())
-                .filter(original -> state.outline(original).isEmpty());
+        return originalsOf(key).filter(original -> state.outline(original).isEmpty());
     }
 
     VersionLedger versions() {

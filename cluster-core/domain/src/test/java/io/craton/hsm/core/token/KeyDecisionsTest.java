@@ -34,7 +34,10 @@ import io.craton.hsm.core.leader.ReadSet;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitEvent;
+import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
@@ -156,20 +159,35 @@ final class KeyDecisionsTest {
     }
 
     @Test
+    void aCopyTakesNoLimitBecauseTheOriginalAndTheOtherCopiesWouldEscapeIt() {
+        ObjectHandle original = create(privateKey("original"));
+        ObjectHandle copy = copyOf(original, "copy");
+        ObjectHandle limited = copyOf(original, "limited by its application");
+        LimitedKey byApplication = LimitedKey.UNLIMITED.with(limit().change().applyTo(KeyLimits.NONE));
+        token.evolve(new TokenEvent.LimitsChanged(new LimitEvent.KeyUpdated(limited, byApplication, false)));
+
+        assertThat(change(copy, limit())).isEqualTo(refused(KeyRefusal.LIMIT_ON_COPY));
+        assertThat(change(limited, limit())).isEqualTo(refused(KeyRefusal.LIMIT_ON_COPY));
+
+        change(limited, new KeyChange.SetLimits(new LimitChange.RemoveLimits(LimitedOperation.SIGN, true, true)));
+        assertThat(token.state().lifecycles().limits().key(limited).limits()).isEqualTo(KeyLimits.NONE);
+    }
+
+    @Test
     void aCopyOfADestroyedKeyTakesNoLimitAndIsDisabledWithTheOtherCopies() {
         ObjectHandle original = create(privateKey("original"));
         ObjectHandle shown = copyOf(original, "shown");
         ObjectHandle hidden = copyOf(original, "hidden");
         change(original, new KeyChange.Destroy(true));
 
-        assertThat(change(shown, limit())).isEqualTo(refused(KeyRefusal.COPY_OF_DELETED_KEY));
+        assertThat(change(shown, limit())).isEqualTo(refused(KeyRefusal.LIMIT_ON_COPY));
         change(shown, new KeyChange.SetHold(KeyHold.OPERATOR, true));
         assertThat(key(hidden).state()).isEqualTo(KeyState.DISABLED);
         change(shown, new KeyChange.SetHold(KeyHold.OPERATOR, false));
         assertThat(Stream.of(shown, hidden)).allMatch(it -> key(it).state() == KeyState.ACTIVE);
     }
 
-    private static KeyChange limit() {
+    private static KeyChange.SetLimits limit() {
         Optional<Long> none = Optional.empty();
         return new KeyChange.SetLimits(
                 new LimitChange.SetLimits(LimitedOperation.SIGN, Optional.of(2L), none, none, none));

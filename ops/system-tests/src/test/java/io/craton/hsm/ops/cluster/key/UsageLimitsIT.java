@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cluster.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.ops.cluster.AdminProgram;
 import io.craton.hsm.ops.cluster.DocumentedPage;
 import io.craton.hsm.ops.cluster.LimitClient;
 import io.craton.hsm.ops.cluster.TestCluster;
@@ -43,5 +44,23 @@ class UsageLimitsIT {
         // A key that is used up would raise an alert on the shared cluster. A limit of zero does not.
         client.create("forbidden", "sign=0");
         assertThat(client.run("n2", "sign", "forbidden", 1)).isEmpty();
+
+        aLimitBelongsOnTheOriginalAndStopsItsCopies(cluster, client);
+    }
+
+    private void aLimitBelongsOnTheOriginalAndStopsItsCopies(TestCluster cluster, LimitClient client)
+            throws IOException {
+        AdminProgram admin = AdminProgram.demo(cluster, directory);
+        String inToken = " --token " + cluster.token() + " --pin-file " + cluster.pinFile();
+        String limit = " --operation sign --total 100" + inToken;
+        client.create("original", "");
+        client.run("n1", "copy", "original", "copy");
+
+        assertThat(admin.run("key limit set copy" + limit).err()).contains("This key is a copy");
+        assertThat(client.sign("n2", "copy", 1)).isOne();
+
+        admin.done("key limit set original" + limit);
+        assertThat(client.sign("n2", "copy", 1)).isZero();
+        assertThat(client.sign("n2", "original", 1)).isOne();
     }
 }
