@@ -20,7 +20,7 @@
     <p>It is ${waitingFor}.</p>
   @endif
   @if(!recipients.isEmpty())
-    <p>This node can pass the secret to these nodes, if they are sealed and have their recorded keys:</p>
+    <p>This node passes your secret on to the following nodes, if they are sealed and prove their identity:</p>
     <ul>
       @for(ClusterKeyApi.Recipient recipient : recipients)
         <li><strong>${recipient.node()}</strong> at ${recipient.host()}</li>
@@ -34,7 +34,7 @@
     </div>
     <button type="submit">Submit</button>
   </form>
-  <p class="muted small">This counts for all sealed nodes. Share holders can each use a different node, or run <code>craton-admin unseal</code>.</p>
+  <p class="muted small">You submit your secret only once for all nodes. Share holders can each use a different node, or run <code>craton-admin unseal</code>.</p>
 @else
   <p>Unsealed nodes need a few seconds to start. Then <a href="/">open the console</a>.</p>
 @endif
