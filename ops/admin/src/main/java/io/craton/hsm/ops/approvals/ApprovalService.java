@@ -35,6 +35,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -128,6 +129,7 @@ public final class ApprovalService implements AutoCloseable {
 
     private final ApprovalState state;
     private final Runs runs;
+    private final Function<char[], PasswordVerifier> verifiers;
     private final Consumer<StoredRequest> onRequested;
     private final OperatorTrail trail;
     private final Clock clock;
@@ -138,20 +140,34 @@ public final class ApprovalService implements AutoCloseable {
             Thread.ofPlatform().daemon().name("craton-approvals").factory());
 
     public ApprovalService(ApprovalState state, OperatorTrail trail, Clock clock) {
-        this(state, trail, clock, Runs.ALONE, _ -> {});
+        this(state, trail, clock, Runs.ALONE, ApprovalService::verifierOf, _ -> {});
     }
 
-    /** @param onRequested is called on the node that has stored a new request; must not block */
+    /**
+     * @param verifiers {@link #verifierOf}, or a test's cache of it
+     * @param onRequested is called on the node that has stored a new request; must not block
+     */
     public ApprovalService(
-            ApprovalState state, OperatorTrail trail, Clock clock, Runs runs, Consumer<StoredRequest> onRequested) {
+            ApprovalState state,
+            OperatorTrail trail,
+            Clock clock,
+            Runs runs,
+            Function<char[], PasswordVerifier> verifiers,
+            Consumer<StoredRequest> onRequested) {
         this.state = state;
         this.runs = runs;
+        this.verifiers = verifiers;
         this.onRequested = onRequested;
         this.trail = trail;
         this.clock = clock;
         this.executor = new ApprovalExecutor(state, clock, this::pollSoon);
         long every = SWEEP_INTERVAL.toMillis();
         var _ = scheduler.scheduleWithFixedDelay(this::trySweep, every, every, TimeUnit.MILLISECONDS);
+    }
+
+    /** A request can contain a PIN, so it is hashed like a password, which takes about half a second. */
+    public static PasswordVerifier verifierOf(char[] whole) {
+        return PasswordVerifier.of(whole, ModuleRandom.secure());
     }
 
     public ApprovalExecutor executor() {
@@ -240,7 +256,7 @@ public final class ApprovalService implements AutoCloseable {
                         change.requester(),
                         change.operation().id(),
                         change.text(),
-                        PasswordVerifier.of(whole, random),
+                        verifiers.apply(whole),
                         change.needed(),
                         clock.millis()),
                 before);

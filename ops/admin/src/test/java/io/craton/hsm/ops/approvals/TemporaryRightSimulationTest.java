@@ -146,8 +146,8 @@ class TemporaryRightSimulationTest {
 
         private final class Node implements ApprovalState {
             private final long run = runsChange ? ++started : 0;
-            private final ApprovalService approvals =
-                    new ApprovalService(this, new MemoryTrail().operators(), CLOCK, this::running, _ -> {});
+            private final ApprovalService approvals = new ApprovalService(
+                    this, new MemoryTrail().operators(), CLOCK, this::running, ApprovalService::verifierOf, _ -> {});
             private final ApprovedAccess access =
                     new ApprovedAccess(approvals, () -> ApprovalRules.NONE.with(Effect.USE, 2), ClusterTime.of(CLOCK));
 

@@ -16,6 +16,7 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.approval.InMemoryApprovalState;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.crypto.custody.SoftwareCustodian;
 import io.craton.hsm.crypto.seal.PinWrap;
 import io.craton.hsm.ops.api.Empty;
@@ -33,10 +34,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** API resources backed by in-memory tokens. */
 public final class Fixture extends FakeNode implements AutoCloseable {
+    /** By request. Hashing them again and again would take two thirds of the time of AuthorityTest. */
+    private static final Map<String, PasswordVerifier> VERIFIERS = new ConcurrentHashMap<>();
+
     public final InMemoryNode node = InMemoryNode.blank();
     public final HsmService hsm = node.service();
     public final FakeAdmin admin = new FakeAdmin(node);
@@ -56,7 +61,13 @@ public final class Fixture extends FakeNode implements AutoCloseable {
     public Fixture() {
         adminService = admin;
         served = hsm;
-        approvals = new ApprovalService(new InMemoryApprovalState(), new MemoryTrail().operators(), Clock.systemUTC());
+        approvals = new ApprovalService(
+                new InMemoryApprovalState(),
+                new MemoryTrail().operators(),
+                Clock.systemUTC(),
+                ApprovalService.Runs.ALONE,
+                whole -> VERIFIERS.computeIfAbsent(new String(whole), _ -> ApprovalService.verifierOf(whole)),
+                _ -> {});
         InMemoryNode.Internals it = node.internals();
         tokenBackups = new TokenBackups(
                 it.tokens(),

@@ -213,6 +213,7 @@ final class ServingParts implements AutoCloseable {
                     audit.operators(),
                     OperatorSignInService.CLOCK,
                     new MemberRuns(admin),
+                    ApprovalService::verifierOf,
                     webhook(configuration, started)));
             node.useApprovalsOf(new ApprovedAccess(
                     approvals,

@@ -115,10 +115,11 @@ record Call(AdminOperation operation, String fields) {
                     AdminOperation.APPROVAL_RULE_SET,
                     "{'rules':[{'effect':'stop','approvers':1},{'effect':'operators','approvers':0}]}"));
 
-    /** The calls of all routes that need a sign-in. */
+    /** The calls of all routes that need a sign-in. A world has no audit log, so following it would only wait. */
     static List<Call> all(List<Route<?, ?>> routes) {
         return routes.stream()
                 .filter(route -> route.operation().permission().isPresent())
+                .filter(route -> route.operation() != AdminOperation.AUDIT_FOLLOW)
                 .flatMap(route -> {
                     List<Call> chosen = CHOSEN.stream()
                             .filter(it -> it.operation() == route.operation())
