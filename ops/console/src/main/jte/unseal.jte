@@ -34,7 +34,8 @@
     </div>
     <button type="submit">Submit</button>
   </form>
-  <p class="muted small">You submit your secret only once for all nodes. Share holders can each use a different node, or run <code>craton-admin unseal</code>.</p>
+  <p class="muted small">You submit your secret only once for all nodes.
+    Share holders can each use a different node, or run <code>craton-admin unseal</code>.</p>
 @else
   <p>Unsealed nodes need a few seconds to start. Then <a href="/">open the console</a>.</p>
 @endif
