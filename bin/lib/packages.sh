@@ -35,6 +35,7 @@ missing_packages() {
             libgnutls28-dev) [ -e /usr/include/gnutls/gnutls.h ] || echo "libgnutls28-dev the headers of GnuTLS" ;;
             openssl) command -v openssl >/dev/null || echo "openssl openssl" ;;
             curl) command -v curl >/dev/null || echo "curl curl" ;;
+            git) command -v git >/dev/null || echo "git git" ;;
             etcd-server) command -v etcd >/dev/null || echo "etcd-server etcd" ;;
             wrk) command -v wrk >/dev/null || echo "wrk wrk" ;;
             softhsm2) command -v softhsm2-util >/dev/null || echo "softhsm2 softhsm2-util" ;;
