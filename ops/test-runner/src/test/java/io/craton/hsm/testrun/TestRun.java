@@ -62,7 +62,8 @@ public final class TestRun {
     /** A class that restarts the nodes of its own cluster several times can work for ten minutes on a slow machine. */
     private static final Duration FULL_DEADLINE = Duration.ofMinutes(20);
 
-    private static final Duration LONG_DEADLINE = Duration.ofMinutes(60);
+    /** The slowest class, AuthorityTest, needs 45 minutes of processor time, and runs beside other classes. */
+    private static final Duration LONG_DEADLINE = Duration.ofHours(2);
 
     /** Fuzzers and fault runs last as long as the user asks for. */
     private static final Duration WATCHED_DEADLINE = Duration.ofDays(30);
