@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.chaos;
 
+import static java.lang.constant.ConstantDescs.CD_boolean;
+import static java.lang.constant.ConstantDescs.CD_long;
+
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
@@ -29,16 +32,19 @@ import org.jspecify.annotations.Nullable;
 public final class BrokenBuild {
     /** The bugs that can be injected. */
     enum Mistake {
-        /** Acknowledges entries that only the leader has stored. */
+        /**
+         * Acknowledges entries that only the leader has stored. It waits for {@link BrokenBuild#arm}, because an
+         * election during the start would otherwise stop the cluster before any application has run.
+         */
         NO_MAJORITY("org/apache/ratis/server/impl/LeaderStateImpl$MinMajorityMax") {
             @Override
             ClassTransform transform() {
-                ClassDesc self = described();
-                return method(
-                        "getMajority",
-                        returning(code -> code.pop2()
-                                .aload(0)
-                                .invokestatic(self, "getMax", MethodTypeDesc.of(ClassDesc.ofDescriptor("J"), LONGS))));
+                ClassDesc agent = ClassDesc.of(BrokenBuild.class.getName());
+                Afterwards maximum = code ->
+                        code.pop2().aload(0).invokestatic(described(), "getMax", MethodTypeDesc.of(CD_long, LONGS));
+                Afterwards ifArmed = code -> code.invokestatic(agent, "isArmed", MethodTypeDesc.of(CD_boolean))
+                        .ifThen(maximum::write);
+                return method("getMajority", returning(ifArmed));
             }
         },
         /** The journal accepts writes from any copy of an actor, regardless of the sequence number. */
@@ -82,7 +88,20 @@ public final class BrokenBuild {
         void write(CodeBuilder code);
     }
 
+    /** The name of a file, and of the system property with its path. */
+    private static final String ARMED = "craton.armed";
+
     private BrokenBuild() {}
+
+    /** Turns on the bugs that wait for the end of the start. Takes the directory of {@link #flags}. */
+    static void arm(Path directory) throws IOException {
+        Files.createFile(directory.resolve(ARMED));
+    }
+
+    /** Called by patched code. */
+    public static boolean isArmed() {
+        return Files.exists(Path.of(System.getProperty(ARMED, ARMED)));
+    }
 
     /** Called by the JVM before the node's own {@code main}. */
     public static void premain(String name, Instrumentation instrumentation) {
@@ -140,6 +159,7 @@ public final class BrokenBuild {
                 out.closeEntry();
             }
         }
-        return "-XX:TieredStopAtLevel=1 -javaagent:" + jar + "=" + mistake;
+        return "-XX:TieredStopAtLevel=1 -javaagent:" + jar + "=" + mistake + " -D" + ARMED + "="
+                + directory.resolve(ARMED);
     }
 }

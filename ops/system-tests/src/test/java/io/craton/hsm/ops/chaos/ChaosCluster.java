@@ -24,6 +24,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,8 +114,9 @@ final class ChaosCluster implements AutoCloseable {
                     cluster.flags += " -XX:TieredStopAtLevel=4";
                 }
                 cluster.prepare();
+                BrokenBuild.arm(directory);
                 return cluster;
-            } catch (AssertionError e) {
+            } catch (AssertionError | ConditionTimeoutException e) {
                 cluster.logs().keep(LOGS);
                 String logged = cluster.logs().lastLines();
                 cluster.close();

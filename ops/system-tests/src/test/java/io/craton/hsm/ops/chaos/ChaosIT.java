@@ -242,14 +242,7 @@ class ChaosIT {
     }
 
     private static boolean isNoticed(Mistake mistake, long seed) {
-        ChaosCluster cluster;
-        try {
-            cluster = ChaosCluster.start(new Setup(NODES, mistake, false, false, Duration.ZERO));
-        } catch (AssertionError e) {
-            // With an election during the start, the bug can stop the cluster before any application has run.
-            System.out.printf("%s: the cluster did not start: %s%n", mistake, e.getMessage());
-            return false;
-        }
+        ChaosCluster cluster = ChaosCluster.start(new Setup(NODES, mistake, false, false, Duration.ZERO));
         try {
             System.out.printf("%s: seed %d, %d nodes%n", mistake, seed, NODES);
             return switch (mistake) {
