@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import java.nio.ByteBuffer;
@@ -34,19 +35,28 @@ public final class KeyCopies {
         return List.copyOf(originals);
     }
 
-    /** The attributes with other handles for the originals. An original without a new handle is dropped. */
+    /** Whether a copy of a token key would get a limit, which its original and the other copies would escape. */
+    public static boolean limitsACopy(Attributes key, KeyLimits before, KeyLimits after) {
+        return !originals(key).isEmpty() && !before.limits().containsAll(after.limits());
+    }
+
+    /**
+     * The attributes with other handles for the originals. An original without a new handle is dropped. A copy keeps its
+     * list even if that becomes empty, because other copies may still have its value.
+     */
     public static Attributes renumbered(Attributes key, Function<ObjectHandle, Optional<ObjectHandle>> number) {
+        if (!key.has(AttributeType.VENDOR_COPY_OF)) {
+            return key;
+        }
         List<ObjectHandle> originals = originals(key).stream()
                 .limit(MAX_ORIGINALS)
                 .flatMap(original -> number.apply(original).stream())
                 .toList();
         ByteBuffer handles = ByteBuffer.allocate(originals.size() * Long.BYTES);
         originals.forEach(original -> handles.putLong(original.value()));
-        return originals.isEmpty()
-                ? key.toBuilder().remove(AttributeType.VENDOR_COPY_OF).build()
-                : key.toBuilder()
-                        .put(AttributeType.VENDOR_COPY_OF, Octets.wrap(handles.array()))
-                        .build();
+        return key.toBuilder()
+                .put(AttributeType.VENDOR_COPY_OF, Octets.wrap(handles.array()))
+                .build();
     }
 
     /** The attributes to store for a copy of the token key {@code source}. Refused: ACTION_PROHIBITED. */

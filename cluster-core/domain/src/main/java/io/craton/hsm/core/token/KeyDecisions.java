@@ -15,7 +15,6 @@ import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
-import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -244,12 +243,8 @@ final class KeyDecisions {
                         .outline(key)
                         .flatMap(StoredObject::material)
                         .isPresent());
-        boolean setsLimit = !it.change().applyTo(KeyLimits.NONE).isEmpty();
-        if (setsLimit && keys.originalsOf(key).findAny().isPresent()) {
-            return Decision.refused(KeyRefusal.LIMIT_ON_COPY);
-        }
         return isKey
-                ? new LimitDecisions(clock.epoch()).change(keys.state(), key, it.change(), clock.today())
+                ? new LimitDecisions(clock.epoch()).change(keys, key, it.change(), clock.today())
                 : Decision.refused(KeyRefusal.NOT_A_KEY);
     }
 

@@ -8,6 +8,7 @@ import io.craton.hsm.core.key.Key.Part;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.KeyLimits;
@@ -19,8 +20,8 @@ import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.rules.ObjectRules;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
@@ -81,8 +82,12 @@ public record LimitDecisions(long epoch) {
         throw new IllegalArgumentException("no index was taken");
     }
 
-    public Decision<TokenEvent> change(TokenState state, ObjectHandle key, LimitChange change, int day) {
-        return updated(state, key, key(state, key).after(change, day), true);
+    Decision<TokenEvent> change(TokenKeys keys, ObjectHandle key, LimitChange change, int day) {
+        LimitedKey before = key(keys.state(), key);
+        Attributes attributes = keys.part(key).map(Part::attributes).orElse(Attributes.NONE);
+        return KeyCopies.limitsACopy(attributes, before.limits(), change.applyTo(before.limits()))
+                ? Decision.refused(KeyRefusal.LIMIT_ON_COPY)
+                : updated(keys.state(), key, before.after(change, day), true);
     }
 
     /** Counts uses in advance. Nodes keep their blocks. */
@@ -147,15 +152,21 @@ public record LimitDecisions(long epoch) {
     /**
      * Adds to a decision the limits of the objects that it creates or changes. Nodes drop a changed object anyway.
      *
-     * @param limits by object, as the object rules have accepted them
+     * @param objects with the limits that the object rules have accepted in their attributes
      */
     public Decision<TokenEvent> withLimits(
-            TokenState state, Decision.Accepted<TokenEvent> decision, SortedMap<ObjectHandle, KeyLimits> limits) {
-        List<LimitEvent.KeyUpdated> updates = limits.entrySet().stream()
-                .filter(key -> !key(state, key.getKey()).limits().equals(key.getValue()))
-                .map(key -> new LimitEvent.KeyUpdated(
-                        key.getKey(), key(state, key.getKey()).with(key.getValue()), false))
-                .toList();
+            TokenState state, Decision.Accepted<TokenEvent> decision, List<Part> objects) {
+        List<LimitEvent.KeyUpdated> updates = new ArrayList<>();
+        for (Part object : objects) {
+            LimitedKey before = key(state, object.handle());
+            KeyLimits limits = KeyLimits.of(object.attributes());
+            if (KeyCopies.limitsACopy(object.attributes(), before.limits(), limits)) {
+                return Decision.refused(KeyRefusal.LIMIT_ON_COPY);
+            }
+            if (!limits.equals(before.limits())) {
+                updates.add(new LimitEvent.KeyUpdated(object.handle(), before.with(limits), false));
+            }
+        }
         if (updates.isEmpty()) {
             return decision;
         }

@@ -162,12 +162,11 @@ final class KeyDecisionsTest {
     void aCopyTakesNoLimitBecauseTheOriginalAndTheOtherCopiesWouldEscapeIt() {
         ObjectHandle original = create(privateKey("original"));
         ObjectHandle copy = copyOf(original, "copy");
-        ObjectHandle limited = copyOf(original, "limited by its application");
-        LimitedKey byApplication = LimitedKey.UNLIMITED.with(limit().change().applyTo(KeyLimits.NONE));
-        token.evolve(new TokenEvent.LimitsChanged(new LimitEvent.KeyUpdated(limited, byApplication, false)));
+        ObjectHandle limited = copyOf(original, "limited while it was unreadable");
+        LimitedKey earlier = LimitedKey.UNLIMITED.with(limit().change().applyTo(KeyLimits.NONE));
+        token.evolve(new TokenEvent.LimitsChanged(new LimitEvent.KeyUpdated(limited, earlier, false)));
 
         assertThat(change(copy, limit())).isEqualTo(refused(KeyRefusal.LIMIT_ON_COPY));
-        assertThat(change(limited, limit())).isEqualTo(refused(KeyRefusal.LIMIT_ON_COPY));
 
         change(limited, new KeyChange.SetLimits(new LimitChange.RemoveLimits(LimitedOperation.SIGN, true, true)));
         assertThat(token.state().lifecycles().limits().key(limited).limits()).isEqualTo(KeyLimits.NONE);

@@ -7,6 +7,7 @@ import io.craton.hsm.actors.shard.Busy;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.leader.TokenLeader;
 import io.craton.hsm.core.limit.BlockRequest;
@@ -24,10 +25,9 @@ import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -154,11 +154,11 @@ final class LimitHandler {
         if (!(decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result result))) {
             return decision;
         }
-        SortedMap<ObjectHandle, KeyLimits> limits = new TreeMap<>();
+        List<Key.Part> limited = new ArrayList<>();
         UnaryOperator<StoredObject> moved = object -> vault.attributes(object, state)
                 .filter(attributes -> attributes.has(AttributeType.VENDOR_USAGE_LIMITS))
                 .map(attributes -> {
-                    limits.put(object.handle(), KeyLimits.of(attributes));
+                    limited.add(new Key.Part(object.handle(), attributes));
                     return vault.withAttributes(object, KeyLimits.NONE.applyTo(attributes), state);
                 })
                 .orElse(object);
@@ -175,9 +175,9 @@ final class LimitHandler {
                     case TokenEvent other -> other;
                 })
                 .toList();
-        return limits.isEmpty()
+        return limited.isEmpty()
                 ? decision
-                : decisions.withLimits(state, new Decision.Accepted<>(stored, result), limits);
+                : decisions.withLimits(state, new Decision.Accepted<>(stored, result), limited);
     }
 
     private int today() {

@@ -23,6 +23,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -138,6 +139,10 @@ final class UsageLimitTest {
 
     private Outcome<Outcome.Unit> set(ObjectHandle key, Attributes.Builder changes) {
         return ask(new HsmRequest.SetAttributes(session, key, Template.of(changes.build())));
+    }
+
+    private Outcome<ObjectHandle> copy(ObjectHandle key, Attributes.Builder changes) {
+        return ask(new HsmRequest.CopyObject(session, key, Template.of(changes.build())));
     }
 
     private Outcome<Outcome.Unit> change(ObjectHandle key, LimitChange change) {
@@ -386,12 +391,7 @@ final class UsageLimitTest {
     void stopsTheCopiesThatWereMadeBeforeTheLimit() {
         ObjectHandle key = key("");
         List<ObjectHandle> copies = Stream.of(true, false)
-                .map(onToken -> done(ask(new HsmRequest.CopyObject(
-                        session,
-                        key,
-                        Template.of(Attributes.builder()
-                                .put(AttributeType.TOKEN, onToken)
-                                .build())))))
+                .map(onToken -> done(copy(key, Attributes.builder().put(AttributeType.TOKEN, onToken))))
                 .toList();
         copies.forEach(copy -> done(sign(copy)));
 
@@ -401,6 +401,31 @@ final class UsageLimitTest {
 
         done(change(key, new LimitChange.RemoveLimits(LimitedOperation.SIGN, true, true)));
         copies.forEach(copy -> done(sign(copy)));
+    }
+
+    @Test
+    void refusesALimitOnACopyFromOperatorsAndApplicationsAlike() {
+        ObjectHandle key = key("");
+        ObjectHandle copy = done(copy(key, Attributes.builder()));
+        ObjectHandle inSession = done(copy(key, Attributes.builder().put(AttributeType.TOKEN, false)));
+
+        assertThat(List.<Outcome<?>>of(
+                        change(copy, total(1, SAME)),
+                        set(copy, limits("sign=1")),
+                        copy(key, limits("sign=1")),
+                        copy(inSession, limits("sign=1").put(AttributeType.TOKEN, true))))
+                .allMatch(it -> it.isRefused(KeyRefusal.LIMIT_ON_COPY));
+    }
+
+    /** Java's keytool stores every key this way. */
+    @Test
+    void limitsTheStoredCopyOfAKeyThatWasGeneratedInASession() {
+        ObjectHandle stored =
+                done(copy(done(generate("", false)), Attributes.builder().put(AttributeType.TOKEN, true)));
+
+        done(change(stored, total(2, SAME)));
+
+        assertThat(signUntilExhausted(stored)).isEqualTo(2);
     }
 
     @Test

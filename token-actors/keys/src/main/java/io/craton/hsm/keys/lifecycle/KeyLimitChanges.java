@@ -6,6 +6,8 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.limit.Limit;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitLedger;
@@ -56,6 +58,9 @@ public final class KeyLimitChanges {
                 throw refused("The key has no such limit.");
             }
             return status;
+        }
+        if (KeyCopies.limitsACopy(key.attributes(), status.limits(), change.applyTo(status.limits()))) {
+            throw refused(KeyRefusal.LIMIT_ON_COPY.text());
         }
         if (!operation.isGroup() && !key.is(ObjectClass.SECRET_KEY) && !key.is(operation.halfOfPair())) {
             throw refused("The other key of the pair is used to " + operation.label() + ". Select it by its handle.");

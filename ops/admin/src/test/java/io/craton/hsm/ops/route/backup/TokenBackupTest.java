@@ -248,6 +248,10 @@ class TokenBackupTest {
                     .handle();
         }
 
+        Outcome<?> change(String label, KeyChange change) {
+            return ask(new KeyRequest.Change(KeyScope.of(session), key(label), change));
+        }
+
         Key find(KeySelector selector) {
             return value(ask(new KeyRequest.Find(KeyScope.of(session), selector)));
         }
@@ -387,6 +391,26 @@ class TokenBackupTest {
                                 after.key("limited"),
                                 new KeyChange.SetLimits(limit(Optional.of(99L))))));
         value(after.sign("limited"));
+    }
+
+    @Test
+    void aRestoredCopyIsStillACopy() {
+        keys.generate("ed25519", "kept");
+        keys.generate("ed25519", "destroyed");
+        User before = new User(DEMO);
+        value(before.ask(new HsmRequest.CopyObject(before.session, before.key("kept"), label("copy"))));
+        value(before.ask(new HsmRequest.CopyObject(before.session, before.key("destroyed"), label("orphan"))));
+        value(before.ask(new HsmRequest.DestroyObject(before.session, before.key("destroyed"))));
+        byte[] file = file(done(backUp(WITH_PASSPHRASE)));
+        deleteToken();
+
+        done(restore(file, DEMO, WITH_PASSPHRASE));
+
+        User after = new User(DEMO);
+        assertThat(after.change("copy", new KeyChange.SetLimits(limit(Optional.empty()))))
+                .isEqualTo(Outcome.refused(KeyRefusal.LIMIT_ON_COPY));
+        assertThat(after.change("orphan", new KeyChange.Edit(List.of(new KeyEdit.ApprovalRequired(true)), false)))
+                .isEqualTo(Outcome.refused(KeyRefusal.CANNOT_NEED_APPROVAL));
     }
 
     @Test

@@ -3,10 +3,20 @@ package io.craton.hsm.ops.route.key;
 import static io.craton.hsm.ops.route.KeyFixture.done;
 import static io.craton.hsm.ops.route.KeyFixture.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.keys.token.KeyWording;
+import io.craton.hsm.ops.api.key.LimitRequest;
 import io.craton.hsm.ops.http.JsonCaller.Reply;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.util.Map;
@@ -45,6 +55,27 @@ class KeyLimitResourceTest {
         assertThat(show().path("limits"))
                 .singleElement()
                 .matches(limit -> limit.path("max").asLong() == 5_000_000_000L);
+    }
+
+    @Test
+    void refusesALimitOnACopyBeforeAnyoneApprovesItAndAcceptsOneOnItsNextVersion() {
+        ObjectHandle original = new ObjectHandle(Long.parseLong(keys.generate("generic-secret", "mac")));
+        Template label = Template.of(Attributes.builder()
+                .put(AttributeType.LABEL, KeyWording.utf8("copy"))
+                .build());
+        String copy = KeyWording.handle(
+                Refusal.valueOf(keys.ask(session -> new HsmRequest.CopyObject(session, original, label))));
+        LimitRequest limit = new LimitRequest("sign", 3L, null, null, null);
+
+        assertThatThrownBy(() -> keys.approve(AdminOperation.KEY_LIMIT_SET, copy, limit))
+                .hasMessage(KeyRefusal.LIMIT_ON_COPY.text());
+
+        done(keys.call(AdminOperation.KEY_ROTATE, copy, Map.of()));
+        keys.approve(AdminOperation.KEY_LIMIT_SET, keys.labelled("copy"), limit).get();
+        assertThat(done(keys.call(AdminOperation.KEY_LIMIT_SHOW, keys.labelled("copy"), Map.of()))
+                        .at("/limits/0/max")
+                        .asLong())
+                .isEqualTo(3);
     }
 
     @Test
