@@ -20,7 +20,7 @@
     <p>It is ${waitingFor}.</p>
   @endif
   @if(!recipients.isEmpty())
-    <p>This node passes your secret on to the following nodes, if they are sealed and prove their identity:</p>
+    <p>This node also sends your secret to these nodes if they are sealed. It checks their identity first.</p>
     <ul>
       @for(ClusterKeyApi.Recipient recipient : recipients)
         <li><strong>${recipient.node()}</strong> at ${recipient.host()}</li>
@@ -34,8 +34,8 @@
     </div>
     <button type="submit">Submit</button>
   </form>
-  <p class="muted small">You submit your secret only once for all nodes.
-    Share holders can each use a different node, or run <code>craton-admin unseal</code>.</p>
+  <p class="muted small">Enter your secret once. It counts for all nodes.
+    Each share holder can use this page on any node, or run <code>craton-admin unseal</code>.</p>
 @else
   <p>Unsealed nodes need a few seconds to start. Then <a href="/">open the console</a>.</p>
 @endif

@@ -58,7 +58,6 @@ final class KeyStateRecords {
             records = records.plus(key, read(entry));
             destroyed = objects.contains(key) ? destroyed : destroyed.plus(key);
         }
-        Check.within(0, KeyStates.MAX_DESTROYED, destroyed.size(), "states of destroyed keys");
         return KeyStates.EMPTY.plus(records, destroyed);
     }
 

@@ -2,7 +2,6 @@ package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.device.DeviceLedger;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStates;
@@ -68,18 +67,13 @@ public record KeyLifecycles(
                 .reindexed(withCompanions(object));
     }
 
-    /**
-     * Only copies follow the constraints of a destroyed key, so those of others need not displace older records. The copies
-     * of a key with limits cannot be used, and destroying the key must not change that.
-     */
+    /** The copies of a key with limits cannot be used, and destroying the key must not change that. */
     private KeyStates statesWithout(ObjectHandle object) {
-        KeyStates kept = states;
         if (!duplicates.copied().containsKey(object)) {
-            kept = states.records().containsKey(object) ? states.with(object, Constraints.NONE) : states;
-        } else if (!limits.key(object).limits().isEmpty()) {
-            kept = states.with(List.of(object), KeyHold.OPERATOR, true);
+            return states.without(object);
         }
-        return kept.without(object);
+        boolean isLimited = !limits.key(object).limits().isEmpty();
+        return (isLimited ? states.with(List.of(object), KeyHold.OPERATOR, true) : states).withDestroyed(object);
     }
 
     public KeyLifecycles withParts(Collection<PartRecord> changed) {

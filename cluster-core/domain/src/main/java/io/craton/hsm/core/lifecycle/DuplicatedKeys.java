@@ -3,6 +3,7 @@ package io.craton.hsm.core.lifecycle;
 import io.craton.hsm.core.catalog.TokenTable;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.table.Table;
+import java.util.Collection;
 import java.util.Optional;
 
 /**
@@ -21,6 +22,14 @@ public record DuplicatedKeys(Table<ObjectHandle, Boolean> copied, Optional<Objec
             return new DuplicatedKeys(copied.plus(object, true), backedUpTo);
         }
         return isInBackup(object, backedUpTo) ? this : new DuplicatedKeys(copied, Optional.of(object));
+    }
+
+    public DuplicatedKeys withCopied(Collection<ObjectHandle> keys) {
+        DuplicatedKeys all = this;
+        for (ObjectHandle key : keys) {
+            all = all.with(key, false);
+        }
+        return all;
     }
 
     public static boolean isInBackup(ObjectHandle object, Optional<ObjectHandle> backedUpTo) {

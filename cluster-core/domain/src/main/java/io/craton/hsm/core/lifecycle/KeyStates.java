@@ -23,8 +23,8 @@ public record KeyStates(
     public static final KeyStates EMPTY = new KeyStates(
             TokenTable.STATES.byHandle(), TokenTable.DESTROYED.byHandle(), TokenTable.STATES_BY_TIME.index());
 
-    /** Beyond this, the record of the oldest destroyed key is dropped. */
-    public static final int MAX_DESTROYED = 16_384;
+    /** Dropping a record would revive the copies of its key, so a token with this many copies no further keys. */
+    public static final int MAX_DESTROYED = 1_000_000;
 
     /** A key pair with its copies. */
     public static final int MAX_KEYS_AT_ONCE = 256;
@@ -123,15 +123,14 @@ public record KeyStates(
                 .orElse(stored);
     }
 
-    /** What remains after the object was destroyed. */
+    /** Drops the record of a destroyed object that has no copies. */
     public KeyStates without(ObjectHandle object) {
-        if (!records.containsKey(object)) {
-            return this;
-        }
-        KeyStates rest = destroyed.size() < MAX_DESTROYED
-                ? this
-                : replaced(destroyed.keySet().iterator().next(), Optional.empty());
-        return rest.plus(Map.of(), List.of(object));
+        return records.containsKey(object) ? replaced(object, Optional.empty()) : this;
+    }
+
+    /** Keeps the record of a destroyed key for its copies. */
+    public KeyStates withDestroyed(ObjectHandle key) {
+        return records.containsKey(key) ? plus(Map.of(), List.of(key)) : this;
     }
 
     /** What remains after the token was initialised again or blanked. */

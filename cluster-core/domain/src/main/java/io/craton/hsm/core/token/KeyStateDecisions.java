@@ -188,13 +188,16 @@ final class KeyStateDecisions {
         KeyStates states = after;
         for (ObjectHandle key : changed) {
             if (state.outline(key).isEmpty() && !states.destroyed().containsKey(key)) {
-                states = states.without(key);
+                states = states.withDestroyed(key);
             }
         }
         return state.withLifecycles(state.lifecycles().with(states));
     }
 
-    /** Records a copy or a token backup, unless it is known. Refused: OBJECT_HANDLE_INVALID for a copy of nothing. */
+    /**
+     * Records a copy or a token backup, unless it is known. Refused: OBJECT_HANDLE_INVALID for a copy of nothing, and
+     * DEVICE_MEMORY for the first copy of a key at {@link KeyStates#MAX_DESTROYED}.
+     */
     static Decision<TokenEvent> duplicate(TokenState state, ObjectHandle object, boolean isBackup) {
         if (!isBackup && state.outline(object).isEmpty()) {
             return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
@@ -203,8 +206,11 @@ final class KeyStateDecisions {
         boolean isKnown = isBackup
                 ? DuplicatedKeys.isInBackup(object, known.backedUpTo())
                 : known.copied().containsKey(object);
-        return isKnown
-                ? Decision.unchanged()
-                : Decision.accepted(new TokenEvent.Duplicated(object, isBackup), Result.NOTHING);
+        if (isKnown) {
+            return Decision.unchanged();
+        }
+        return isBackup || state.lifecycles().states().destroyed().size() < KeyStates.MAX_DESTROYED
+                ? Decision.accepted(new TokenEvent.Duplicated(object, isBackup), Result.NOTHING)
+                : Decision.refused(Fault.DEVICE_MEMORY);
     }
 }

@@ -134,7 +134,8 @@ public record TokenPart(
                                 UnaryOperator.identity()),
                         KeyStates.EMPTY.plus(only(keys, all.states().records()), destroyed),
                         LimitLedger.EMPTY.plus(only(keys, all.limits().keys())),
-                        DuplicatedKeys.NONE,
+                        DuplicatedKeys.NONE.withCopied(
+                                only(keys, all.duplicates().copied()).keySet()),
                         DeviceLedger.EMPTY),
                 only(keys, token.usage().totals()),
                 EncryptionLedger.of(TreePMap.empty(), token.encryptions().floor()));
@@ -176,7 +177,9 @@ public record TokenPart(
                                 renumbered(states.records(), number),
                                 states.destroyed().keySet().stream().map(number).toList()),
                         LimitLedger.EMPTY.plus(renumbered(lifecycles.limits().keys(), number)),
-                        DuplicatedKeys.NONE,
+                        DuplicatedKeys.NONE.withCopied(
+                                renumbered(lifecycles.duplicates().copied(), number)
+                                        .keySet()),
                         DeviceLedger.EMPTY),
                 renumbered(totals, number),
                 encryptions);
@@ -223,6 +226,8 @@ public record TokenPart(
                                 .plus(
                                         lifecycles.states().records(),
                                         lifecycles.states().destroyed().keySet()))
+                        .with(keys.duplicates()
+                                .withCopied(lifecycles.duplicates().copied().keySet()))
                         .with(keys.limits().plus(lifecycles.limits().restored().keys())));
     }
 }

@@ -6,6 +6,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters.None;
 import io.craton.hsm.core.mechanism.Operation;
@@ -156,17 +157,19 @@ final class KeyStateTest {
     }
 
     @Test
-    void keepsTheRecordsOfALimitedNumberOfDestroyedKeys() {
-        KeyStates states = KeyStates.EMPTY;
-        for (int number = 1; number <= KeyStates.MAX_DESTROYED + 1; number++) {
+    void keepsTheRecordOfEveryDestroyedKeyThatWasCopiedAndOfNoOther() {
+        KeyLifecycles keys = KeyLifecycles.EMPTY;
+        for (int number = 1; number <= 40_000; number++) {
             ObjectHandle key = ObjectHandle.ofToken(number);
-            states = states.with(List.of(key), change(KeyState.COMPROMISED, 1), StateChange.Effect.IMMEDIATE)
+            keys = (number % 2 == 1 ? keys.with(keys.duplicates().with(key, false)) : keys)
+                    .with(keys.states()
+                            .with(List.of(key), change(KeyState.COMPROMISED, 1), StateChange.Effect.IMMEDIATE))
                     .without(key);
         }
 
-        assertThat(states.records().size()).isEqualTo(KeyStates.MAX_DESTROYED);
-        assertThat(states.of(KEY)).isEqualTo(StateRecord.NONE);
-        assertThat(states.of(ObjectHandle.ofToken(2)).state()).isEqualTo(KeyState.COMPROMISED);
+        assertThat(keys.states().records().size()).isEqualTo(20_000);
+        assertThat(keys.states().of(ObjectHandle.ofToken(1)).state()).isEqualTo(KeyState.COMPROMISED);
+        assertThat(keys.states().of(ObjectHandle.ofToken(2))).isEqualTo(StateRecord.NONE);
     }
 
     @Test

@@ -34,6 +34,7 @@ import io.craton.hsm.core.leader.ReadSet;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitEvent;
@@ -48,6 +49,8 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.rules.KeyRule;
+import io.craton.hsm.core.table.MemoryRecords;
+import io.craton.hsm.core.table.Table;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.nio.charset.StandardCharsets;
@@ -64,6 +67,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.pcollections.TreePMap;
 
 /** Which objects form a key, and what the changes of a key do to them. */
 final class KeyDecisionsTest {
@@ -156,6 +160,24 @@ final class KeyDecisionsTest {
         change(original, new KeyChange.Destroy(true));
 
         assertThat(key(copy).state()).isEqualTo(KeyState.DISABLED);
+    }
+
+    @Test
+    void copiesNoFurtherKeyWhenItCanRememberNoMoreDestroyedOnes() {
+        ObjectHandle copied = create(privateKey("copied"));
+        ObjectHandle other = create(privateKey("other"));
+        copyOf(copied, "copy");
+        KeyStates none = KeyStates.EMPTY;
+        Table<ObjectHandle, Boolean> destroyed =
+                Table.stored(none.destroyed().layout(), new MemoryRecords(TreePMap.empty()), KeyStates.MAX_DESTROYED);
+        TokenState full = token.state()
+                .withLifecycles(
+                        token.state().lifecycles().with(new KeyStates(none.records(), destroyed, none.byTime())));
+
+        assertThat(TokenMachine.decide(full, new TokenCommand.Duplicate(other, false)))
+                .isEqualTo(Decision.refused(Fault.DEVICE_MEMORY));
+        assertThat(List.of(new TokenCommand.Duplicate(copied, false), new TokenCommand.Duplicate(other, true)))
+                .allMatch(it -> TokenMachine.decide(full, it) instanceof Decision.Accepted);
     }
 
     @Test

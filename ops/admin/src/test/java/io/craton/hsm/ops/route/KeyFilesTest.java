@@ -236,6 +236,21 @@ class KeyFilesTest {
         return AttributeValue.of(Octets.wrap(text.getBytes(StandardCharsets.US_ASCII)));
     }
 
+    @Test
+    void exportsNoCopyOfAKeyThatWasLimitedLater() throws IOException {
+        run("openssl genpkey -out key.pem -algorithm ED25519");
+        done(send(AdminOperation.KEY_IMPORT, "key.pem", "label", "k", "exportable", "true"));
+        ObjectHandle key = new ObjectHandle(Long.parseLong(handle("k")));
+        Template label = Template.of(
+                Attributes.builder().put(AttributeType.LABEL, text("copy")).build());
+        keys.as("app", 1, session -> new HsmRequest.CopyObject(session, key, label));
+        done(exported("copy", "pem"));
+
+        set(AttributeType.VENDOR_USAGE_LIMITS, text("sign=5"));
+
+        assertThat(refusal(exported("copy", "pem"))).contains("it is a copy of a key that has usage limits");
+    }
+
     private void set(AttributeType type, AttributeValue value) {
         ObjectHandle key = new ObjectHandle(Long.parseLong(handle("k")));
         Template change = Template.of(Attributes.builder().put(type, value).build());

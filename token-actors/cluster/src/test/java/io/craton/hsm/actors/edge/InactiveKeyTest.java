@@ -126,6 +126,24 @@ class InactiveKeyTest {
     }
 
     @Test
+    void theCopyOfAPublicKeyKeepsTheStateOfItsDestroyedOriginal() {
+        ObjectHandle original = done(keys.ask(new HsmRequest.GenerateKeyPair(
+                        keys.session,
+                        Mechanism.EC_KEY_PAIR_GEN,
+                        Template.of(flags(AttributeType.TOKEN)
+                                .put(AttributeType.EC_PARAMS, Octets.ofHex("06082a8648ce3d030107"))
+                                .build()),
+                        Template.of(Attributes.NONE))))
+                .publicKey();
+        ObjectHandle copy = done(keys.copy(original, false, Attributes.NONE));
+        keys.bringInto(KeyState.COMPROMISED, original);
+
+        done(keys.ask(new HsmRequest.DestroyObject(keys.session, original)));
+
+        assertThat(keys.stateOf(copy)).isEqualTo(KeyState.COMPROMISED);
+    }
+
+    @Test
     void gainsNoUseAfterItsEndDate() {
         ObjectHandle key = signingKey();
         done(keys.set(key, StateFixture.with(AttributeType.END_DATE, StateFixture.day(-2))));

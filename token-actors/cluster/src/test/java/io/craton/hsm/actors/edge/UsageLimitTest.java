@@ -397,10 +397,14 @@ final class UsageLimitTest {
 
         done(change(key, total(1, SAME)));
         copies.forEach(copy -> assertRefused(sign(copy), Fault.KEY_FUNCTION_NOT_PERMITTED));
+        assertThat(copies).allMatch(copy -> read(copy, AttributeType.VALUE) instanceof AttributeAnswer.Sensitive);
         assertThat(signUntilExhausted(key)).isEqualTo(1);
 
         done(change(key, new LimitChange.RemoveLimits(LimitedOperation.SIGN, true, true)));
         copies.forEach(copy -> done(sign(copy)));
+        assertThat(read(copies.getFirst(), AttributeType.VALUE))
+                .isInstanceOfSatisfying(
+                        AttributeAnswer.Material.class, it -> it.value().close());
     }
 
     @Test

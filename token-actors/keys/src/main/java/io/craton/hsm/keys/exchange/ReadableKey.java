@@ -189,13 +189,18 @@ public final class ReadableKey implements AutoCloseable {
             throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right export on the key.");
         }
         if (material.isEmpty()) {
-            throw refused(
-                    keys.find(main.handle()).constraints().needsApproval()
-                            ? "it needs approval for each use, which a copy would not enforce"
-                            : "the token does not reveal its value. Approved mode and standard mode do not reveal"
-                                    + " each other's keys");
+            throw refused(whyWithheld(keys.find(main.handle())));
         }
         return Template.of(main.attributes(), material);
+    }
+
+    private static String whyWithheld(Key key) {
+        if (key.constraints().needsApproval()) {
+            return "it needs approval for each use, which a copy would not enforce";
+        }
+        return key.selectedVersion().dependencies().hasLimitedOriginal()
+                ? "it is a copy of a key that has usage limits"
+                : "the token does not reveal its value. Approved mode and standard mode do not reveal each other's keys";
     }
 
     /** A copy has no state, so a key may leave only if it is active, or in the state {@code tolerated}. */

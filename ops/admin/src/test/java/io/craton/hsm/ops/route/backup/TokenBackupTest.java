@@ -411,6 +411,11 @@ class TokenBackupTest {
                 .isEqualTo(Outcome.refused(KeyRefusal.LIMIT_ON_COPY));
         assertThat(after.change("orphan", new KeyChange.Edit(List.of(new KeyEdit.ApprovalRequired(true)), false)))
                 .isEqualTo(Outcome.refused(KeyRefusal.CANNOT_NEED_APPROVAL));
+
+        value(after.change("kept", new KeyChange.SetLimits(limit(Optional.empty()))));
+        value(after.ask(new HsmRequest.DestroyObject(after.session, after.key("kept"))));
+        assertThat(after.sign("copy").isRefused(Fault.KEY_FUNCTION_NOT_PERMITTED))
+                .isTrue();
     }
 
     @Test

@@ -104,13 +104,17 @@ public final class KeyStateGate {
                 });
     }
 
-    /** Whether the value of a key or data object may be read now, as far as its state and constraints decide that. */
+    /** Whether the state, the constraints and the originals of a key or data object allow reading its value now. */
     public Outcome<Boolean> revealsValue(Call call, SlotId slot, EdgeObject object) {
         if (object.originals().isEmpty() && object.validity().alwaysRevealsValue()) {
             return Outcome.done(!object.needsApproval());
         }
-        return validity(call, slot, object)
+        Outcome<Boolean> reveals = validity(call, slot, object)
                 .map(validity -> validity.revealsValueAt(time.millis()) && !object.needsApproval(validity));
+        for (ObjectHandle original : object.originals()) {
+            reveals = reveals.flatMap(may -> original(call, slot, original).map(it -> may && !it.isLimited()));
+        }
+        return reveals;
     }
 
     /** The uses of a copy would escape the limits and the approvals that its original has demanded since. */
@@ -139,9 +143,12 @@ public final class KeyStateGate {
         return all;
     }
 
-    /** Lets the token record that the value of a key is about to be put into another object, for its statements. */
+    /**
+     * Lets the token record that the value of a key is about to be put into another object. Its statements need that,
+     * and it keeps the state of a destroyed key only if that was copied.
+     */
     public Outcome<Outcome.Unit> announceCopy(Call call, SlotId slot, ObjectHandle handle, Attributes key) {
-        if (handle.isSessionObject() || !holdsKeyMaterial(key)) {
+        if (handle.isSessionObject() || !isKey(key)) {
             return Outcome.OK;
         }
         return tokens.ask(
@@ -149,6 +156,10 @@ public final class KeyStateGate {
                         slot,
                         replyTo -> new TokenMessage.Change(new TokenCommand.Duplicate(handle, false), replyTo))
                 .map(_ -> Outcome.Unit.UNIT);
+    }
+
+    private static boolean isKey(Attributes object) {
+        return object.objectClass().filter(ObjectClass::isKey).isPresent();
     }
 
     private static boolean holdsKeyMaterial(Attributes object) {
@@ -178,9 +189,7 @@ public final class KeyStateGate {
                     .put(AttributeType.VENDOR_COPY_OF, Octets.EMPTY)
                     .build());
         }
-        boolean isTokenKey = !source.isSessionObject()
-                && copy.objectClass().filter(ObjectClass::isKey).isPresent();
-        return isTokenKey ? KeyCopies.linked(copy, source) : Outcome.done(copy);
+        return !source.isSessionObject() && isKey(copy) ? KeyCopies.linked(copy, source) : Outcome.done(copy);
     }
 
     private Outcome<KeyValidity> validity(Call call, SlotId slot, EdgeObject key) {
