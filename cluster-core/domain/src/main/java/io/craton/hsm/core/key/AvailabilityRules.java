@@ -178,6 +178,7 @@ public record AvailabilityRules(
 
         KeyDependencies needs = version.dependencies();
         stops.addIf(needs.hasLimitedOriginal(), Obstacle.ORIGINAL_LIMITED, ALL);
+        stops.addIf(inheritsApproval(version), Obstacle.ORIGINAL_NEEDS_APPROVAL, ALL);
         stops.addIf(
                 !needs.signsStatefully()
                         && version.main().signs()
@@ -190,6 +191,13 @@ public record AvailabilityRules(
             stops.addIf(device.lostKeys().contains(it.label()), Obstacle.LOST_IN_DEVICE, ALL);
         });
         return stops;
+    }
+
+    /** An approval names the original, so no use of its copy is ever approved. */
+    private static boolean inheritsApproval(Key.Version version) {
+        return version.constraints().needsApproval()
+                && !version.status().record().constraints().ofVersion().needsApproval()
+                && !version.main().is(ObjectClass.PUBLIC_KEY);
     }
 
     /** It has its own dates and limits, which the token reports only for the current and the selected version. */

@@ -24,6 +24,7 @@ public enum Obstacle {
     BELOW_ENCRYPTION_VERSION("It is older than the minimum encryption version of the key."),
     ORIGINAL_DISABLED("It is a copy of a key that is disabled."),
     ORIGINAL_LIMITED("It is a copy of a key that has usage limits."),
+    ORIGINAL_NEEDS_APPROVAL("It is a copy of a key that needs approval for each use."),
     NO_VALUE("It has no value yet, or its value was destroyed."),
     UNEXTRACTABLE("It is a secret that must not be read."),
     NO_USAGE("All its usages are switched off."),

@@ -68,7 +68,7 @@ record BackedUpObjects(
                         : stored.attributes().toByteArray());
     }
 
-    /** @param number the handle in the backup; empty for a destroyed key of which nothing is recorded */
+    /** @param number the handle in the backup; empty for a destroyed key that no copy needs */
     StoredObject toBackup(StoredObject stored, Function<ObjectHandle, Optional<ObjectHandle>> number) {
         Attributes attributes = KeyCopies.renumbered(attributes(stored), number);
         return new StoredObject(

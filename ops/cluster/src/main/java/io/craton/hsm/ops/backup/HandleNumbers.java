@@ -4,6 +4,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.token.TokenPart;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -14,9 +15,10 @@ final class HandleNumbers {
     private final long[] sorted;
     private final int count;
 
-    HandleNumbers(Stream<TokenPart> parts) {
-        sorted = parts.flatMap(part -> part.handles().distinct())
-                .mapToLong(ObjectHandle::value)
+    /** @param more handles that only the attributes of objects contain */
+    HandleNumbers(Stream<TokenPart> parts, LongStream more) {
+        sorted = LongStream.concat(
+                        parts.flatMap(part -> part.handles().distinct()).mapToLong(ObjectHandle::value), more)
                 .toArray();
         Arrays.sort(sorted);
         int distinct = 0;
@@ -32,7 +34,7 @@ final class HandleNumbers {
         return count;
     }
 
-    /** Empty if no part has the handle. */
+    /** Empty if the handle has no number. */
     Optional<ObjectHandle> of(ObjectHandle handle) {
         int index = Arrays.binarySearch(sorted, 0, count, handle.value());
         return index < 0 ? Optional.empty() : Optional.of(ObjectHandle.ofToken(index + 1L));

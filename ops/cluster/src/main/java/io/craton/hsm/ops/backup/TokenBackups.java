@@ -12,6 +12,8 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.time.TimeOfDay;
@@ -47,6 +49,7 @@ import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 
 /**
  * Writes the backup of one token, and restores it into an empty slot of any cluster. The backup contains no PIN and no
@@ -135,15 +138,21 @@ public record TokenBackups(
         BackedUpObjects objects = objects(token.slot(), dataKey, key);
         IntConsumer examined = counter(Step.EXAMINING, token.objects().size(), progress);
         Set<ObjectHandle> omitted = new HashSet<>();
+        // The oldest original links all its copies, so it keeps a number even if it was destroyed.
+        LongStream.Builder oldestOriginals = LongStream.builder();
         for (StoredObject object : token.objects().values()) {
-            if (object.material().isPresent() && BackedUpObjects.isStateful(objects.attributes(object))) {
+            Attributes attributes = objects.attributes(object);
+            if (object.material().isPresent() && BackedUpObjects.isStateful(attributes)) {
                 omitted.add(object.handle());
             }
+            KeyCopies.originals(attributes).stream().findFirst().ifPresent(it -> oldestOriginals.add(it.value()));
             examined.accept(1);
         }
         IntConsumer numbered = counter(Step.NUMBERING, token.objects().size() - omitted.size(), progress);
-        HandleNumbers numbers = new HandleNumbers(TokenPart.of(token, omitted)
-                .peek(part -> numbered.accept(part.objects().size())));
+        HandleNumbers numbers = new HandleNumbers(
+                TokenPart.of(token, omitted)
+                        .peek(part -> numbered.accept(part.objects().size())),
+                oldestOriginals.build());
         TokenManifest manifest = manifest(token, omitted.size(), numbers.count());
         BackupEnvelope.Writer writer = new BackupEnvelope.Writer(out, key.header(), key.key());
         writer.write(manifest.encode());

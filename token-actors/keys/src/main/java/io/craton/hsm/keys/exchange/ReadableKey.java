@@ -189,16 +189,19 @@ public final class ReadableKey implements AutoCloseable {
             throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right export on the key.");
         }
         if (material.isEmpty()) {
-            throw refused(whyWithheld(keys.find(main.handle())));
+            throw refused(whyWithheld(keys.find(main.handle()).selectedVersion()));
         }
         return Template.of(main.attributes(), material);
     }
 
-    private static String whyWithheld(Key key) {
-        if (key.constraints().needsApproval()) {
+    private static String whyWithheld(Key.Version version) {
+        if (version.state() == KeyState.DISABLED) {
+            return "it is disabled";
+        }
+        if (version.constraints().needsApproval()) {
             return "it needs approval for each use, which a copy would not enforce";
         }
-        return key.selectedVersion().dependencies().hasLimitedOriginal()
+        return version.dependencies().hasLimitedOriginal()
                 ? "it is a copy of a key that has usage limits"
                 : "the token does not reveal its value. Approved mode and standard mode do not reveal each other's keys";
     }

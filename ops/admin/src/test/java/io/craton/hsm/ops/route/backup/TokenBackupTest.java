@@ -41,6 +41,7 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -400,6 +401,7 @@ class TokenBackupTest {
         User before = new User(DEMO);
         value(before.ask(new HsmRequest.CopyObject(before.session, before.key("kept"), label("copy"))));
         value(before.ask(new HsmRequest.CopyObject(before.session, before.key("destroyed"), label("orphan"))));
+        value(before.ask(new HsmRequest.CopyObject(before.session, before.key("destroyed"), label("sibling"))));
         value(before.ask(new HsmRequest.DestroyObject(before.session, before.key("destroyed"))));
         byte[] file = file(done(backUp(WITH_PASSPHRASE)));
         deleteToken();
@@ -411,6 +413,11 @@ class TokenBackupTest {
                 .isEqualTo(Outcome.refused(KeyRefusal.LIMIT_ON_COPY));
         assertThat(after.change("orphan", new KeyChange.Edit(List.of(new KeyEdit.ApprovalRequired(true)), false)))
                 .isEqualTo(Outcome.refused(KeyRefusal.CANNOT_NEED_APPROVAL));
+
+        value(after.sign("sibling"));
+        value(after.change("orphan", new KeyChange.SetHold(KeyHold.OPERATOR, true)));
+        assertThat(after.sign("sibling").isRefused(Fault.KEY_FUNCTION_NOT_PERMITTED))
+                .isTrue();
 
         value(after.change("kept", new KeyChange.SetLimits(limit(Optional.empty()))));
         value(after.ask(new HsmRequest.DestroyObject(after.session, after.key("kept"))));

@@ -5,6 +5,7 @@ import static io.craton.hsm.ops.route.KeyFixture.refusal;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.OperatorId;
@@ -419,5 +420,25 @@ class UseOnApprovalTest {
         ci.approved(key, "sign", 9);
 
         ways.forEach((name, way) -> assertThat(way.get()).as(name).matches(it -> !it.isDone()));
+    }
+
+    @Test
+    void showsWhyAnEarlierCopyCannotBeUsed() {
+        ObjectHandle original = handle(keys.generate("aes", "original"));
+        ObjectHandle copy = Refusal.valueOf(
+                keys.ask(session -> new HsmRequest.CopyObject(session, original, Template.of(Attributes.NONE))));
+
+        requireApproval(original);
+
+        assertThat(reasons(original)).isEmpty();
+        assertThat(reasons(copy)).containsExactly("original-needs-approval");
+    }
+
+    private List<String> reasons(ObjectHandle key) {
+        return keys.show(Long.toString(key.value()))
+                .findPath("reasons")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
     }
 }
