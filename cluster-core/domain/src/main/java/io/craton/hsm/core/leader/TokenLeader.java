@@ -259,7 +259,15 @@ public final class TokenLeader {
         delayNanos = 0;
         Batch batch = new Batch(state());
         for (int taken = 0; taken < MAX_BATCH && batch.bytes < MAX_BATCH_BYTES && !changes.isEmpty(); taken++) {
-            decide(changes.remove(), batch);
+            Change change = changes.remove();
+            Decision<TokenEvent> wanted =
+                    host.complete(batch.folded, change.decide().apply(batch.folded));
+            // The answer to an earlier change describes its key after the write, so the key must survive the write.
+            if (batch.revoked.concernsAnythingDestroyedBy(wanted)) {
+                changes.addFirst(change);
+                break;
+            }
+            admit(change, wanted, batch);
         }
         if (!batch.events.isEmpty()) {
             writing = batch;
@@ -269,9 +277,7 @@ public final class TokenLeader {
         }
     }
 
-    private void decide(Change change, Batch batch) {
-        Decision<TokenEvent> wanted =
-                host.complete(batch.folded, change.decide().apply(batch.folded));
+    private void admit(Change change, Decision<TokenEvent> wanted, Batch batch) {
         List<AppliedEvent> applied = AppliedEvent.of(batch.folded, wanted);
         Optional<Decision<TokenEvent>> admitted = host.admit(
                 wanted,

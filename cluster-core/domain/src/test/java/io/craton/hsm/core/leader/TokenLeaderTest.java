@@ -3,8 +3,10 @@ package io.craton.hsm.core.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.Revocation;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenEvent;
@@ -101,6 +103,26 @@ class TokenLeaderTest {
 
         assertThat(writes).containsExactly(TokenLeader.MAX_BATCH, TokenLeader.MAX_BATCH, TokenLeader.MAX_BATCH);
         assertThat(leader.isIdle()).isTrue();
+    }
+
+    @Test
+    void destroysAnObjectOnlyAfterTheWriteThatHasChangedIt() {
+        List<ObjectHandle> changed = List.of(ObjectHandle.ofToken(1));
+        leader.recovered(STATE);
+        List.of(
+                        new TokenEvent.HoldChanged(changed, KeyHold.OPERATOR, false),
+                        new TokenEvent.PartsDestroyed(List.of(ObjectHandle.ofToken(2))),
+                        new TokenEvent.PartsDestroyed(changed),
+                        new TokenEvent.PartsDestroyed(List.of(ObjectHandle.ofToken(3))))
+                .forEach(event -> leader.change(_ -> Decision.accepted(event, Result.NOTHING), (_, _) -> done.add("")));
+
+        run();
+        assertThat(writes).containsExactly(2);
+        commit();
+        commit();
+
+        assertThat(writes).containsExactly(2, 2);
+        assertThat(done).hasSize(4);
     }
 
     @Test
