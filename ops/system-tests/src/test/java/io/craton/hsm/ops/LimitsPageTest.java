@@ -42,7 +42,8 @@ class LimitsPageTest {
             | Size of an attribute, or of a value that you store through PKCS#11 | {core.object.ObjectLimits.MAX_VALUE_BYTES} |
             | Attributes in a template | {core.object.ObjectLimits.MAX_ATTRIBUTES} |
             | Keys of a token that have or had usage limits | {core.limit.LimitLedger.MAX_KEYS} |
-            | Deleted keys whose state a token keeps for their copies; then it copies no further keys | {core.lifecycle.KeyStates.MAX_DESTROYED} |
+            | Destroyed keys whose state a token remembers, besides those that were copied | {core.lifecycle.KeyStates.MAX_DESTROYED} |
+            | Keys of a token that were copied, including destroyed ones whose state it remembers | {core.lifecycle.DuplicatedKeys.MAX_COPIED} |
             | Objects in a token whose key list can be sorted | {keys.KeyService.MAX_LISTED} |
 
             ## AES-GCM encryptions

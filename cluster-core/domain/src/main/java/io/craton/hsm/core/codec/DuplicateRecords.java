@@ -4,6 +4,7 @@ import io.craton.hsm.core.codec.proto.DuplicatedProto;
 import io.craton.hsm.core.codec.proto.TokenStateProto;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.DuplicatedKeys;
+import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.token.TokenEvent;
 import java.util.Set;
 
@@ -28,12 +29,14 @@ final class DuplicateRecords {
         duplicates.backedUpTo().ifPresent(newest -> proto.setBackedUpTo(newest.value()));
     }
 
-    static DuplicatedKeys read(TokenStateProto proto, Set<ObjectHandle> objects) {
+    static DuplicatedKeys read(TokenStateProto proto, Set<ObjectHandle> objects, KeyStates states) {
         DuplicatedKeys all = proto.hasBackedUpTo()
                 ? DuplicatedKeys.NONE.with(handle(proto.getBackedUpTo()), true)
                 : DuplicatedKeys.NONE;
         for (long key : proto.getCopiedKeysList()) {
-            Check.that(objects.contains(handle(key)), "a copied key does not exist");
+            Check.that(
+                    objects.contains(handle(key)) || states.records().containsKey(handle(key)),
+                    "a copied key does not exist");
             all = all.with(handle(key), false);
         }
         return all;

@@ -52,12 +52,14 @@ final class KeyStateRecords {
     static KeyStates read(TokenStateProto proto, Set<ObjectHandle> objects) {
         PSortedMap<ObjectHandle, StateRecord> records = TreePMap.empty();
         PSortedSet<ObjectHandle> destroyed = TreePSet.empty();
+        Set<Long> copied = Set.copyOf(proto.getCopiedKeysList());
         @Nullable ObjectHandle key = null;
         for (KeyStateProto entry : proto.getKeyStatesList()) {
             key = Check.after(key, SharedRecords.objectHandle(entry.getKey()), Comparator.naturalOrder(), "key states");
             records = records.plus(key, read(entry));
-            destroyed = objects.contains(key) ? destroyed : destroyed.plus(key);
+            destroyed = objects.contains(key) || copied.contains(key.value()) ? destroyed : destroyed.plus(key);
         }
+        Check.within(0, KeyStates.MAX_DESTROYED, destroyed.size(), "states of destroyed keys");
         return KeyStates.EMPTY.plus(records, destroyed);
     }
 

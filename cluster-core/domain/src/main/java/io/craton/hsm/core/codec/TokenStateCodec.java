@@ -16,6 +16,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.token.ApplicationState;
 import io.craton.hsm.core.token.ContextLogin;
 import io.craton.hsm.core.token.EncryptionLedger;
@@ -161,12 +162,13 @@ public final class TokenStateCodec {
 
     private static KeyLifecycles lifecycles(TokenStateProto proto, Map<ObjectHandle, StoredObject> objects) {
         VersionLedger versions = RotationRecords.read(proto, objects.keySet());
+        KeyStates states = KeyStateRecords.read(proto, objects.keySet());
         return new KeyLifecycles(
                         PartRecords.read(proto, objects.keySet()),
                         versions,
-                        KeyStateRecords.read(proto, objects.keySet()),
+                        states,
                         LimitRecords.read(proto, objects.keySet()),
-                        DuplicateRecords.read(proto, objects.keySet()),
+                        DuplicateRecords.read(proto, objects.keySet(), states),
                         DeviceRecords.read(proto, objects.values()))
                 .withVersions(versions.versions().values());
     }

@@ -2,6 +2,7 @@ package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.device.DeviceLedger;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStates;
@@ -57,23 +58,33 @@ public record KeyLifecycles(
 
     /** What remains after the object was destroyed. */
     public KeyLifecycles without(ObjectHandle object) {
-        return new KeyLifecycles(
+        KeyLifecycles rest = new KeyLifecycles(
                         parts.without(object),
                         versions.without(object),
                         statesWithout(object),
                         limits.without(object),
-                        duplicates.without(object),
+                        duplicates,
                         devices)
                 .reindexed(withCompanions(object));
+        return duplicates.copied().containsKey(object) ? rest.withDestroyedOriginal(object) : rest;
     }
 
-    /** The copies of a key with limits cannot be used, and destroying the key must not change that. */
+    /**
+     * Only copies follow the constraints of a destroyed key, so those of others need not displace older records. The copies
+     * of a key with limits cannot be used, and destroying the key must not change that.
+     */
     private KeyStates statesWithout(ObjectHandle object) {
         if (!duplicates.copied().containsKey(object)) {
-            return states.without(object);
+            return states.records().containsKey(object)
+                    ? states.with(object, Constraints.NONE).without(object)
+                    : states;
         }
-        boolean isLimited = !limits.key(object).limits().isEmpty();
-        return (isLimited ? states.with(List.of(object), KeyHold.OPERATOR, true) : states).withDestroyed(object);
+        return limits.key(object).limits().isEmpty() ? states : states.with(List.of(object), KeyHold.OPERATOR, true);
+    }
+
+    /** A destroyed key counts as copied for as long as it has a record, which its copies follow. */
+    public KeyLifecycles withDestroyedOriginal(ObjectHandle key) {
+        return with(states.records().containsKey(key) ? duplicates.with(key, false) : duplicates.without(key));
     }
 
     public KeyLifecycles withParts(Collection<PartRecord> changed) {

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /**
  * The recorded states, holds and constraints of the keys of a token. Immutable.
  *
- * @param destroyed the keys in {@code records} that no longer exist; their copies still follow their records
+ * @param destroyed the keys in {@code records} that no longer exist and were never copied. Their records are only
+ *     history. Those of destroyed keys that {@linkplain DuplicatedKeys were copied} stay for ever, and are not listed.
  * @param byTime the keys, by the time of their last change
  */
 public record KeyStates(
@@ -23,8 +24,8 @@ public record KeyStates(
     public static final KeyStates EMPTY = new KeyStates(
             TokenTable.STATES.byHandle(), TokenTable.DESTROYED.byHandle(), TokenTable.STATES_BY_TIME.index());
 
-    /** Dropping a record would revive the copies of its key, so a token with this many copies no further keys. */
-    public static final int MAX_DESTROYED = 1_000_000;
+    /** Beyond this, the record of the oldest destroyed key is dropped. */
+    public static final int MAX_DESTROYED = 16_384;
 
     /** A key pair with its copies. */
     public static final int MAX_KEYS_AT_ONCE = 256;
@@ -38,7 +39,7 @@ public record KeyStates(
         return byTime.members(change.atMillis()).filter(key -> of(key).last().equals(Optional.of(change)));
     }
 
-    /** @param gone the keys among {@code more} that no longer exist */
+    /** @param gone the keys among {@code more} that belong to {@link #destroyed} */
     public KeyStates plus(Map<ObjectHandle, StateRecord> more, Collection<ObjectHandle> gone) {
         KeyStates all = this;
         for (var entry : more.entrySet()) {
@@ -123,14 +124,15 @@ public record KeyStates(
                 .orElse(stored);
     }
 
-    /** Drops the record of a destroyed object that has no copies. */
+    /** What remains after an object without copies was destroyed. */
     public KeyStates without(ObjectHandle object) {
-        return records.containsKey(object) ? replaced(object, Optional.empty()) : this;
-    }
-
-    /** Keeps the record of a destroyed key for its copies. */
-    public KeyStates withDestroyed(ObjectHandle key) {
-        return records.containsKey(key) ? plus(Map.of(), List.of(key)) : this;
+        if (!records.containsKey(object)) {
+            return this;
+        }
+        KeyStates rest = destroyed.size() < MAX_DESTROYED
+                ? this
+                : replaced(destroyed.keySet().iterator().next(), Optional.empty());
+        return rest.plus(Map.of(), List.of(object));
     }
 
     /** What remains after the token was initialised again or blanked. */

@@ -3,6 +3,7 @@ package io.craton.hsm.core.token;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -185,18 +186,18 @@ final class KeyStateDecisions {
 
     /** An original that no longer exists gets a record too, because its other copies follow it. */
     private static TokenState recorded(TokenState state, List<ObjectHandle> changed, KeyStates after) {
-        KeyStates states = after;
+        KeyLifecycles keys = state.lifecycles().with(after);
         for (ObjectHandle key : changed) {
-            if (state.outline(key).isEmpty() && !states.destroyed().containsKey(key)) {
-                states = states.withDestroyed(key);
+            if (state.outline(key).isEmpty() && !after.destroyed().containsKey(key)) {
+                keys = keys.withDestroyedOriginal(key);
             }
         }
-        return state.withLifecycles(state.lifecycles().with(states));
+        return state.withLifecycles(keys);
     }
 
     /**
      * Records a copy or a token backup, unless it is known. Refused: OBJECT_HANDLE_INVALID for a copy of nothing, and
-     * DEVICE_MEMORY for the first copy of a key at {@link KeyStates#MAX_DESTROYED}.
+     * DEVICE_MEMORY for the first copy of a key at {@link DuplicatedKeys#MAX_COPIED}.
      */
     static Decision<TokenEvent> duplicate(TokenState state, ObjectHandle object, boolean isBackup) {
         if (!isBackup && state.outline(object).isEmpty()) {
@@ -209,7 +210,7 @@ final class KeyStateDecisions {
         if (isKnown) {
             return Decision.unchanged();
         }
-        return isBackup || state.lifecycles().states().destroyed().size() < KeyStates.MAX_DESTROYED
+        return isBackup || known.copied().size() < DuplicatedKeys.MAX_COPIED
                 ? Decision.accepted(new TokenEvent.Duplicated(object, isBackup), Result.NOTHING)
                 : Decision.refused(Fault.DEVICE_MEMORY);
     }

@@ -60,7 +60,8 @@ public record TokenPart(
                 .filter(object -> !omitted.contains(object.handle()))
                 .gather(batches())
                 .map(some -> select(token, some, List.of()));
-        Stream<TokenPart> destroyed = token.lifecycles().states().destroyed().keySet().stream()
+        Stream<TokenPart> destroyed = token.lifecycles().states().records().keySet().stream()
+                .filter(key -> !token.objects().containsKey(key))
                 .gather(Gatherers.windowFixed(MAX_OBJECTS))
                 .map(keys -> select(token, List.of(), keys));
         Stream<TokenPart> encryptions = token.encryptions().used().entrySet().stream()
@@ -132,7 +133,9 @@ public record TokenPart(
                                 only(keys, all.versions().versions()).values(),
                                 all.versions(),
                                 UnaryOperator.identity()),
-                        KeyStates.EMPTY.plus(only(keys, all.states().records()), destroyed),
+                        KeyStates.EMPTY.plus(
+                                only(keys, all.states().records()),
+                                only(destroyed, all.states().destroyed()).keySet()),
                         LimitLedger.EMPTY.plus(only(keys, all.limits().keys())),
                         DuplicatedKeys.NONE.withCopied(
                                 only(keys, all.duplicates().copied()).keySet()),

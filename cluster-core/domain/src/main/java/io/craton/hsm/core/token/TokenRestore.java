@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.LimitLedger;
 import io.craton.hsm.core.token.TokenState.Initialization;
 import java.util.List;
@@ -61,6 +62,7 @@ public final class TokenRestore {
     private static boolean fits(TokenState next, TokenPart part) {
         KeyLifecycles keys = next.lifecycles();
         return next.objects().size() <= TokenLimits.MAX_OBJECTS
+                && keys.states().destroyed().size() <= KeyStates.MAX_DESTROYED
                 && keys.limits().keys().size() <= LimitLedger.MAX_KEYS
                 && part.handles()
                         .allMatch(handle ->

@@ -23,11 +23,17 @@ final class KeyStateRecordsTest {
     private static final ObjectHandle KEY = Samples.OBJECT.handle();
     private static final ObjectHandle DESTROYED = ObjectHandle.ofToken(1);
 
-    private final TokenState state = Stream.of(
+    private final TokenState withOriginal = Stream.of(
                     event(KeyState.ACTIVE, StateChange.Effect.EARLY_START),
                     event(KeyState.DEACTIVATED, StateChange.Effect.SCHEDULED_END),
                     event(KeyState.COMPROMISED, StateChange.Effect.IMMEDIATE))
             .reduce(Samples.TOKEN_STATE, TokenMachine::evolve, (_, last) -> last);
+
+    /** The same, if the destroyed key was never copied. */
+    private final TokenState state = TokenStateCodec.decode(TokenStateCodec.toProto(withOriginal).toBuilder()
+            .clearCopiedKeys()
+            .build()
+            .toByteArray());
 
     private static TokenEvent event(KeyState to, StateChange.Effect effect) {
         UserAndTime by = new UserAndTime(new KeyUser("alice", true), 1_000L * to.id());
@@ -46,6 +52,14 @@ final class KeyStateRecordsTest {
         assertThat(state.lifecycles().states().destroyed()).containsOnlyKeys(DESTROYED);
         assertThat(TokenStateCodec.decode(TokenStateCodec.encode(state))).isEqualTo(state);
         assertThat(StoredToken.recovered(state)).isEqualTo(state);
+    }
+
+    @Test
+    void readsBackADestroyedOriginalAsOneThatIsNeverForgotten() {
+        assertThat(withOriginal.lifecycles().states().destroyed()).isEmpty();
+        assertThat(withOriginal.lifecycles().duplicates().copied()).containsKey(DESTROYED);
+        assertThat(TokenStateCodec.decode(TokenStateCodec.encode(withOriginal))).isEqualTo(withOriginal);
+        assertThat(StoredToken.recovered(withOriginal)).isEqualTo(withOriginal);
     }
 
     @ParameterizedTest

@@ -157,7 +157,7 @@ final class KeyStateTest {
     }
 
     @Test
-    void keepsTheRecordOfEveryDestroyedKeyThatWasCopiedAndOfNoOther() {
+    void keepsTheRecordOfEveryDestroyedKeyThatWasCopiedAndOfTheLatestOthers() {
         KeyLifecycles keys = KeyLifecycles.EMPTY;
         for (int number = 1; number <= 40_000; number++) {
             ObjectHandle key = ObjectHandle.ofToken(number);
@@ -167,7 +167,8 @@ final class KeyStateTest {
                     .without(key);
         }
 
-        assertThat(keys.states().records().size()).isEqualTo(20_000);
+        assertThat(keys.states().records().size()).isEqualTo(20_000 + KeyStates.MAX_DESTROYED);
+        assertThat(keys.states().of(ObjectHandle.ofToken(40_000)).state()).isEqualTo(KeyState.COMPROMISED);
         assertThat(keys.states().of(ObjectHandle.ofToken(1)).state()).isEqualTo(KeyState.COMPROMISED);
         assertThat(keys.states().of(ObjectHandle.ofToken(2))).isEqualTo(StateRecord.NONE);
     }

@@ -31,10 +31,10 @@ import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.leader.ReadSet;
+import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitEvent;
@@ -163,16 +163,16 @@ final class KeyDecisionsTest {
     }
 
     @Test
-    void copiesNoFurtherKeyWhenItCanRememberNoMoreDestroyedOnes() {
+    void copiesNoFurtherKeyWhenItCanRememberNoMore() {
         ObjectHandle copied = create(privateKey("copied"));
         ObjectHandle other = create(privateKey("other"));
-        copyOf(copied, "copy");
-        KeyStates none = KeyStates.EMPTY;
-        Table<ObjectHandle, Boolean> destroyed =
-                Table.stored(none.destroyed().layout(), new MemoryRecords(TreePMap.empty()), KeyStates.MAX_DESTROYED);
-        TokenState full = token.state()
-                .withLifecycles(
-                        token.state().lifecycles().with(new KeyStates(none.records(), destroyed, none.byTime())));
+        Table<ObjectHandle, Boolean> others = Table.stored(
+                DuplicatedKeys.NONE.copied().layout(),
+                new MemoryRecords(TreePMap.empty()),
+                DuplicatedKeys.MAX_COPIED - 1);
+        DuplicatedKeys most = new DuplicatedKeys(others, Optional.empty()).with(copied, false);
+        TokenState full =
+                token.state().withLifecycles(token.state().lifecycles().with(most));
 
         assertThat(TokenMachine.decide(full, new TokenCommand.Duplicate(other, false)))
                 .isEqualTo(Decision.refused(Fault.DEVICE_MEMORY));

@@ -91,7 +91,7 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState>, AutoCloseable
             case TokenEvent.KeyEvent it -> it.revoked().size();
             case TokenEvent.Restoring(var _, RestoreStep.Add(TokenPart part)) ->
                 part.objects().size()
-                        + part.lifecycles().states().destroyed().size()
+                        + part.lifecycles().states().records().size()
                         + part.encryptions().counts().size();
             case TokenEvent _ -> 1;
         };

@@ -145,7 +145,7 @@ public final class KeyStateGate {
 
     /**
      * Lets the token record that the value of a key is about to be put into another object. Its statements need that,
-     * and it keeps the state of a destroyed key only if that was copied.
+     * and it never forgets the state of a destroyed key that was copied.
      */
     public Outcome<Outcome.Unit> announceCopy(Call call, SlotId slot, ObjectHandle handle, Attributes key) {
         if (handle.isSessionObject() || !isKey(key)) {
