@@ -89,8 +89,8 @@ public enum KeyRefusal implements Reason.WithFault {
     UNDO_CONSTRAINED(
             "A constraint stops the previous version, or it permits operations that the current one does not. See"
                     + " 'craton-admin key show'."),
-    UNDO_LOSES_LIMITS(
-            "The previous version lacks usage limits of the current one. Set them first, or remove them from the current one."),
+    UNDO_LOSES_LIMITS("The previous version lacks usage limits of the current one. Set them first, or remove them from"
+            + " the current one."),
     RENAME_WHOLE_KEY(
             "This label names a key with several versions, or an AWS key. An operator can rename the whole key."),
     TOO_LARGE_TO_RENAME("The versions of the key or secret are too large for one change. Destroy some old ones."),
