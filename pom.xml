@@ -6,7 +6,7 @@
 
   <groupId>io.craton.hsm</groupId>
   <artifactId>craton-hsm</artifactId>
-  <version>1.0.0</version>
+  <version>2.0.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Craton HSM</name>
   <description>A clustered software HSM: PKCS#11 over event-sourced actors on Raft.</description>
@@ -34,6 +34,7 @@
     <module>token-actors/audit</module>
     <module>ops/cli</module>
     <module>ops/cluster</module>
+    <module>ops/upgrade</module>
     <module>cluster-core/listener</module>
     <module>pkcs11-gateway/kms</module>
     <module>pkcs11-gateway/kmip</module>
@@ -81,17 +82,19 @@
     <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <pekko.version>1.7.0</pekko.version>
     <axe-core.version>4.11.3</axe-core.version>
     <playwright.version>1.66.1</playwright.version>
     <s3proxy.version>4.1.1</s3proxy.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <mongodb.version>5.13.0</mongodb.version>
     <spring-vault.version>4.1.2</spring-vault.version>
     <protobuf.version>4.37.1</protobuf.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
-    <ratis.version>3.3.0</ratis.version>
+    <ratis.version>3.3.1</ratis.version>
+    <!-- Its code is the same in 3.3.1, which cannot be downloaded everywhere. -->
+    <ratis-metrics.version>3.3.0</ratis-metrics.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
@@ -213,6 +216,11 @@
       </dependency>
       <dependency>
         <groupId>io.craton.hsm</groupId>
+        <artifactId>ops-upgrade</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
         <artifactId>ops-admin</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -315,7 +323,7 @@
       <dependency>
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-metrics-default</artifactId>
-        <version>${ratis.version}</version>
+        <version>${ratis-metrics.version}</version>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>

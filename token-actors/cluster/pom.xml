@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.craton.hsm</groupId>
     <artifactId>craton-hsm</artifactId>
-    <version>1.0.0</version>
+    <version>2.0.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
