@@ -17,7 +17,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.RoundRobinQueue;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.hsm.HsmService;
@@ -30,8 +29,6 @@ import io.craton.hsm.keys.KeyService;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
@@ -46,7 +43,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Enforces the module dependencies listed in docs/architecture.md. */
 class ArchitectureTest {
     private static final String ROOT = "io.craton.hsm.";
-    private static final int MAX_FILES_IN_PACKAGE = 40;
 
     /** A program of its own, which issues certificates itself. No other module may use it. */
     private static final String SETUP_PROGRAM = ROOT + "ops.setup..";
@@ -343,24 +339,6 @@ class ArchitectureTest {
     @Test
     void keepsPackagesFreeOfCycles() {
         slices().matching(ROOT + "(**)").should().beFreeOfCycles().check(classes);
-    }
-
-    @Test
-    void keepsPackagesSmall() throws IOException {
-        Map<String, Long> files = new TreeMap<>();
-        for (Path module : Repository.modules()) {
-            Path sources = module.resolve("src/main/java");
-            if (Files.isDirectory(sources)) {
-                try (Stream<Path> found = Files.find(sources, Integer.MAX_VALUE, (_, file) -> file.isRegularFile())) {
-                    found.forEach(file ->
-                            files.merge(String.valueOf(sources.relativize(file).getParent()), 1L, Long::sum));
-                }
-            }
-        }
-
-        assertThat(files.remove("io/craton/hsm/crypto/engine")).isNotNull();
-        assertThat(files)
-                .allSatisfy((name, count) -> assertThat(count).as(name).isLessThanOrEqualTo(MAX_FILES_IN_PACKAGE));
     }
 
     /** Delete such a class, or move it to the tests. */

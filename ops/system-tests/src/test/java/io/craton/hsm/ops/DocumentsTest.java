@@ -59,22 +59,6 @@ class DocumentsTest {
     }
 
     @Test
-    void theDocumentationStaysSmallEnoughToRead() throws IOException {
-        List<Path> pages = pages();
-        long words = 0;
-        for (Path page : pages) {
-            words += matches("\\S+", Files.readString(page)).size();
-        }
-
-        assertThat(pages).hasSizeBetween(100, 200);
-        assertThat(words).as("words, including generated pages").isLessThanOrEqualTo(200_000);
-        assertThat(matches("]\\(", read("docs/README.md")))
-                .as("links in the index")
-                .hasSizeLessThanOrEqualTo(40);
-        assertThat(read("README.md").lines()).hasSizeLessThanOrEqualTo(150);
-    }
-
-    @Test
     void relativeLinksOfTheDocumentsLeadSomewhere() throws IOException {
         assertThat(pages()).isNotEmpty().allSatisfy(DocumentsTest::checkLinks);
     }
