@@ -13,7 +13,7 @@ import io.craton.hsm.actors.message.WireLimits;
  * whatever lengths the input claims. Not thread-safe.
  */
 final class MessageCodec {
-    static final byte VERSION = 1;
+    static final byte VERSION = 2;
     private static final int INITIAL_BYTES = 4096;
 
     private final Kryo kryo;

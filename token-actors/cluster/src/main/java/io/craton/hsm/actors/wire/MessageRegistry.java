@@ -129,8 +129,8 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * The classes allowed in messages between nodes, and their numbers. A released number is never reassigned, and the
- * components of a released record never change. Immutable.
+ * The classes allowed in messages between nodes, and their numbers. A released number is never reassigned. A released
+ * record can only gain optional components at its end; see {@link RecordShape}. Immutable.
  */
 public final class MessageRegistry {
     /** Lower numbers belong to Kryo's boxed primitives. */

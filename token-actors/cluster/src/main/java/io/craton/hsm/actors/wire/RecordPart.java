@@ -58,6 +58,10 @@ final class RecordPart {
         return exact ? Form.EXACT : Form.OPEN;
     }
 
+    boolean isEmptyIn(Record owner) {
+        return valueIn(owner) instanceof Optional<?> value && value.isEmpty();
+    }
+
     void write(Kryo kryo, Output output, Record owner) {
         Object value = valueIn(owner);
         if (nullable) {

@@ -94,7 +94,7 @@ class MessageCodecTest {
         otherVersion[0] = MessageCodec.VERSION + 1;
         assertThatThrownBy(() -> codec.decode(otherVersion))
                 .isInstanceOf(MalformedMessageException.class)
-                .hasMessageContaining("version 2");
+                .hasMessageContaining("version " + otherVersion[0]);
         assertThatThrownBy(() -> codec.decode(Arrays.copyOf(good, good.length + 1)))
                 .isInstanceOf(MalformedMessageException.class);
         for (int length = 0; length < good.length; length++) {
@@ -126,7 +126,7 @@ class MessageCodecTest {
     void refusesLengthsThatPromiseMoreThanThereIs() {
         // ToSlot(int, Pong(String...)) with a text of two billion bytes.
         byte[] hostile = {
-            MessageCodec.VERSION, (byte) (0x80 | ((9001 + 2) & 0x7f)), (byte) ((9001 + 2) >> 7), -1, -1, -1, -1, 7
+            MessageCodec.VERSION, (byte) (0x80 | ((9001 + 2) & 0x7f)), (byte) ((9001 + 2) >> 7), 2, -1, -1, -1, -1, 7
         };
         long allocated = allocatedBy(
                 () -> assertThatThrownBy(() -> codec.decode(hostile)).isInstanceOf(MalformedMessageException.class));

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MessageRegistryTest {
@@ -29,7 +30,10 @@ class MessageRegistryTest {
     private static final Set<Class<?>> PRIMITIVES = Set.of(int.class, long.class, boolean.class, byte.class);
     private static final Set<Class<?>> BOXED = Set.of(Integer.class, Long.class, Boolean.class, Byte.class);
 
-    /** A class that was added since the last release need not be in the file. A release writes it again. */
+    /**
+     * The file has the forms of the last release that this build can run beside, and is empty if there is none. A release
+     * writes it again.
+     */
     @Test
     void keepsTheNumberAndTheFormOfEveryReleasedClass() throws IOException {
         List<String> present = MessageRegistry.standard().entries().stream()
@@ -40,7 +44,36 @@ class MessageRegistryTest {
             Files.write(RELEASED, present);
         }
 
-        assertThat(present).as("lines of %s", RELEASED).containsAll(Files.readAllLines(RELEASED));
+        List<String> released = Files.readAllLines(RELEASED);
+        assertThat(released)
+                .as("lines of %s", RELEASED)
+                .allMatch(line -> present.stream().anyMatch(now -> isCompatible(line, now)));
+        if (!Files.readString(Path.of("pom.xml")).contains("-SNAPSHOT</version>")) {
+            assertThat(released).as("a release records its forms").isEqualTo(present);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            7 Key(int id)  | 7 Key(int id)                                         | true
+            7 Key(int id)  | 7 Key(int id, Optional<Long> n, Optional<List<A>> as) | true
+            7 Key()        | 7 Key(Optional<Long> n)                               | true
+            7 Key(int id)  | 7 Key(int id, Optional<Long> n, long more)            | false
+            7 Key(int id)  | 7 Key(Optional<Long> n, int id)                       | false
+            7 Key(int id)  | 7 Key(long id)                                        | false
+            7 Key(int id)  | 8 Key(int id)                                         | false
+            7 Role USER    | 7 Role USERS                                          | false
+            """)
+    void letsAReleasedRecordGainOnlyOptionalComponentsAtItsEnd(String released, String now, boolean isAllowed) {
+        assertThat(isCompatible(released, now)).isEqualTo(isAllowed);
+    }
+
+    private static boolean isCompatible(String released, String now) {
+        String kept = released.substring(0, released.length() - 1);
+        return now.equals(released)
+                || (released.endsWith(")")
+                        && now.startsWith(kept)
+                        && now.substring(kept.length()).matches("((, )?Optional<[^ ]+> \\w+)+\\)"));
     }
 
     /** Components travel by position, and constants by name. An enum has a line for each, because it may get more. */
