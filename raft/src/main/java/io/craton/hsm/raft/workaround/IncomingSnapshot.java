@@ -18,18 +18,25 @@ import org.apache.ratis.util.MD5FileUtil;
  * syncing gigabytes at the end would take longer than the leader waits. Thread-safe.
  */
 final class IncomingSnapshot {
+    private final RaftServer.Division replica;
+    private final UnansweredAppends appends;
     private final Set<Path> synced = new HashSet<>();
     private String current = "";
 
-    /** Passes a chunk to Ratis, which stores it under {@code temporary}. */
-    synchronized InstallSnapshotReplyProto receive(
-            RaftServer server, Path temporary, InstallSnapshotRequestProto request) throws IOException {
+    IncomingSnapshot(RaftServer.Division replica, UnansweredAppends appends) {
+        this.replica = replica;
+        this.appends = appends;
+    }
+
+    /** Passes a chunk to Ratis. Votes and entries do not wait for the syncs that follow. */
+    synchronized InstallSnapshotReplyProto receive(InstallSnapshotRequestProto request) throws IOException {
         var chunk = request.getSnapshotChunk();
         String name = CheckpointStorage.RECEIVED + chunk.getRequestId();
         if (chunk.getRequestIndex() > 0 && !name.equals(current)) {
             throw new IOException("another snapshot is being received");
         }
-        InstallSnapshotReplyProto reply = server.installSnapshot(request);
+        InstallSnapshotReplyProto reply =
+                appends.whenAnswered(() -> replica.getRaftServer().installSnapshot(request));
         if (reply.getResult() != InstallSnapshotResult.SUCCESS
                 && reply.getResult() != InstallSnapshotResult.ALREADY_INSTALLED) {
             return reply;
@@ -38,6 +45,7 @@ final class IncomingSnapshot {
             current = name;
             synced.clear();
         }
+        Path temporary = replica.getRaftStorage().getStorageDir().getTmpDir().toPath();
         for (Path entry : Disk.entries(temporary)) {
             String found = entry.getFileName().toString();
             if (found.equals(current)) {

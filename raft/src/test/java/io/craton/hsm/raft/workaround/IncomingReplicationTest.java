@@ -1,0 +1,153 @@
+package io.craton.hsm.raft.workaround;
+
+import static io.craton.hsm.raft.workaround.PlainRatis.PATIENCE;
+import static io.craton.hsm.raft.workaround.PlainRatis.peer;
+import static io.craton.hsm.raft.workaround.PlainRatis.remove;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The test plays the peers of one replica. Each scenario also shows that unmodified Ratis still gets it wrong. */
+class IncomingReplicationTest {
+    enum Ratis {
+        CORRECTED,
+        UNMODIFIED
+    }
+
+    private final RaftPeer self = peer("follower");
+    private final List<RaftPeer> peers = List.of(self, peer("first"), peer("second"));
+    private final PeerRequests first = new PeerRequests(peers.get(1), self, 1);
+    private final PeerRequests second = new PeerRequests(peers.get(2), self, 2);
+    private final LedgerMachine machine = new LedgerMachine(new Ledger());
+    private final CompletableFuture<Void> disk = new CompletableFuture<>();
+    private final PlainRatis servers;
+    private final RaftServer.Division replica;
+    private final RaftServer corrected;
+    private final RaftLog log;
+
+    IncomingReplicationTest(@TempDir Path directory) throws IOException {
+        this.servers = new PlainRatis(directory);
+        this.replica = servers.start(self, peers, machine, _ -> {});
+        this.corrected = IncomingReplication.of(replica.getRaftServer());
+        this.log = replica.getRaftLog();
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        disk.complete(null);
+        servers.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void refusesItsVoteToACandidateThatLacksAnEntryWhichItAcknowledges(Ratis ratis) throws Exception {
+        RaftServer server = server(ratis);
+        var appended = acceptTwoEntriesAndWriteOne(server);
+
+        var vote = beginBeforeTheDiskReturns(
+                () -> server.requestVote(second.vote(at(1, 0)).build()));
+
+        boolean hasVoted = result(vote).getServerReply().getSuccess();
+        assertCorrect(ratis, !(hasVoted && isSuccess(appended)));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void standsForElectionOnlyWithAllEntriesThatItAcknowledges(Ratis ratis) throws Exception {
+        RaftServer server = server(ratis);
+        var _ = acceptTwoEntriesAndWriteOne(server);
+
+        var lastEntry = beginBeforeTheDiskReturns(() -> {
+            server.startLeaderElection(first.handOver(at(1, 0)));
+            return log.getLastEntryTermIndex();
+        });
+
+        assertCorrect(ratis, result(lastEntry).equals(at(1, 1)));
+        assertThat(replica.getInfo().getCurrentTerm()).isGreaterThan(1);
+    }
+
+    @Test
+    void answersPreVotesAndHeartbeatsWhileItsDiskIsStalled() throws Exception {
+        var appended = acceptTwoEntriesAndWriteOne(corrected);
+
+        corrected.requestVote(second.vote(at(1, 0)).setPreVote(true).build());
+        deliver(corrected, first.append(1, 1, 0));
+
+        assertThat(appended).isNotDone();
+    }
+
+    private RaftServer server(Ratis ratis) {
+        return ratis == Ratis.CORRECTED ? corrected : replica.getRaftServer();
+    }
+
+    private static void assertCorrect(Ratis ratis, boolean isCorrect) {
+        if (ratis == Ratis.CORRECTED) {
+            assertThat(isCorrect).isTrue();
+        } else {
+            assertThat(isCorrect).as(remove("that this test covers")).isFalse();
+        }
+    }
+
+    /** Stalls the disk in the sync of entry 0, so that entry 1 is not in the log. Returns the answer for entry 1. */
+    private CompletableFuture<AppendEntriesReplyProto> acceptTwoEntriesAndWriteOne(RaftServer server)
+            throws IOException {
+        CompletableFuture<Void> stalled = stallDisk();
+        var _ = server.appendEntriesAsync(first.append(0, 0, 0).build());
+        assertThat(stalled).succeedsWithin(PATIENCE);
+        return server.appendEntriesAsync(first.append(1, 1, 1).build());
+    }
+
+    /** The result completes when a sync has begun. */
+    private CompletableFuture<Void> stallDisk() {
+        CompletableFuture<Void> stalled = new CompletableFuture<>();
+        machine.delaySyncs(() -> {
+            stalled.complete(null);
+            return disk;
+        });
+        return stalled;
+    }
+
+    /** Lets the disk go on once the request has been answered, or has begun to wait with a deadline. */
+    private <T> Future<T> beginBeforeTheDiskReturns(Callable<T> request) {
+        FutureTask<T> answer = new FutureTask<>(request);
+        Thread sender = Thread.ofPlatform().daemon().start(answer);
+        await().atMost(PATIENCE).until(() -> answer.isDone() || sender.getState() == Thread.State.TIMED_WAITING);
+        disk.complete(null);
+        return answer;
+    }
+
+    private static void deliver(RaftServer server, AppendEntriesRequestProto.Builder request) throws IOException {
+        assertThat(isSuccess(server.appendEntriesAsync(request.build()))).isTrue();
+    }
+
+    private static boolean isSuccess(Future<AppendEntriesReplyProto> reply) {
+        return result(reply).getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS;
+    }
+
+    private static <T> T result(Future<T> future) {
+        assertThat(future).succeedsWithin(PATIENCE);
+        return future.resultNow();
+    }
+
+    private static TermIndex at(long term, long index) {
+        return TermIndex.valueOf(term, index);
+    }
+}
