@@ -96,7 +96,7 @@ CK_RV C_GetInfo(CK_INFO *info) {
     CK_RV rv = CKR_ARGUMENTS_BAD;
     if (info != NULL) {
         /* Reports the highest supported interface version. */
-        *info = (CK_INFO){.cryptokiVersion = {3, 2}, .libraryVersion = {1, 0}};
+        *info = (CK_INFO){.cryptokiVersion = {3, 2}, .libraryVersion = {2, 0}};
         ch_pad(info->manufacturerID, sizeof info->manufacturerID, ch_bytes_of("Craton", 6));
         const char *description = library->transport.config.is_absent ? "Craton HSM (not configured)" : "Craton HSM";
         ch_pad(info->libraryDescription, sizeof info->libraryDescription, ch_bytes_of(description, strlen(description)));

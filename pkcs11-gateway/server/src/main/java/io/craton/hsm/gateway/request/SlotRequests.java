@@ -19,7 +19,7 @@ final class SlotRequests {
     private static final String MODEL = "Craton HSM";
 
     /** The version of the token's behaviour, shown as its hardware and firmware version. */
-    private static final int VERSION_MAJOR = 1;
+    private static final int VERSION_MAJOR = 2;
 
     private static final int VERSION_MINOR = 0;
 
