@@ -27,6 +27,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # bin/lint compares with version 1.0.0.
+          fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # No cache: another workflow could have written it.
       - uses: actions/setup-java@v5

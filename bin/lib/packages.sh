@@ -80,6 +80,7 @@ missing_packages() {
             mariadb-server) [ -x /usr/sbin/mariadbd ] || echo "mariadb-server mariadbd" ;;
             mariadb-plugin-hashicorp-key-management) [ -e /usr/lib/mysql/plugin/hashicorp_key_management.so ] || echo "mariadb-plugin-hashicorp-key-management MariaDB's plugin for Vault" ;;
             radosgw | ceph-mon | ceph-osd) command -v "$name" >/dev/null || echo "$name $name" ;;
+            shellcheck | flake8 | mypy) command -v "$name" >/dev/null || echo "$name $name" ;;
             valgrind) command -v valgrind >/dev/null || echo "valgrind valgrind" ;;
             prometheus) command -v promtool >/dev/null || echo "prometheus promtool" ;;
             p11-kit) command -v p11-kit >/dev/null || echo "p11-kit p11-kit" ;;
