@@ -35,6 +35,7 @@ public enum PrivateMember {
     LOG_EVICTION("server.raftlog.segmented.SegmentedRaftLog", "cacheEviction"),
     PROXIES_PEERS("util.PeerProxyMap", "peers"),
     PEER_CLIENT("util.PeerProxyMap$PeerAndProxy", "proxy"),
+    CLIENT_STUB("grpc.server.GrpcServerProtocolClient", "asyncStub"),
     CLIENT_CHANNEL("grpc.server.GrpcServerProtocolClient", "channel"),
     CLIENT_HEARTBEAT_CHANNEL("grpc.server.GrpcServerProtocolClient", "hbChannel");
 
