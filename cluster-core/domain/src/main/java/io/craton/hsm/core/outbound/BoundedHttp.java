@@ -2,6 +2,8 @@ package io.craton.hsm.core.outbound;
 
 import io.craton.hsm.core.tls.TrustedTls;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -38,6 +40,12 @@ public final class BoundedHttp implements AutoCloseable {
     public static BoundedHttp direct(SSLContext tls, Duration limit, int maxBytes) {
         return new BoundedHttp(
                 HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).sslContext(tls), limit, maxBytes);
+    }
+
+    /** A client that sends every request through an HTTP proxy. */
+    public static BoundedHttp through(InetSocketAddress proxy, SSLContext tls, Duration limit, int maxBytes) {
+        return new BoundedHttp(
+                HttpClient.newBuilder().proxy(ProxySelector.of(proxy)).sslContext(tls), limit, maxBytes);
     }
 
     /** The scheme, host and port of a URL, for log messages. Its other parts may contain a secret. */

@@ -12,13 +12,22 @@ public sealed interface BackupStore permits DirectoryStore, S3Store {
     /** The most bytes that {@link #read} returns. */
     int MAX_READ_BYTES = 4 << 20;
 
-    /** The most files of one cluster that a store lists. */
-    int MAX_LISTED = 50_000;
+    /** The most backups of one cluster that a store can list. They take about 40 MB of the heap. */
+    int MAX_LISTED = 250_000;
 
     record Entry(BackupName name, long bytes) {}
 
     static BackupStore of(BackupSettings settings) {
-        return settings.s3().<BackupStore>map(S3Store::new).orElseGet(() -> new DirectoryStore(settings.directory()));
+        return settings.s3()
+                .<BackupStore>map(s3 -> new S3Store(s3, System.getenv()))
+                .orElseGet(() -> new DirectoryStore(settings.directory()));
+    }
+
+    /** A listing that lacked some backups would present an old one as the newest. */
+    static void requireListable(int backups) throws IOException {
+        if (backups > MAX_LISTED) {
+            throw new IOException("it has more than " + MAX_LISTED + " backups of this cluster; move old ones away");
+        }
     }
 
     /** The path or address of a file, for operators; of the store itself if {@code name} is empty. */
@@ -27,15 +36,24 @@ public sealed interface BackupStore permits DirectoryStore, S3Store {
     /** Stores a copy of the file. It appears completely or not at all. */
     void put(BackupName name, Path file) throws IOException;
 
-    /** The backups of one cluster, in any order. */
+    /** All backups of one cluster, in any order. Fails if it cannot list all. */
     List<Entry> list(String cluster) throws IOException;
 
+    /** @throws NoSuchFileException if the store has no such backup */
+    long bytes(BackupName name) throws IOException;
+
     /**
-     * Reads {@link #MAX_READ_BYTES}, or fewer at the end of the file.
+     * Reads {@code length} bytes, or fewer at the end of the file.
      *
+     * @param length 1 to {@link #MAX_READ_BYTES}
      * @throws NoSuchFileException if the store has no such backup
      */
-    byte[] read(BackupName name, long offset) throws IOException;
+    byte[] read(BackupName name, long offset, int length) throws IOException;
+
+    /** Reads {@link #MAX_READ_BYTES}, or fewer at the end of the file. */
+    default byte[] read(BackupName name, long offset) throws IOException {
+        return read(name, offset, MAX_READ_BYTES);
+    }
 
     /** Does nothing if the store has no such backup. */
     void delete(BackupName name) throws IOException;

@@ -5,17 +5,21 @@ import io.craton.hsm.ops.config.BackupSettings;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** Backups in a directory of this machine, which may be a network file system. */
 record DirectoryStore(Path directory) implements BackupStore {
@@ -68,26 +72,50 @@ record DirectoryStore(Path directory) implements BackupStore {
         if (Files.notExists(directory)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(Files::isRegularFile)
-                    .flatMap(file -> BackupName.parse(file.getFileName().toString())
-                            .filter(name -> name.cluster().equals(cluster))
-                            .map(name -> new Entry(name, file.toFile().length()))
-                            .stream())
-                    .limit(MAX_LISTED)
-                    .toList();
+        List<Entry> entries = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+            for (Path file : files) {
+                Optional<BackupName> name = BackupName.parse(String.valueOf(file.getFileName()))
+                        .filter(it -> it.cluster().equals(cluster));
+                if (name.isPresent()) {
+                    entry(name.get(), file).ifPresent(entries::add);
+                    BackupStore.requireListable(entries.size());
+                }
+            }
+        } catch (DirectoryIteratorException e) {
+            throw new IOException(directory + " cannot be read to its end", e);
+        }
+        return entries;
+    }
+
+    /** Any other failure than a deleted file fails the listing, because this may be the newest backup. */
+    private static Optional<Entry> entry(BackupName name, Path file) throws IOException {
+        try {
+            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            return attributes.isRegularFile() ? Optional.of(new Entry(name, attributes.size())) : Optional.empty();
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
         }
     }
 
     @Override
-    public byte[] read(BackupName name, long offset) throws IOException {
-        return read(directory.resolve(name.toString()), offset);
+    public long bytes(BackupName name) throws IOException {
+        return Files.size(directory.resolve(name.toString()));
+    }
+
+    @Override
+    public byte[] read(BackupName name, long offset, int length) throws IOException {
+        return read(directory.resolve(name.toString()), offset, length);
+    }
+
+    static byte[] read(Path path, long offset) throws IOException {
+        return read(path, offset, MAX_READ_BYTES);
     }
 
     /** Does not follow links: whoever can write to the directory must not get other files of the node. */
-    static byte[] read(Path path, long offset) throws IOException {
+    private static byte[] read(Path path, long offset, int length) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
-            return Channels.newInputStream(file.position(offset)).readNBytes(MAX_READ_BYTES);
+            return Channels.newInputStream(file.position(offset)).readNBytes(length);
         }
     }
 

@@ -1,16 +1,10 @@
 package io.craton.hsm.ops.backup;
 
 import com.github.davidmoten.aws.lw.client.Client;
-import com.github.davidmoten.aws.lw.client.Credentials;
 import com.github.davidmoten.aws.lw.client.Request;
 import com.github.davidmoten.aws.lw.client.Response;
 import com.github.davidmoten.aws.lw.client.ResponseInputStream;
-import io.craton.hsm.core.outbound.BoundedHttp;
 import io.craton.hsm.core.time.TimeOfDay;
-import io.craton.hsm.core.tls.PemFiles;
-import io.craton.hsm.core.tls.TlsFilesException;
-import io.craton.hsm.core.tls.TrustedTls;
-import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.ops.config.BackupSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -19,23 +13,18 @@ import java.net.URI;
 import java.net.URL;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Signed requests to one bucket, for the duration of one operation. The credentials and the certificate authorities
- * are read each time, so they can be replaced while the node runs, and no thread remains in between. Each request has
+ * can be replaced while the node runs, and no thread remains in between. Each request has
  * a time limit and a bounded response. Messages contain neither credentials nor free text from the server.
  */
 final class S3Connection implements AutoCloseable {
@@ -46,20 +35,23 @@ final class S3Connection implements AutoCloseable {
     /** The JDK's client sets these itself. */
     private static final Set<String> RESTRICTED_HEADERS = Set.of("host", "content-length");
 
-    /** An error response contains the access key and the signed request, so only its code is shown. */
-    private static final Pattern ERROR_CODE = Pattern.compile("<Code>([A-Za-z]{1,64})</Code>");
-
     private final BackupSettings.S3 settings;
-    private final BoundedHttp http;
-    private final Client client;
+    private final S3CredentialSource credentials;
+    private final S3Http http;
 
-    S3Connection(BackupSettings.S3 settings) throws IOException {
-        Credentials credentials = S3Credentials.read(settings.credentialsFile());
+    /** @param environment the variables that name a proxy */
+    S3Connection(BackupSettings.S3 settings, S3CredentialSource credentials, Map<String, String> environment)
+            throws IOException {
         this.settings = settings;
-        this.http = BoundedHttp.direct(tls(settings.authorities()), settings.timeout(), MAX_RESPONSE_BYTES);
-        this.client = Client.s3()
+        this.credentials = credentials;
+        this.http = new S3Http(URI.create(settings.bucketUrl()), settings, environment, MAX_RESPONSE_BYTES);
+    }
+
+    /** For one request, because temporary credentials can expire during an operation. */
+    private Client client() throws IOException {
+        return Client.s3()
                 .region(settings.region())
-                .credentials(credentials)
+                .credentials(credentials.get())
                 .baseUrlFactory((_, _) -> settings.bucketUrl())
                 .httpClient((url, method, headers, body, _, _) -> exchange(url, method, headers, body))
                 .clock(TimeOfDay.CLOCK::millis)
@@ -69,21 +61,12 @@ final class S3Connection implements AutoCloseable {
                 .build();
     }
 
-    private static SSLContext tls(Optional<Path> authorities) throws IOException {
-        try {
-            return TrustedTls.of(
-                    Set.copyOf(authorities.map(PemFiles::certificates).orElse(List.of())), ModuleRandom.secure());
-        } catch (TlsFilesException e) {
-            throw new IOException("cannot read the certificate authorities: " + e.getMessage(), e);
-        }
+    Request bucket() throws IOException {
+        return client().url(settings.bucketUrl());
     }
 
-    Request bucket() {
-        return client.url(settings.bucketUrl());
-    }
-
-    Request object(BackupName name) {
-        return client.url(settings.bucketUrl() + settings.prefix() + name);
+    Request object(BackupName name) throws IOException {
+        return client().url(settings.bucketUrl() + settings.prefix() + name);
     }
 
     /** Returns the response if it is a success, or has one of the {@code tolerated} statuses. */
@@ -108,9 +91,7 @@ final class S3Connection implements AutoCloseable {
     }
 
     IOException refusal(Response response) {
-        Matcher code = ERROR_CODE.matcher(response.contentUtf8());
-        return new IOException(settings.bucketUrl() + " returned status " + response.statusCode()
-                + (code.find() ? " (" + code.group(1) + ")" : ""));
+        return AwsXml.refusal(settings.bucketUrl(), response.statusCode(), response.contentUtf8());
     }
 
     private ResponseInputStream exchange(URL url, String method, Map<String, String> headers, byte @Nullable [] body)
@@ -122,7 +103,7 @@ final class S3Connection implements AutoCloseable {
                 request.header(name, value);
             }
         });
-        HttpResponse<byte[]> response = http.exchange(request.build());
+        HttpResponse<byte[]> response = http.exchange(request);
         // The library reads a body only if it finds this header, in this spelling.
         Map<String, List<String>> received = new HashMap<>(response.headers().map());
         received.remove("content-length");

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.backup;
 import com.github.davidmoten.aws.lw.client.HttpMethod;
 import com.github.davidmoten.aws.lw.client.Request;
 import com.github.davidmoten.aws.lw.client.Response;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.config.BackupSettings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,21 +12,32 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.Map;
 
 /** Backups in a bucket of S3-compatible storage. At most one part of a file is in memory. */
-record S3Store(BackupSettings.S3 settings) implements BackupStore {
+final class S3Store implements BackupStore {
     /** S3 requires at least 5 MiB, and allows 10 000 parts. */
     static final int PART_BYTES = 8 << 20;
 
-    private static final int MAX_PAGES = MAX_LISTED / 1_000;
     private static final int NOT_FOUND = 404;
     private static final int RANGE_NOT_SATISFIABLE = 416;
+
+    private final BackupSettings.S3 settings;
+    private final Map<String, String> environment;
+    private final S3CredentialSource credentials;
+
+    /** @param environment the variables with credentials and proxies */
+    S3Store(BackupSettings.S3 settings, Map<String, String> environment) {
+        this.settings = settings;
+        this.environment = environment;
+        this.credentials = new S3CredentialSource(settings, environment, TimeOfDay.CLOCK);
+    }
+
+    private S3Connection connect() throws IOException {
+        return new S3Connection(settings, credentials, environment);
+    }
 
     @Override
     public String locate(String name) {
@@ -34,7 +46,7 @@ record S3Store(BackupSettings.S3 settings) implements BackupStore {
 
     @Override
     public void put(BackupName name, Path file) throws IOException {
-        try (S3Connection s3 = new S3Connection(settings)) {
+        try (S3Connection s3 = connect()) {
             if (Files.size(file) <= PART_BYTES) {
                 s3.send(content(s3.object(name), Files.readAllBytes(file)));
             } else {
@@ -45,7 +57,9 @@ record S3Store(BackupSettings.S3 settings) implements BackupStore {
 
     private static void putInParts(S3Connection s3, BackupName name, Path file) throws IOException {
         Response begun = s3.send(s3.object(name).method(HttpMethod.POST).query("uploads", ""));
-        String upload = field(begun.contentUtf8(), "UploadId").orElseThrow(() -> s3.refusal(begun));
+        String upload = AwsXml.parse(begun.content(), "InitiateMultipartUploadResult")
+                .flatMap(it -> it.text("UploadId"))
+                .orElseThrow(() -> s3.refusal(begun));
         try (InputStream in = Files.newInputStream(file)) {
             StringBuilder parts = new StringBuilder();
             int number = 1;
@@ -90,60 +104,34 @@ record S3Store(BackupSettings.S3 settings) implements BackupStore {
 
     @Override
     public List<Entry> list(String cluster) throws IOException {
-        List<Entry> entries = new ArrayList<>();
-        Optional<String> next = Optional.empty();
-        try (S3Connection s3 = new S3Connection(settings)) {
-            for (int pages = 0; pages < MAX_PAGES; pages++) {
-                Request request =
-                        s3.bucket().query("list-type", "2").query("prefix", settings.prefix() + cluster + "-");
-                next.ifPresent(token -> request.query("continuation-token", token));
-                Response response = s3.send(request);
-                String page = response.contentUtf8();
-                if (!page.contains("<ListBucketResult")) {
-                    throw s3.refusal(response);
-                }
-                Stream.of(page.split("<Contents>"))
-                        .flatMap(object -> entry(object).stream())
-                        .filter(entry -> entry.name().cluster().equals(cluster))
-                        .forEach(entries::add);
-                next = field(page, "NextContinuationToken");
-                if (next.isEmpty() || entries.size() >= MAX_LISTED) {
-                    break;
-                }
-            }
+        try (S3Connection s3 = connect()) {
+            return new S3Listing(s3, settings)
+                    .read(cluster + "-", name -> name.cluster().equals(cluster));
         }
-        return entries;
-    }
-
-    private Optional<Entry> entry(String object) {
-        return field(object, "Key")
-                .filter(key -> key.startsWith(settings.prefix()))
-                .flatMap(key -> BackupName.parse(key.substring(settings.prefix().length())))
-                .flatMap(name -> field(object, "Size")
-                        .filter(size -> size.matches("\\d{1,18}"))
-                        .map(size -> new Entry(name, Long.parseLong(size))));
-    }
-
-    /** The text of the first such element. None of the values that are read contains markup. */
-    private static Optional<String> field(String xml, String element) {
-        return Pattern.compile("<" + element + ">([^<]{1,2048})</")
-                .matcher(xml)
-                .results()
-                .findFirst()
-                .map(found -> found.group(1));
     }
 
     @Override
-    public byte[] read(BackupName name, long offset) throws IOException {
-        try (S3Connection s3 = new S3Connection(settings)) {
+    public long bytes(BackupName name) throws IOException {
+        try (S3Connection s3 = connect()) {
+            return new S3Listing(s3, settings)
+                    .read(name.toString(), name::equals).stream()
+                            .findFirst()
+                            .orElseThrow(() -> new NoSuchFileException(locate(name.toString())))
+                            .bytes();
+        }
+    }
+
+    @Override
+    public byte[] read(BackupName name, long offset, int length) throws IOException {
+        try (S3Connection s3 = connect()) {
             Response response = s3.send(
-                    s3.object(name).header("Range", "bytes=" + offset + "-" + (offset + MAX_READ_BYTES - 1)),
+                    s3.object(name).header("Range", "bytes=" + offset + "-" + (offset + length - 1)),
                     NOT_FOUND,
                     RANGE_NOT_SATISFIABLE);
             if (response.statusCode() == NOT_FOUND) {
                 throw new NoSuchFileException(locate(name.toString()));
             }
-            if (response.content().length > MAX_READ_BYTES) {
+            if (response.isOk() && response.content().length > length) {
                 throw new IOException(settings.bucketUrl() + " does not support ranges");
             }
             return response.isOk() ? response.content() : new byte[0];
@@ -152,7 +140,7 @@ record S3Store(BackupSettings.S3 settings) implements BackupStore {
 
     @Override
     public void delete(BackupName name) throws IOException {
-        try (S3Connection s3 = new S3Connection(settings)) {
+        try (S3Connection s3 = connect()) {
             s3.send(s3.object(name).method(HttpMethod.DELETE), NOT_FOUND);
         }
     }

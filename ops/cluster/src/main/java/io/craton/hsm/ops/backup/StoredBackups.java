@@ -88,10 +88,7 @@ public final class StoredBackups {
             try {
                 DirectoryStore.createPrivate(scratch);
                 Path copy = scratch.resolve(name.toString());
-                long bytes = store.list(cluster).stream()
-                        .filter(it -> it.name().equals(name))
-                        .mapToLong(Entry::bytes)
-                        .sum();
+                long bytes = store.bytes(name);
                 // The copy, the decrypted archive and its files.
                 DataDiskReserve.requireRoomToWork(scratch, 3 * bytes);
                 progress.begin("Fetching", bytes);

@@ -1,6 +1,9 @@
 package io.craton.hsm.ops.config;
 
+import io.craton.hsm.auth.oidc.OidcSettings;
+import java.net.InetAddress;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 public record BackupSettings(Path directory, Optional<S3> s3, boolean allowsTokenBackups) {
     /**
      * @param prefix empty, or ends with a slash
+     * @param credentialsFile empty for the credentials of the environment or of a role
+     * @param metadataUrl the service with the credentials of a container's or an instance's role; it has no default
      * @param authorities empty for those of the Java runtime
      * @param timeout of one request
      */
@@ -26,7 +31,8 @@ public record BackupSettings(Path directory, Optional<S3> s3, boolean allowsToke
             String prefix,
             String region,
             boolean isPathStyle,
-            Path credentialsFile,
+            Optional<Path> credentialsFile,
+            Optional<URI> metadataUrl,
             Optional<Path> authorities,
             Duration timeout) {
         /** Ends with a slash. Has no default port, which would be signed but not sent. */
@@ -35,6 +41,27 @@ public record BackupSettings(Path directory, Optional<S3> s3, boolean allowsToke
             String host =
                     url.getHost() + (url.getPort() < 0 || url.getPort() == defaultPort ? "" : ":" + url.getPort());
             return url.getScheme() + "://" + (isPathStyle ? host + "/" + bucket : bucket + "." + host) + "/";
+        }
+    }
+
+    /** Whether credentials may be exchanged with this address: https, or http on a loopback address. */
+    public static boolean isServiceUrl(URI url) {
+        return OidcSettings.isSafe(url);
+    }
+
+    /** As {@link #isServiceUrl}, and also http on the addresses that clouds keep for their metadata services. */
+    public static boolean isMetadataUrl(URI url) {
+        if (isServiceUrl(url)) {
+            return true;
+        }
+        if (!"http".equals(url.getScheme()) || url.getHost() == null || url.getUserInfo() != null) {
+            return false;
+        }
+        try {
+            InetAddress address = InetAddress.ofLiteral(url.getHost());
+            return address.isLinkLocalAddress() || address.getHostAddress().startsWith("fd00:ec2:");
+        } catch (IllegalArgumentException e) {
+            return url.getHost().equals("localhost");
         }
     }
 
@@ -101,8 +128,11 @@ public record BackupSettings(Path directory, Optional<S3> s3, boolean allowsToke
                 prefix.isEmpty() || prefix.endsWith("/") ? prefix : prefix + "/",
                 matching(section, "region", "[\\w-]{1,64}", "a region", "us-east-1"),
                 section.flag("path-style", true),
-                NodeConfigurationReader.checked(
-                        section, "credentials-file", section.path("credentials-file"), FileChecks::secret),
+                section.has("credentials-file")
+                        ? Optional.of(NodeConfigurationReader.checked(
+                                section, "credentials-file", section.path("credentials-file"), FileChecks::secret))
+                        : Optional.empty(),
+                section.has("metadata-url") ? metadataUrl(section) : Optional.empty(),
                 section.has("authorities")
                         ? Optional.of(NodeConfigurationReader.checked(
                                 section, "authorities", section.path("authorities"), FileChecks::certificate))
@@ -110,6 +140,23 @@ public record BackupSettings(Path directory, Optional<S3> s3, boolean allowsToke
                 Duration.ofSeconds(section.integer("timeout-seconds", 1, 3_600, 60)));
         section.refuseUnknownKeys();
         return s3;
+    }
+
+    private static Optional<URI> metadataUrl(Section section) {
+        String expected = "a URL without a path: https, or http with a link-local or loopback address";
+        if (section.has("credentials-file")) {
+            section.refuse("metadata-url", "expected either credentials-file or metadata-url, not both");
+        }
+        try {
+            URI url = new URI(section.string("metadata-url", expected));
+            if (isMetadataUrl(url) && url.getPath().length() <= 1 && url.getQuery() == null) {
+                return Optional.of(url);
+            }
+            section.refuse("metadata-url", "expected " + expected);
+        } catch (URISyntaxException e) {
+            section.refuse("metadata-url", "expected " + expected + ": " + e.getReason());
+        }
+        return Optional.empty();
     }
 
     /** @param whenAbsent null if the setting has no default */

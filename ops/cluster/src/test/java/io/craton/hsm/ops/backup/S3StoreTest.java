@@ -8,6 +8,7 @@ import io.craton.hsm.ops.config.BackupSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,15 +20,18 @@ class S3StoreTest {
                 directory.resolve("credentials"), "aws_access_key_id = a\naws_secret_access_key = b\n");
         Files.setPosixFilePermissions(credentials, PosixFilePermissions.fromString("rw-------"));
         SlowPeer.assertGivesUp(SlowPeer.HTTP, peer -> {
-            S3Store store = new S3Store(new BackupSettings.S3(
-                    peer.url(),
-                    "backups",
-                    "",
-                    "us-east-1",
-                    true,
-                    credentials,
-                    Optional.of(requireNonNull(SlowPeer.files().authorities())),
-                    SlowPeer.LIMIT));
+            S3Store store = new S3Store(
+                    new BackupSettings.S3(
+                            peer.url(),
+                            "backups",
+                            "",
+                            "us-east-1",
+                            true,
+                            Optional.of(credentials),
+                            Optional.empty(),
+                            Optional.of(requireNonNull(SlowPeer.files().authorities())),
+                            SlowPeer.LIMIT),
+                    Map.of());
 
             assertThatIOException()
                     .isThrownBy(() -> store.list("demo"))

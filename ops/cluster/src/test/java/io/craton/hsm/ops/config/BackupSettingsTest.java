@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -66,5 +67,33 @@ class BackupSettingsTest {
 
         assertThatThrownBy(files::load)
                 .hasMessageContainingAll("backup.s3.url", "backup.s3.prefix", "backup.directory", "credentials-file");
+    }
+
+    private NodeFiles withoutCredentials() {
+        return new NodeFiles(directory)
+                .with("backup.s3.url", "\"https://s3.example.com\"")
+                .with("backup.s3.bucket", "vault");
+    }
+
+    @Test
+    void hasAMetadataServiceOnlyIfOneIsNamed() throws ConfigurationException {
+        assertThat(withoutCredentials().load().backup().s3().orElseThrow().metadataUrl())
+                .isEmpty();
+        assertThat(withoutCredentials()
+                        .with("backup.s3.metadata-url", "\"http://127.0.0.1:1\"")
+                        .load()
+                        .backup()
+                        .s3()
+                        .orElseThrow()
+                        .metadataUrl())
+                .contains(URI.create("http://127.0.0.1:1"));
+    }
+
+    @Test
+    void refusesAMetadataServiceThatOthersCouldReadOrThatWouldBeIgnored() {
+        assertThatThrownBy(withoutCredentials().with("backup.s3.metadata-url", "\"http://roles.example.com\"")::load)
+                .hasMessageContainingAll("backup.s3.metadata-url", "link-local");
+        assertThatThrownBy(withBucket().with("backup.s3.metadata-url", "\"http://127.0.0.1:1\"")::load)
+                .hasMessageContainingAll("backup.s3.metadata-url", "not both");
     }
 }

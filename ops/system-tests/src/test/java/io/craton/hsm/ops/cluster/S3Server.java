@@ -129,7 +129,8 @@ public final class S3Server implements AutoCloseable {
                 "hsm/",
                 "us-east-1",
                 true,
-                directory.resolve("credentials"),
+                Optional.of(directory.resolve("credentials")),
+                Optional.empty(),
                 Optional.of(authority.certificate()).filter(_ -> isTrusted),
                 Duration.ofMinutes(2));
         return BackupStore.of(new BackupSettings(directory, Optional.of(s3), false));

@@ -105,7 +105,8 @@ class S3StoreIT {
                     "",
                     "us-east-1",
                     true,
-                    directory.resolve("credentials"),
+                    Optional.of(directory.resolve("credentials")),
+                    Optional.empty(),
                     Optional.empty(),
                     Duration.ofSeconds(1));
             BackupStore store = BackupStore.of(new BackupSettings(directory, Optional.of(s3), false));
