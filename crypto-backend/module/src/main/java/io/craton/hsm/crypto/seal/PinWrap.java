@@ -31,6 +31,8 @@ public final class PinWrap {
     /** Precedes the PIN, because validated modules refuse passwords as short as a PIN. It adds no strength. */
     private static final byte[] LABEL = "craton-hsm pin v1 ".getBytes(StandardCharsets.US_ASCII);
 
+    private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
+
     /** Needs no open module. */
     public static final PinWrap DEFAULT = new PinWrap(StorageCrypto::hmac);
 
@@ -89,14 +91,30 @@ public final class PinWrap {
         }
     }
 
-    /** As {@link #unwrap} for any secret. */
+    /**
+     * As {@link #unwrap} for any secret. A PIN also opens what was wrapped under a byte order mark and that PIN: version
+     * 1.0.0 took the mark of a file as part of the PIN, and nothing in a record shows that. Both are tried here, so
+     * that callers count one attempt. A wrong PIN therefore costs two derivations.
+     */
     public Optional<Secret> unwrapSecret(WrappedKey wrapped, Secret pin) {
         if (!isAllowed(wrapped.iterations())
                 || wrapped.salt().length() != SALT_BYTES
                 || wrapped.blob().length() < RootSealer.NONCE_BYTES + 16) {
             return Optional.empty();
         }
-        return open(wrapped, pin);
+        return open(wrapped, pin).or(() -> {
+            try (Secret marked = SecretMemory.ofProcess().take(prefixed(BYTE_ORDER_MARK, pin))) {
+                return open(wrapped, marked);
+            }
+        });
+    }
+
+    /** The caller wipes the result. */
+    private static byte[] prefixed(byte[] prefix, Secret pin) {
+        return pin.withBytes(bytes -> ByteBuffer.allocate(prefix.length + bytes.length)
+                .put(prefix)
+                .put(bytes)
+                .array());
     }
 
     /** Does not check the iteration count. */
@@ -116,10 +134,7 @@ public final class PinWrap {
     }
 
     private SealKey key(Octets salt, int iterations, Secret pin) {
-        byte[] password = pin.withBytes(bytes -> ByteBuffer.allocate(LABEL.length + bytes.length)
-                .put(LABEL)
-                .put(bytes)
-                .array());
+        byte[] password = prefixed(LABEL, pin);
         try {
             return SealKey.of(
                     StorageCrypto.isValidated()

@@ -12,6 +12,7 @@ import io.craton.hsm.crypto.memory.SecretMemory;
 import io.craton.hsm.crypto.memory.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +52,26 @@ class PinWrapTest {
                 .isEqualTo("3cb25f25faacd57a90434f64d0362f2a2d2d0a90cf1a5a4c5db02d56ecc4c5bf34007208d5b887185865");
         assertThat(hex(StorageCrypto.hkdf(key, new byte[0], new byte[0], 42)))
                 .isEqualTo("8da4e775a563c18f715f802a063c5a31b8a11f5c5ee1879ec3454e5f3c738d2d9d201395faa4b61a96c8");
+    }
+
+    /** Version 1.0.0 set such PINs and passphrases from files that began with the mark. */
+    @Test
+    void opensWhatWasWrappedUnderAByteOrderMarkWithThePinThatTheFileShows() {
+        try (CryptoModule module = CryptoModule.open(new CryptoSettings(Optional.empty()));
+                DataKey key = DataKey.generate(module::random);
+                Secret marked = pin("\uFEFF123456");
+                Secret shown = pin("123456");
+                Secret wrong = pin("123457")) {
+            PinWrap.WrappedKey wrapped = PinWrap.DEFAULT.wrap(key, marked, FEW);
+
+            for (Secret right : List.of(shown, marked)) {
+                try (DataKey opened = PinWrap.DEFAULT.unwrap(wrapped, right).orElseThrow()) {
+                    assertThat(opened.bytes().withBytes(PinWrapTest::hex))
+                            .isEqualTo(key.bytes().withBytes(PinWrapTest::hex));
+                }
+            }
+            assertThat(PinWrap.DEFAULT.unwrap(wrapped, wrong)).isEmpty();
+        }
     }
 
     @Test

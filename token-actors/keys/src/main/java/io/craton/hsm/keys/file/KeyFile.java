@@ -45,7 +45,8 @@ public record KeyFile(List<Entry> entries) implements AutoCloseable {
 
     /**
      * Reads PEM, DER (a key or a certificate), PKCS#7, PKCS#12, JKS, JCEKS or a key of OpenSSH. The content decides
-     * which. An empty password has two encodings, and each is tried with the whole limit of iterations.
+     * which. An empty password has two encodings, and any other is also tried after a byte order mark. Each attempt
+     * has the whole limit of iterations.
      */
     public static KeyFile read(byte[] file, Access access, SecretStore secrets) throws KeyFileException {
         return KeyFileReader.read(file, access, secrets);

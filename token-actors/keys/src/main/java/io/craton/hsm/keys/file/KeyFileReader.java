@@ -45,10 +45,29 @@ final class KeyFileReader {
         try {
             return read(file, access, secrets, Password.Empty.TERMINATOR);
         } catch (KeyFileException e) {
-            if (e.isWrongPassword() && access.password().length == 0) {
-                return read(file, access, secrets, Password.Empty.NO_BYTES);
+            if (!e.isWrongPassword()) {
+                throw e;
             }
-            throw e;
+            return access.password().length == 0
+                    ? read(file, access, secrets, Password.Empty.NO_BYTES)
+                    : readWithMarkedPassword(file, access, secrets).orElseThrow(() -> e);
+        }
+    }
+
+    /** Version 1.0.0 took the byte order mark of a password file as part of the password of an export. */
+    private static Optional<KeyFile> readWithMarkedPassword(byte[] file, KeyFile.Access access, SecretStore secrets) {
+        char[] marked = CharBuffer.allocate(1 + access.password().length)
+                .put('\uFEFF')
+                .put(access.password())
+                .array();
+        try {
+            KeyFile.Access withMark = new KeyFile.Access(marked, marked, access.alias(), access.maxIterations());
+            return Optional.of(read(file, withMark, secrets, Password.Empty.TERMINATOR));
+        } catch (KeyFileException _) {
+            // The caller reports the failure with the password that was given.
+            return Optional.empty();
+        } finally {
+            Arrays.fill(marked, '\0');
         }
     }
 

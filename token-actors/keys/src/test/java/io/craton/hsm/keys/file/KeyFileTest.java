@@ -100,6 +100,28 @@ class KeyFileTest {
     }
 
     @Test
+    void opensAnExportWhosePasswordBeganWithAByteOrderMark() throws Exception {
+        byte[] key = KeyPairGenerator.getInstance("EC")
+                .generateKeyPair()
+                .getPrivate()
+                .getEncoded();
+        byte[] file;
+        try (Scratch scratch = new Scratch()) {
+            Password marked = new Password("\uFEFFsecret".toCharArray(), Password.Empty.TERMINATOR, scratch);
+            file = new PasswordCiphers(marked).encryptKey(key);
+        }
+
+        try (KeyFile opened = KeyFile.read(file, new KeyFile.Access(PASSWORD, PASSWORD, null), secrets)) {
+            assertThat(opened.entries()).hasSize(1);
+        }
+        char[] wrong = "secre".toCharArray();
+        assertThatThrownBy(() -> KeyFile.read(file, new KeyFile.Access(wrong, wrong, null), secrets))
+                .isInstanceOfSatisfying(
+                        KeyFileException.class,
+                        e -> assertThat(e.isWrongPassword()).isTrue());
+    }
+
+    @Test
     void limitsTheIterationsOfAllEntriesTogether() throws KeyFileException {
         try (Scratch scratch = new Scratch()) {
             scratch.spend(KeyFile.MAX_ITERATIONS - 1);
