@@ -97,6 +97,7 @@
     <ratis-metrics.version>3.3.0</ratis-metrics.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
     <caffeine.version>3.3.1</caffeine.version>
     <jacoco.version>0.8.16</jacoco.version>
@@ -279,6 +280,11 @@
         <groupId>org.pcollections</groupId>
         <artifactId>pcollections</artifactId>
         <version>${pcollections.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>${snakeyaml.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.protobuf</groupId>

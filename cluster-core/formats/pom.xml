@@ -28,7 +28,7 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <!-- Only for IncludeRefusal, whose users have this dependency themselves. -->
+      <!-- Only for Hocon, whose users have this dependency themselves. -->
       <groupId>com.typesafe</groupId>
       <artifactId>config</artifactId>
       <optional>true</optional>

@@ -3,7 +3,7 @@
 
 build_device() {
     local root=$work/craton-hsm-device-$version jars
-    mapfile -t jars < <(class_path cli "$repo" | tr : '\n' | grep -E '/(crypto-backend-cryptoki|cluster-core-domain)-[^/]*$')
+    mapfile -t jars < <(class_path cli "$repo" | tr : '\n' | grep -E '/(crypto-backend-cryptoki|cluster-core-domain|snakeyaml)-[^/]*$')
     stage_jars "$root/lib" "${jars[@]}"
     install -D -m 644 -t "$root/jvm" "$packaging"/jvm/{base,device}.args
     install -D -m 755 -t "$root/bin" "$packaging/device/craton-device"

@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingDeque;
@@ -66,7 +67,9 @@ final class DeviceServer {
             NativeCalls.forbidDumps();
             new DeviceServer(ServerSettings.read(Path.of(arguments[1]))).listen();
         } catch (IOException | IllegalArgumentException | TlsFilesException e) {
-            String reason = e instanceof FileSystemException ? "cannot be read" : e.getMessage();
+            String reason = e instanceof FileSystemException unreadable
+                    ? Objects.requireNonNullElse(unreadable.getReason(), "cannot be read")
+                    : e.getMessage();
             System.err.println("craton-device: " + arguments[1] + ": " + reason);
             System.exit(e instanceof IOException ? 1 : 2);
         }

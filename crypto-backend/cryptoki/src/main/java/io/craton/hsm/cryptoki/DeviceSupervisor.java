@@ -1,13 +1,12 @@
 package io.craton.hsm.cryptoki;
 
-import java.io.FileInputStream;
+import io.craton.hsm.core.Utf8;
+import io.craton.hsm.core.file.TextInput;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts a helper process when a request finds none, and logs it in. Thread-safe. */
 final class DeviceSupervisor implements DeviceTransport {
-    private static final int MAX_PIN_BYTES = 1024;
+    private static final int MAX_PIN_CHARS = 1024;
 
     /** After this many starts in a row, the time between two starts doubles from one second to the maximum. */
     private static final int IMMEDIATE_STARTS = 4;
@@ -137,7 +136,7 @@ final class DeviceSupervisor implements DeviceTransport {
     }
 
     private void logIn(Run next, DeviceProcess helper) throws IOException {
-        byte[] pin = pin();
+        byte[] pin = Utf8.encodeAndWipe(TextInput.firstLine(settings.pinFile(), MAX_PIN_CHARS));
         try {
             new DeviceClient(helper, DeviceProcess.START_TIMEOUT.multipliedBy(2)).login(settings.token(), pin);
         } catch (Pkcs11Exception e) {
@@ -150,21 +149,6 @@ final class DeviceSupervisor implements DeviceTransport {
             }
         } finally {
             MessageWriter.wipe(pin);
-        }
-    }
-
-    /** The first line of the file. A channel would leave a copy in a buffer that the JDK keeps. */
-    private byte[] pin() throws IOException {
-        byte[] content = new byte[MAX_PIN_BYTES];
-        try (InputStream in = new FileInputStream(settings.pinFile().toFile())) {
-            int read = in.readNBytes(content, 0, content.length);
-            int length = 0;
-            while (length < read && content[length] != '\n' && content[length] != '\r') {
-                length++;
-            }
-            return Arrays.copyOf(content, length);
-        } finally {
-            MessageWriter.wipe(content);
         }
     }
 

@@ -1,8 +1,10 @@
 package io.craton.hsm.cryptoki;
 
+import io.craton.hsm.core.file.SettingName;
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.core.tls.TlsFiles;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,13 +24,12 @@ import java.util.stream.Stream;
  */
 record ServerSettings(InetSocketAddress address, TlsFiles tls, List<String> clients, DeviceSettings.Local device) {
     private static final String ENVIRONMENT = "environment.";
+    private static final int MAX_CHARS = 64 * 1024;
 
     /** @throws IllegalArgumentException with a message for operators, if a setting is wrong */
     static ServerSettings read(Path file) throws IOException {
         Values values = new Values(file.toAbsolutePath(), new Properties());
-        try (Reader in = Files.newBufferedReader(file)) {
-            values.unread.load(in);
-        }
+        values.unread.load(new StringReader(TextInput.read(file, MAX_CHARS)));
         List<Path> revocationLists = words(values.text("revocation-lists", "")).stream()
                 .map(file::resolveSibling)
                 .toList();
@@ -39,7 +40,15 @@ record ServerSettings(InetSocketAddress address, TlsFiles tls, List<String> clie
                 words(values.text("clients")),
                 device(values));
         if (!values.unread.isEmpty()) {
-            throw new IllegalArgumentException("unknown settings " + values.unread.keySet());
+            // A line without a value could be a PIN that is in the wrong file.
+            throw new IllegalArgumentException(
+                    values.unread.containsValue("")
+                            ? "a line does not have the form KEY = VALUE"
+                            : "unknown settings "
+                                    + values.unread.stringPropertyNames().stream()
+                                            .map(SettingName::printable)
+                                            .sorted()
+                                            .toList());
         }
         return settings;
     }

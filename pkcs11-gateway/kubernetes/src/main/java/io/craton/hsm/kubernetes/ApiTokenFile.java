@@ -1,9 +1,10 @@
 package io.craton.hsm.kubernetes;
 
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.file.TextInput;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
  */
 record ApiTokenFile(Path file, Path state) implements Supplier<String> {
 
-    private static final int MAX_BYTES = 8 * 1024;
+    private static final int MAX_CHARS = 8 * 1024;
     private static final Pattern TOKEN = Pattern.compile("\\p{Graph}+");
 
     /** Fails at the start if the file cannot be used. */
@@ -45,16 +46,18 @@ record ApiTokenFile(Path file, Path state) implements Supplier<String> {
     }
 
     private static String read(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            String token = new String(in.readNBytes(MAX_BYTES), StandardCharsets.US_ASCII).strip();
-            if (in.read() >= 0 || !TOKEN.matcher(token).matches()) {
+        try {
+            String token = TextInput.read(file, MAX_CHARS).strip();
+            if (!TOKEN.matcher(token).matches()) {
                 throw Replies.unusable("The file of --api-token-file must contain only an API token.");
             }
             return token;
         } catch (IOException e) {
             // The path is left out, because a token may have been given in its place.
-            throw Replies.unusable("The file of --api-token-file cannot be read ("
-                    + e.getClass().getSimpleName() + ").");
+            String reason = e instanceof FileSystemException failure && failure.getReason() != null
+                    ? failure.getReason()
+                    : e.getClass().getSimpleName();
+            throw Replies.unusable("The file of --api-token-file cannot be read (" + reason + ").");
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Atomic replacement of files. It is in this module because the others that write files share no other. */
+/** Reading text files, and replacing files atomically. The modules that need both share no other module. */
 @NullMarked
 package io.craton.hsm.core.file;
 

@@ -4,7 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -15,41 +15,41 @@ import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Reads certificates and keys from PEM files (RFC 7468). Errors name the file but never quote its contents. */
 public final class PemFiles {
     /** A file of this size holds hundreds of certificates. */
     private static final int MAX_BYTES = 1024 * 1024;
 
-    private static final String KEY_BEGIN = "-----BEGIN PRIVATE KEY-----";
-    private static final String KEY_END = "-----END PRIVATE KEY-----";
+    private static final Pattern CERTIFICATE_BEGIN = Pattern.compile("-----BEGIN ((?:X509 )?CERTIFICATE|PKCS7)-----");
+    private static final Pattern KEY_BEGIN = Pattern.compile("-----BEGIN (PRIVATE KEY)-----");
 
     private PemFiles() {}
 
     /**
-     * All certificates in {@code file}, in order.
+     * All certificates in {@code file}, in order. Other blocks, such as their key, are skipped.
      *
      * @throws TlsFilesException if the file is unreadable or contains no certificate
      */
     public static List<X509Certificate> certificates(Path file) {
-        byte[] bytes = read(file);
+        List<X509Certificate> certificates = new ArrayList<>();
         try {
-            List<X509Certificate> certificates =
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificates(new ByteArrayInputStream(bytes))
-                            .stream()
-                            .map(X509Certificate.class::cast)
-                            .toList();
-            if (certificates.isEmpty()) {
-                throw new TlsFilesException("no certificate in " + file);
+            CertificateFactory factory = CertificateFactory.getInstance("X.509");
+            for (byte[] der : read(file, CERTIFICATE_BEGIN)) {
+                factory.generateCertificates(new ByteArrayInputStream(der))
+                        .forEach(it -> certificates.add((X509Certificate) it));
             }
-            return certificates;
         } catch (GeneralSecurityException e) {
-            throw new TlsFilesException("no PEM certificates in " + file, e);
+            throw new TlsFilesException("a certificate in " + file + " is damaged", e);
         }
+        if (certificates.isEmpty()) {
+            throw new TlsFilesException("no PEM certificates in " + file);
+        }
+        return List.copyOf(certificates);
     }
 
     /** Reads the key in {@code file}, and checks with a test signature that it matches {@code certificate}. */
@@ -73,35 +73,21 @@ public final class PemFiles {
      * @param algorithm for example {@code EC}
      */
     public static PrivateKey privateKey(Path file, String algorithm) {
-        byte[] pem = read(file);
-        byte[] der = {};
+        List<byte[]> keys = read(file, KEY_BEGIN);
         try {
-            der = keyBytes(pem, file);
-            return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(der));
+            if (keys.isEmpty()) {
+                throw new TlsFilesException("no unencrypted PKCS#8 PEM private key in " + file);
+            }
+            return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(keys.getFirst()));
         } catch (GeneralSecurityException e) {
             throw new TlsFilesException(mismatch(file), e);
         } finally {
-            Arrays.fill(pem, (byte) 0);
-            Arrays.fill(der, (byte) 0);
+            keys.forEach(key -> Arrays.fill(key, (byte) 0));
         }
     }
 
     private static String mismatch(Path file) {
         return "the key in " + file + " does not match the certificate";
-    }
-
-    private static byte[] keyBytes(byte[] pem, Path file) {
-        String text = new String(pem, StandardCharsets.ISO_8859_1);
-        int begin = text.indexOf(KEY_BEGIN);
-        int end = text.indexOf(KEY_END);
-        if (begin < 0 || end < begin) {
-            throw new TlsFilesException("no unencrypted PKCS#8 PEM private key in " + file);
-        }
-        try {
-            return Base64.getMimeDecoder().decode(text.substring(begin + KEY_BEGIN.length(), end));
-        } catch (IllegalArgumentException e) {
-            throw new TlsFilesException("the private key in " + file + " is not base64");
-        }
     }
 
     private static boolean matches(PrivateKey key, PublicKey publicKey) throws GeneralSecurityException {
@@ -120,17 +106,14 @@ public final class PemFiles {
         return signature.verify(signed);
     }
 
-    private static byte[] read(Path file) {
+    private static List<byte[]> read(Path file, Pattern begin) {
         try {
-            if (Files.size(file) > MAX_BYTES) {
-                throw new TlsFilesException(
-                        file + " is over " + MAX_BYTES + " bytes, which is too large for a PEM file");
-            }
-            return Files.readAllBytes(file);
+            return PemBlocks.read(file, begin, MAX_BYTES);
         } catch (IOException e) {
             String reason = switch (e) {
                 case NoSuchFileException _ -> "no such file or directory";
                 case AccessDeniedException _ -> "permission denied";
+                case FileSystemException other when other.getReason() != null -> other.getReason();
                 default -> e.getMessage();
             };
             throw new TlsFilesException("cannot read " + file + ": " + reason, e);

@@ -2,8 +2,6 @@ package io.craton.hsm.core.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CRLException;
@@ -13,21 +11,26 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.CollectionCertStoreParameters;
 import java.security.cert.PKIXParameters;
 import java.security.cert.X509CRL;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
- * Reads certificate revocation lists (RFC 5280, section 5) from DER files, and applies them to every certificate in a
+ * Reads certificate revocation lists (RFC 5280, section 5) from files in DER or PEM, and applies them to every certificate in a
  * path.
  */
 public final class RevocationList {
     public static final int MAX_BYTES = 16 * 1024 * 1024;
+
+    private static final Pattern BEGIN = Pattern.compile("-----BEGIN (X509 CRL|PKCS7)-----");
 
     private RevocationList() {}
 
     /**
      * Reads a list without checking its signature or validity period.
      *
-     * @throws CRLException if the file is larger than {@link #MAX_BYTES} or contains no list
+     * @throws IOException if the file is unreadable or larger than {@link #MAX_BYTES}
+     * @throws CRLException if it contains no list
      */
     public static X509CRL read(Path file) throws IOException, CRLException, CertificateException {
         return readAll(file).getFirst();
@@ -35,21 +38,15 @@ public final class RevocationList {
 
     /** Reads a file with several lists, one for each authority. The result has at least one. */
     public static List<X509CRL> readAll(Path file) throws IOException, CRLException, CertificateException {
-        byte[] der;
-        try (InputStream in = Files.newInputStream(file)) {
-            der = in.readNBytes(MAX_BYTES + 1);
+        CertificateFactory factory = CertificateFactory.getInstance("X.509");
+        List<X509CRL> lists = new ArrayList<>();
+        for (byte[] der : PemBlocks.read(file, BEGIN, MAX_BYTES)) {
+            factory.generateCRLs(new ByteArrayInputStream(der)).forEach(it -> lists.add((X509CRL) it));
         }
-        if (der.length > MAX_BYTES) {
-            throw new CRLException("revocation list over " + MAX_BYTES + " bytes: " + file.getFileName());
-        }
-        List<X509CRL> lists =
-                CertificateFactory.getInstance("X.509").generateCRLs(new ByteArrayInputStream(der)).stream()
-                        .map(X509CRL.class::cast)
-                        .toList();
         if (lists.isEmpty()) {
             throw new CRLException("no revocation list: " + file.getFileName());
         }
-        return lists;
+        return List.copyOf(lists);
     }
 
     /**

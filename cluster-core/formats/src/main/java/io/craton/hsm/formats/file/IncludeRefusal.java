@@ -14,8 +14,7 @@ import java.net.URL;
  * Rejects HOCON {@code include} directives, so that a node's whole configuration is visible in one file and nothing is
  * fetched over the network. The setup program needs the same, because root reads files from other machines with it.
  */
-public final class IncludeRefusal
-        implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
+final class IncludeRefusal implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
     @Override
     public ConfigIncluder withFallback(ConfigIncluder fallback) {
         return this;

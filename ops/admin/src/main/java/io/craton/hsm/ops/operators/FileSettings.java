@@ -9,6 +9,8 @@ import io.craton.hsm.auth.settings.ProviderDefinition;
 import io.craton.hsm.auth.settings.ProviderDefinition.Kind;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.Utf8;
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
@@ -17,7 +19,6 @@ import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeConfiguration.Directory;
 import io.craton.hsm.ops.config.NodeConfiguration.OpenId;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -30,6 +31,8 @@ import org.pcollections.PSortedMap;
 
 /** The operator settings in a node's configuration file. They apply until the cluster has imported settings. */
 final class FileSettings {
+    private static final int MAX_SECRET_CHARS = 64 * 1024;
+
     private final Map<String, Path> secretFiles = new HashMap<>();
     private final OperatorSettings settings;
     private final boolean isEmpty;
@@ -138,18 +141,18 @@ final class FileSettings {
     /** The content of the provider's secret file without trailing line breaks. The caller wipes it. */
     byte[] secret(String provider) {
         Path file = Objects.requireNonNull(secretFiles.get(provider));
-        byte[] bytes;
+        char[] text;
         try {
-            bytes = Files.readAllBytes(file);
+            text = TextInput.readSecret(file, MAX_SECRET_CHARS);
         } catch (IOException e) {
-            throw new IllegalArgumentException("cannot read " + file, e);
+            throw new IllegalArgumentException("cannot read " + e.getMessage(), e);
         }
-        int length = bytes.length;
-        while (length > 0 && (bytes[length - 1] == '\n' || bytes[length - 1] == '\r')) {
+        int length = text.length;
+        while (length > 0 && (text[length - 1] == '\n' || text[length - 1] == '\r')) {
             length--;
         }
-        byte[] secret = Arrays.copyOf(bytes, length);
-        Arrays.fill(bytes, (byte) 0);
-        return secret;
+        char[] secret = Arrays.copyOf(text, length);
+        Arrays.fill(text, '\0');
+        return Utf8.encodeAndWipe(secret);
     }
 }

@@ -1,11 +1,9 @@
 package io.craton.hsm.ops.backup;
 
 import com.github.davidmoten.aws.lw.client.Credentials;
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.ops.config.FileChecks;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,7 +16,7 @@ import java.util.regex.Pattern;
  * before the first profile count as the default one. Messages quote no values.
  */
 final class S3Credentials {
-    static final int MAX_BYTES = 16 * 1024;
+    static final int MAX_CHARS = 16 * 1024;
 
     private static final String DEFAULT = "default";
     private static final Pattern VALUE = Pattern.compile("(aws_[a-z_]+)[ \\t]*=[ \\t]*([!-~]+)");
@@ -68,13 +66,6 @@ final class S3Credentials {
         if (problem.isPresent()) {
             throw new IOException(problem.get());
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-            if (bytes.length > MAX_BYTES) {
-                throw new IOException(file + " must not be larger than " + MAX_BYTES + " bytes");
-            }
-            // Files that were joined can have a byte order mark on any line.
-            return new String(bytes, StandardCharsets.UTF_8).replace("\uFEFF", "");
-        }
+        return TextInput.read(file, MAX_CHARS);
     }
 }

@@ -1,10 +1,12 @@
 package io.craton.hsm.ops.config;
 
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.crypto.seal.ProtectedKeyFile;
 import io.craton.hsm.crypto.seal.SecretFile;
 import java.io.IOException;
+import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -12,14 +14,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Checks for the files that a configuration refers to. Each check returns the problem, or empty if there is none. */
 public final class FileChecks {
     /** {@code sun_path} holds 108 bytes with its terminating zero (unix(7)). */
     static final int MAX_SOCKET_PATH_BYTES = 107;
 
-    /** Only this much of a PEM file is read. */
-    static final int MAX_PEM_BYTES = 256 * 1024;
+    private static final int MAX_PEM_CHARS = 1024 * 1024;
 
     private FileChecks() {}
 
@@ -116,13 +118,15 @@ public final class FileChecks {
     }
 
     private static Optional<String> pem(Path file, String marker, String expected) {
-        try (var in = Files.newInputStream(file)) {
-            byte[] content = in.readNBytes(MAX_PEM_BYTES);
-            boolean found = new String(content, StandardCharsets.US_ASCII).contains(marker);
-            Arrays.fill(content, (byte) 0);
+        try {
+            char[] text = TextInput.readSecret(file, MAX_PEM_CHARS);
+            boolean found = Pattern.compile(marker, Pattern.LITERAL)
+                    .matcher(CharBuffer.wrap(text))
+                    .find();
+            Arrays.fill(text, '\0');
             return found ? Optional.empty() : Optional.of("expected " + expected + " in " + file);
         } catch (IOException e) {
-            return Optional.of("cannot read " + file + ": " + e.getMessage());
+            return Optional.of("expected " + expected + " in " + e.getMessage());
         }
     }
 }

@@ -2,14 +2,12 @@ package io.craton.hsm.ops.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
-import com.typesafe.config.ConfigSyntax;
 import io.craton.hsm.auth.settings.ApprovalRules;
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.TokenLimits;
-import io.craton.hsm.formats.file.IncludeRefusal;
+import io.craton.hsm.formats.file.Hocon;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;
 import io.craton.hsm.ops.config.NodeConfiguration.Cluster;
 import io.craton.hsm.ops.config.NodeConfiguration.Gateway;
@@ -21,9 +19,8 @@ import io.craton.hsm.ops.config.NodeConfiguration.SignIn;
 import io.craton.hsm.ops.config.NodeConfiguration.Status;
 import io.craton.hsm.ops.config.NodeConfiguration.Tls;
 import java.io.IOException;
-import java.nio.charset.MalformedInputException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -126,11 +123,7 @@ final class NodeConfigurationReader {
 
     private Config parse() throws ConfigurationException {
         try {
-            ConfigParseOptions options = ConfigParseOptions.defaults()
-                    .setSyntax(ConfigSyntax.CONF)
-                    .setOriginDescription(file.toString())
-                    .appendIncluder(new IncludeRefusal());
-            return ConfigFactory.parseString(text(), options).resolve();
+            return Hocon.parse(text(), file.toString()).resolve();
         } catch (ConfigException e) {
             problems.add(oneLine(file.toString(), e));
             throw problems.toException();
@@ -145,14 +138,14 @@ final class NodeConfigurationReader {
             } else if (Files.size(file) > MAX_FILE_BYTES) {
                 problem = "expected at most " + MAX_FILE_BYTES + " bytes, found " + Files.size(file);
             } else {
-                return Files.readString(file, StandardCharsets.UTF_8);
+                return TextInput.read(file, MAX_FILE_BYTES);
             }
         } catch (NoSuchFileException e) {
             problem = "configuration file not found";
         } catch (AccessDeniedException e) {
             problem = "no permission to read the configuration file";
-        } catch (MalformedInputException e) {
-            problem = "expected UTF-8 text";
+        } catch (FileSystemException e) {
+            problem = "cannot read the configuration file: " + e.getReason();
         } catch (IOException e) {
             problem = "cannot read the configuration file: " + e.getMessage();
         }

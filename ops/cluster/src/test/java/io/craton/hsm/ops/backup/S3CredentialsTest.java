@@ -30,7 +30,7 @@ class S3CredentialsTest {
                 MINE + OTHER,
                 "[default]\n" + MINE + OTHER,
                 "\uFEFF" + OTHER + "[default]\n" + MINE,
-                MINE + " ".repeat(S3Credentials.MAX_BYTES - MINE.length()))) {
+                MINE + " ".repeat(S3Credentials.MAX_CHARS - MINE.length()))) {
             Credentials credentials = read(text);
 
             assertThat(credentials.accessKey()).isEqualTo("MINE");
@@ -47,8 +47,8 @@ class S3CredentialsTest {
         assertThatThrownBy(() -> read(MINE + MINE)).hasMessageContaining("twice");
         assertThatThrownBy(() -> read(MINE + "[default]\naws_session_token = T\n"))
                 .hasMessageContaining("twice");
-        assertThatThrownBy(() -> read(MINE + " ".repeat(S3Credentials.MAX_BYTES + 1 - MINE.length())))
-                .hasMessageContaining("larger");
+        assertThatThrownBy(() -> read(MINE + " ".repeat(S3Credentials.MAX_CHARS)))
+                .hasMessageContaining("longer");
     }
 
     private Credentials read(String text) throws IOException {

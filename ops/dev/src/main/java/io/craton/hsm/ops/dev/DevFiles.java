@@ -9,6 +9,7 @@ import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.crypto.seal.PinWrap;
 import io.craton.hsm.formats.certificate.ApplicationCertificate;
+import io.craton.hsm.formats.file.Hocon;
 import io.craton.hsm.ops.api.application.ClientInterface;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.config.ConfigurationException;
@@ -24,8 +25,8 @@ import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.pki.Pem;
 import io.craton.hsm.ops.setup.pki.Purpose;
 import io.craton.hsm.ops.setup.pki.Subject;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -69,7 +70,7 @@ record DevFiles(Path directory, DevOptions options) {
             certifyListeners(home, settings);
         }
         String text = ConfigFactory.parseMap(settings)
-                .withFallback(ConfigFactory.parseFile(node.resolve("node.conf").toFile()))
+                .withFallback(Hocon.parse(SafeFiles.readText(node.resolve("node.conf")), "node.conf"))
                 .withoutPath("jmx")
                 .root()
                 .render(ConfigRenderOptions.concise().setFormatted(true));
@@ -106,13 +107,18 @@ record DevFiles(Path directory, DevOptions options) {
 
     /** Python trusts only one file. Without the machine's CAs in it, pip would stop working in the same shell. */
     private void writeCaBundle(Path ca) {
-        String others = Stream.concat(Stream.ofNullable(System.getenv("REQUESTS_CA_BUNDLE")), SYSTEM_CAS.stream())
+        // That file is copied as it is, because only Python reads it.
+        byte[] others = Stream.concat(Stream.ofNullable(System.getenv("REQUESTS_CA_BUNDLE")), SYSTEM_CAS.stream())
                 .map(Path::of)
                 .filter(it -> Files.isRegularFile(it) && Files.isReadable(it) && !it.endsWith(CA_BUNDLE))
                 .findFirst()
-                .map(it -> new String(SafeFiles.read(it), StandardCharsets.UTF_8))
-                .orElse("");
-        SafeFiles.write(caBundle(), SafeFiles.readText(ca) + "\n" + others, FileAccess.PRIVATE);
+                .map(SafeFiles::read)
+                .orElse(new byte[0]);
+        ByteArrayOutputStream bundle = new ByteArrayOutputStream();
+        bundle.writeBytes(SafeFiles.read(ca));
+        bundle.write('\n');
+        bundle.writeBytes(others);
+        SafeFiles.write(caBundle(), bundle.toByteArray(), FileAccess.PRIVATE);
     }
 
     Path caBundle() {

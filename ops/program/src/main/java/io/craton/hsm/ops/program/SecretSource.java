@@ -1,13 +1,11 @@
 package io.craton.hsm.ops.program;
 
+import io.craton.hsm.core.Utf8;
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.core.shares.Share;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -21,14 +19,18 @@ public final class SecretSource {
     /** The end of the help text of every option that takes a secret. */
     public static final String HELP = " from FILE instead of prompting.";
 
-    private static final int MAX_BYTES = 1_024;
+    private static final int MAX_CHARS = 1_024;
+
+    /** Precedes the source of a secret that version 1.0.0 has read with characters that nobody can type. */
+    private static final String RAW = "raw:";
 
     private SecretSource() {}
 
     /**
      * Returns the secret. The caller must wipe it.
      *
-     * @param from a file, {@code -} for a line of standard input, {@code fd:N}, or null to prompt
+     * @param from a file, {@code -} for a line of standard input, {@code fd:N}, or null to prompt. After {@code raw:},
+     *     the line may contain any character
      * @param name the name of the secret in the prompt and in error messages
      * @param option the option that sets {@code from}
      */
@@ -36,43 +38,70 @@ public final class SecretSource {
         if (from == null) {
             return prompt(name, option);
         }
-        byte[] bytes = {};
+        boolean isRaw = from.startsWith(RAW);
+        String source = isRaw ? from.substring(RAW.length()) : from;
+        char[] secret = entry(source, name, option);
+        if (secret.length == 0) {
+            throw new CliException(ExitCode.USAGE, name + " is empty");
+        }
         try {
-            if (from.equals("-")) {
-                bytes = line(System.in);
-            } else {
-                if (from.startsWith("fd:") && !from.matches("fd:\\d{1,6}")) {
-                    throw new CliException(ExitCode.USAGE, "fd: must be followed by a number");
-                }
-                Path file = from.startsWith("fd:")
-                        ? Path.of("/proc/self/fd", from.substring("fd:".length()))
-                        : Path.of(from);
-                try (InputStream in = Files.newInputStream(file)) {
-                    bytes = line(in);
-                }
-            }
-            return decoded(bytes, name);
+            return isRaw ? secret : TextInput.requireTypable(secret);
         } catch (IOException e) {
-            throw new CliException(ExitCode.USAGE, name + " cannot be read from " + from + ": " + FileErrors.reason(e));
+            throw new CliException(
+                    ExitCode.USAGE,
+                    name + " cannot be read from " + source + ": " + e.getMessage()
+                            + ". If version 1.0.0 has set it from this file, use " + option + " " + RAW + source);
+        }
+    }
+
+    private static char[] entry(String source, String name, String option) throws CliException {
+        if (source.equals("-")) {
+            try {
+                return entry(TextInput.standardInput());
+            } catch (IOException e) {
+                throw new CliException(ExitCode.USAGE, name + " cannot be read from standard input: " + e.getMessage());
+            }
+        }
+        if (source.startsWith("fd:") && !source.matches("fd:\\d{1,6}")) {
+            throw new CliException(ExitCode.USAGE, "fd: must be followed by a number");
+        }
+        Path file =
+                source.startsWith("fd:") ? Path.of("/proc/self/fd", source.substring("fd:".length())) : Path.of(source);
+        try (InputStream in = Files.newInputStream(file)) {
+            return entry(TextInput.lines(in));
+        } catch (IOException e) {
+            throw new CliException(
+                    ExitCode.USAGE, name + " cannot be read from " + FileErrors.describeSecret(option, file, e));
+        }
+    }
+
+    /** Reads one line, and the further lines of a share that is wrapped. An empty line ends it. */
+    private static char[] entry(TextInput input) throws IOException {
+        char[] secret = input.line(MAX_CHARS);
+        try {
+            while (isUnfinishedShare(secret)) {
+                char[] more = input.line(MAX_CHARS - secret.length);
+                if (more.length == 0) {
+                    break;
+                }
+                secret = joined(secret, more);
+            }
+            return secret.clone();
         } finally {
-            Arrays.fill(bytes, (byte) 0);
+            Arrays.fill(secret, '\0');
         }
     }
 
     /** As {@link #read}, in UTF-8. */
     public static byte[] readBytes(@Nullable String from, String name, String option) throws CliException {
-        char[] characters = read(from, name, option);
-        ByteBuffer encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(characters));
-        try {
-            return Arrays.copyOf(encoded.array(), encoded.limit());
-        } finally {
-            Arrays.fill(characters, '\0');
-            Arrays.fill(encoded.array(), (byte) 0);
-        }
+        return Utf8.encodeAndWipe(read(from, name, option));
     }
 
     /** As {@link #read}, but a prompt asks twice, because a mistyped new secret would be lost. */
     public static char[] readNew(@Nullable String from, String name, String option) throws CliException {
+        if (from != null && from.startsWith(RAW)) {
+            throw new CliException(ExitCode.USAGE, option + " takes " + RAW + " only for a secret that is already set");
+        }
         char[] first = read(from, name, option);
         if (from != null) {
             return first;
@@ -105,63 +134,25 @@ public final class SecretSource {
 
     /** The further lines of a pasted share would otherwise go to the shell. An empty line ends the entry. */
     private static char[] withRestOfShare(Console console, char[] typed) {
-        ByteBuffer encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(typed));
-        boolean isUnfinished = isUnfinishedShare(encoded.array(), encoded.limit());
-        Arrays.fill(encoded.array(), (byte) 0);
-        char[] more = isUnfinished ? console.readPassword("Rest of the share: ") : null;
-        if (more == null || more.length == 0) {
-            return typed;
-        }
-        char[] both = Arrays.copyOf(typed, typed.length + more.length);
-        System.arraycopy(more, 0, both, typed.length, more.length);
-        Arrays.fill(typed, '\0');
-        Arrays.fill(more, '\0');
-        return withRestOfShare(console, both);
+        char[] more = isUnfinishedShare(typed) ? console.readPassword("Rest of the share: ") : null;
+        return more == null || more.length == 0 ? typed : withRestOfShare(console, joined(typed, more));
     }
 
-    /**
-     * Reads the first line one byte at a time, so that the rest of the stream remains for the next reader. A share may
-     * be wrapped over several lines.
-     */
-    private static byte[] line(InputStream in) throws IOException, CliException {
-        byte[] bytes = new byte[MAX_BYTES + 1];
-        int length = 0;
-        try {
-            int next = in.read();
-            while (next >= 0 && (next != '\n' || isUnfinishedShare(bytes, length))) {
-                if (length == MAX_BYTES) {
-                    throw new CliException(
-                            ExitCode.USAGE, "a PIN or password must not be longer than " + MAX_BYTES + " bytes");
-                }
-                bytes[length++] = (byte) next;
-                next = in.read();
-            }
-            return Arrays.copyOf(bytes, length > 0 && bytes[length - 1] == '\r' ? length - 1 : length);
-        } finally {
-            Arrays.fill(bytes, (byte) 0);
-        }
+    /** Wipes both parts. */
+    private static char[] joined(char[] first, char[] second) {
+        char[] both = Arrays.copyOf(first, first.length + second.length);
+        System.arraycopy(second, 0, both, first.length, second.length);
+        Arrays.fill(first, '\0');
+        Arrays.fill(second, '\0');
+        return both;
     }
 
-    private static boolean isUnfinishedShare(byte[] bytes, int length) {
-        byte[] text = Arrays.copyOf(bytes, length);
+    private static boolean isUnfinishedShare(char[] secret) {
+        byte[] text = Utf8.encodeAndWipe(secret.clone());
         try {
             return Share.isUnfinished(text);
         } finally {
             Arrays.fill(text, (byte) 0);
-        }
-    }
-
-    private static char[] decoded(byte[] bytes, String name) throws CliException {
-        if (bytes.length == 0) {
-            throw new CliException(ExitCode.USAGE, name + " is empty");
-        }
-        try {
-            CharBuffer decoded = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-            char[] characters = Arrays.copyOf(decoded.array(), decoded.limit());
-            Arrays.fill(decoded.array(), '\0');
-            return characters;
-        } catch (CharacterCodingException e) {
-            throw new CliException(ExitCode.USAGE, name + " is not valid UTF-8");
         }
     }
 }

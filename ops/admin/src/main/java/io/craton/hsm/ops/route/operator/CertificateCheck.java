@@ -2,14 +2,12 @@ package io.craton.hsm.ops.route.operator;
 
 import io.craton.hsm.auth.ProviderCheck;
 import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.RevocationList;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.config.NodeConfiguration.Operators;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -52,7 +50,7 @@ final class CertificateCheck implements ProviderCheck {
         }
         int revoked = 0;
         for (Path file : operators.revocationLists()) {
-            X509CRL list = revocationList(file);
+            X509CRL list = RevocationList.read(file);
             Instant end = list.getNextUpdate() == null
                     ? Instant.MIN
                     : list.getNextUpdate().toInstant();
@@ -71,11 +69,5 @@ final class CertificateCheck implements ProviderCheck {
                 true,
                 "Authorities and revocation lists are valid until " + until + "; certificates revoked: " + revoked
                         + ".");
-    }
-
-    private static X509CRL revocationList(Path file) throws IOException, GeneralSecurityException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(in);
-        }
     }
 }

@@ -16,10 +16,12 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.file.SettingName;
 import io.craton.hsm.ops.cli.command.InputFiles;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -44,11 +46,11 @@ final class StateFile {
 
     /** @throws CliException with the line and the setting that is wrong */
     static DesiredState read(Path file) throws CliException {
-        byte[] bytes = InputFiles.bytes(file, MAX_BYTES);
+        String text = InputFiles.text(file, MAX_BYTES);
         try {
-            Map<String, Integer> lines = scan(bytes);
+            Map<String, Integer> lines = scan(text);
             try {
-                return YAML.readValue(bytes, DesiredState.class);
+                return YAML.readValue(text, DesiredState.class);
             } catch (JsonMappingException e) {
                 JsonPointer setting = JsonPointer.empty();
                 for (JsonMappingException.Reference step : e.getPath()) {
@@ -59,13 +61,17 @@ final class StateFile {
                 throw invalid(file, lines.getOrDefault(setting.toString(), 1), problem(e));
             }
         } catch (JsonProcessingException e) {
-            // SnakeYAML's message quotes the file, which may be a secret that was named by mistake.
+            // SnakeYAML's messages quote the file, which may be a secret that was named by mistake.
             throw e.getCause() instanceof MarkedYAMLException syntax
-                    ? invalid(file, syntax.getProblemMark().getLine() + 1, syntax.getProblem())
+                    ? invalid(
+                            file,
+                            syntax.getProblemMark().getLine() + 1,
+                            "invalid YAML at column " + (syntax.getProblemMark().getColumn() + 1)
+                                    + "; check the brackets and quotes, and indent with spaces")
                     : invalid(
                             file, e.getLocation() == null ? 1 : e.getLocation().getLineNr(), e.getOriginalMessage());
         } catch (IOException e) {
-            throw new CliException(ExitCode.USAGE, file + " is not text in UTF-8");
+            throw new UncheckedIOException("a string cannot be read", e);
         }
     }
 
@@ -80,9 +86,9 @@ final class StateFile {
     }
 
     /** Checks the syntax, and returns the line of each setting by its JSON pointer. */
-    private static Map<String, Integer> scan(byte[] bytes) throws IOException {
+    private static Map<String, Integer> scan(String text) throws IOException {
         Map<String, Integer> lines = new HashMap<>();
-        try (YAMLParser parser = YAML.getFactory().createParser(bytes)) {
+        try (YAMLParser parser = YAML.getFactory().createParser(text)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw new JsonParseException(parser, "expected tokens, applications or another section");
             }
@@ -116,7 +122,7 @@ final class StateFile {
             case Refusal refusal -> refusal.detail().orElseThrow();
             case IllegalArgumentException invalid -> String.valueOf(invalid.getMessage());
             case UnrecognizedPropertyException unknown ->
-                "unknown setting " + Wording.quote(unknown.getPropertyName()) + "; expected "
+                "unknown setting " + Wording.quote(SettingName.printable(unknown.getPropertyName())) + "; expected "
                         + unknown.getKnownPropertyIds().stream()
                                 .map(String::valueOf)
                                 .sorted()

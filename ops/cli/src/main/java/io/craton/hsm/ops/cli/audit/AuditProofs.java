@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli.audit;
 
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.formats.log.AuditLogException;
 import io.craton.hsm.formats.log.Proof;
 import io.craton.hsm.formats.log.Proofs;
@@ -12,9 +13,7 @@ import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.FileErrors;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +98,7 @@ final class AuditProofs {
         }
 
         private static Checkpoint.Signed readCheckpoint(Path file) throws IOException, CliException {
-            return Checkpoint.parse(new String(read(file), StandardCharsets.UTF_8))
+            return Checkpoint.parse(read(file))
                     .orElseThrow(() -> new CliException(ExitCode.USAGE, file + " is not a checkpoint"));
         }
     }
@@ -127,7 +126,7 @@ final class AuditProofs {
         @Override
         public Integer call() throws CliException {
             try {
-                Proof proof = Proof.parse(read(file));
+                Proof proof = Proof.parse(read(file).getBytes(StandardCharsets.UTF_8));
                 Optional<String> flaw = proof.flaw(NodeKeys.read(keys));
                 if (flaw.isPresent()) {
                     throw new CliException(ExitCode.FAILED, "invalid proof: " + flaw.get());
@@ -151,9 +150,7 @@ final class AuditProofs {
         }
     }
 
-    private static byte[] read(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return in.readNBytes(Proof.MAX_BYTES);
-        }
+    private static String read(Path file) throws IOException {
+        return TextInput.read(file, Proof.MAX_BYTES);
     }
 }

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cli.certificate;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.ClientProfile.ClientFile;
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.core.tls.EnrolledClients;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.formats.certificate.ApplicationCertificate;
@@ -13,7 +14,6 @@ import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.FileErrors;
 import io.craton.hsm.ops.program.SecretSource;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
 
 /** The directory with the files of an application, and the options for its certificate. Other users cannot read them. */
 public final class ClientFiles {
-    private static final int MAX_READ_BYTES = 64 * 1024;
+    private static final int MAX_READ_CHARS = 64 * 1024;
 
     /** Exists until the certificate is enrolled, and names the cluster that it was written for. */
     private static final String UNFINISHED = ".unfinished";
@@ -236,9 +236,7 @@ public final class ClientFiles {
     }
 
     private static String read(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(MAX_READ_BYTES), StandardCharsets.UTF_8);
-        }
+        return TextInput.read(file, MAX_READ_CHARS);
     }
 
     private List<String> names(ClientProfile profile) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.client;
 
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
@@ -32,7 +33,7 @@ public record ConnectionSettings(List<String> endpoints, Path authorities, Optio
      */
     public record ClientKey(Path certificate, Path privateKey) {}
 
-    private static final int MAX_FILE_BYTES = 64 * 1024;
+    private static final int MAX_FILE_CHARS = 64 * 1024;
     private static final int MAX_ENDPOINTS = 16;
 
     /** A setting, with its file key, environment variable and option. */
@@ -193,10 +194,7 @@ public record ConnectionSettings(List<String> endpoints, Path authorities, Optio
 
     private static List<String> lines(Path file) throws CliException {
         try {
-            if (Files.size(file) > MAX_FILE_BYTES) {
-                throw new CliException(ExitCode.USAGE, file + " is larger than " + MAX_FILE_BYTES + " bytes");
-            }
-            return Files.readAllLines(file);
+            return TextInput.read(file, MAX_FILE_CHARS).lines().toList();
         } catch (IOException e) {
             throw new CliException(ExitCode.USAGE, file + " cannot be read: " + FileErrors.reason(e));
         }

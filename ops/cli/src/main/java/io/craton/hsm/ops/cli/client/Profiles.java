@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.cli.client;
 
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.FileErrors;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -66,8 +66,8 @@ public final class Profiles {
         if (!Files.exists(directory)) {
             return defaultProfile;
         }
-        try (InputStream in = Files.newInputStream(currentFile)) {
-            return named(new String(in.readNBytes(MAX_NAME_LENGTH + 1), StandardCharsets.UTF_8).strip());
+        try {
+            return named(TextInput.read(currentFile, MAX_NAME_LENGTH + 1).strip());
         } catch (NoSuchFileException e) {
             return defaultProfile;
         } catch (IOException e) {

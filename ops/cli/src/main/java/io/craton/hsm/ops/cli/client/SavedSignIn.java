@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.client;
 
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.formats.file.FileDigest;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.program.CliException;
@@ -46,7 +47,7 @@ public record SavedSignIn(Path file) {
             if (Files.size(file) > MAX_BYTES) {
                 throw new CliException(ExitCode.USAGE, file + " is not a valid sign-in token file");
             }
-            List<String> lines = Files.readAllLines(file);
+            List<String> lines = TextInput.read(file, MAX_BYTES).lines().toList();
             if (!lines.containsAll(audience(settings))) {
                 return Optional.empty();
             }

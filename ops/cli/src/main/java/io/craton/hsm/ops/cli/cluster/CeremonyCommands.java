@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.cli.cluster;
 
+import io.craton.hsm.core.Utf8;
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.core.shares.InvalidShareException;
 import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.core.tls.PemFiles;
@@ -56,18 +58,20 @@ public final class CeremonyCommands {
         /** The caller closes the share. */
         Share read() throws CliException {
             byte[] content = {};
+            Path path = Path.of(file.equals("-") ? "/dev/stdin" : file);
             try {
-                content = CeremonyPlan.bytes(Path.of(file.equals("-") ? "/dev/stdin" : file));
+                content = Utf8.encodeAndWipe(TextInput.readSecret(path, CeremonyPlan.MAX_BYTES));
                 if (key == null) {
                     return Share.parse(content);
                 }
-                ShareEnvelope envelope = ShareEnvelope.parse(new String(content, StandardCharsets.US_ASCII));
+                ShareEnvelope envelope = ShareEnvelope.parse(new String(content, StandardCharsets.UTF_8));
                 if (envelope.isApproved()) {
                     NewShares.enterApprovedMode();
                 }
                 return envelope.open(PemFiles.privateKey(key, envelope.keyType()));
             } catch (IOException e) {
-                throw new CliException(ExitCode.USAGE, "cannot read " + FileErrors.describe(e));
+                throw new CliException(
+                        ExitCode.USAGE, "cannot read " + FileErrors.describeSecret("the share", path, e));
             } catch (InvalidShareException | IllegalArgumentException e) {
                 throw new CliException(
                         ExitCode.USAGE,
@@ -150,9 +154,8 @@ public final class CeremonyCommands {
     static Path signTranscript(AdminClient client, Path directory) throws CliException {
         Path transcript = directory.resolve("transcript.json");
         try {
-            byte[] report = CeremonyPlan.bytes(directory.resolve(CeremonyDirectory.REPORT));
-            SignedTranscript signed = client.call(
-                            ClusterKeyApi.CEREMONY_SIGN, new CeremonyReport(new String(report, StandardCharsets.UTF_8)))
+            String report = CeremonyPlan.text(directory.resolve(CeremonyDirectory.REPORT));
+            SignedTranscript signed = client.call(ClusterKeyApi.CEREMONY_SIGN, new CeremonyReport(report))
                     .value();
             PrivateFile.replace(transcript, signed.transcript().getBytes(StandardCharsets.UTF_8));
             PrivateFile.replace(

@@ -102,7 +102,7 @@ final class CeremonyDirectory {
         for (Delivery delivery : deliveries) {
             Path file = directory.resolve(delivery.custodian.name() + CONFIRMATION);
             if (delivery.confirmed == null && Files.isRegularFile(file)) {
-                check(delivery, new String(CeremonyPlan.bytes(file), StandardCharsets.US_ASCII), notes);
+                check(delivery, CeremonyPlan.text(file), notes);
             }
             if (delivery.confirmed == null) {
                 missing.add(delivery.custodian.name());

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.file.SettingName;
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.core.keyring.ProtectionMethod;
 import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.core.tls.PemFiles;
@@ -18,9 +20,10 @@ import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.FileErrors;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -49,7 +52,7 @@ record CeremonyPlan(
         List<Custodian> custodians,
         List<String> witnesses,
         String sha256) {
-    private static final int MAX_BYTES = 64 * 1024;
+    static final int MAX_BYTES = 64 * 1024;
     private static final int MAX_TEXT = 100;
     private static final int MAX_WITNESSES = 16;
 
@@ -85,14 +88,16 @@ record CeremonyPlan(
 
     static CeremonyPlan read(Path file) throws CliException {
         try {
+            // The transcript has the digest of the file as it is.
             byte[] bytes = bytes(file);
+            String text = new String(TextInput.readSecret(new ByteArrayInputStream(bytes), MAX_BYTES));
             PlanFile plan = JsonMapper.builder()
                     .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION, JsonParser.Feature.ALLOW_COMMENTS)
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
                     .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
                     .build()
-                    .readValue(bytes, PlanFile.class);
+                    .readValue(text, PlanFile.class);
             return of(Objects.requireNonNullElse(plan, PlanFile.EMPTY), file, Sha256.hex(bytes));
         } catch (UnrecognizedPropertyException e) {
             String known = e.getKnownPropertyIds().stream()
@@ -101,7 +106,8 @@ record CeremonyPlan(
                     .collect(Collectors.joining(", "));
             throw new CliException(
                     ExitCode.USAGE,
-                    PlainText.of(file + ": unknown field " + e.getPropertyName() + "; expected one of " + known));
+                    PlainText.of(file + ": unknown field " + SettingName.printable(e.getPropertyName())
+                            + "; expected one of " + known));
         } catch (MismatchedInputException e) {
             String field = e.getPath().stream()
                     .map(JsonMappingException.Reference::getFieldName)
@@ -111,11 +117,15 @@ record CeremonyPlan(
                     ExitCode.USAGE,
                     file + ": " + (field.isEmpty() ? "expected one JSON object" : field + " has the wrong type"));
         } catch (JsonProcessingException e) {
+            // The parser's message quotes the file, which may be a secret that was named by mistake.
             throw new CliException(
                     ExitCode.USAGE,
-                    file + ", line " + e.getLocation().getLineNr() + ": " + PlainText.of(e.getOriginalMessage()));
+                    file + ", line " + e.getLocation().getLineNr() + ", column "
+                            + e.getLocation().getColumnNr() + ": invalid JSON, or a repeated field");
         } catch (IOException e) {
-            throw new CliException(ExitCode.USAGE, "cannot read " + FileErrors.describe(e));
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "cannot read " + (e instanceof FileSystemException ? "" : file + ": ") + FileErrors.describe(e));
         } catch (InvalidPlanException | IllegalArgumentException | TlsFilesException e) {
             throw new CliException(ExitCode.USAGE, file + ": " + PlainText.of(String.valueOf(e.getMessage())));
         }
@@ -179,7 +189,7 @@ record CeremonyPlan(
 
     /** Reads a public key or a certificate, and checks that a share can be encrypted to it. */
     private static PublicKey publicKey(Path file) throws InvalidPlanException, IOException {
-        Optional<byte[]> der = PemText.read("PUBLIC KEY", new String(bytes(file), StandardCharsets.ISO_8859_1));
+        Optional<byte[]> der = PemText.read("PUBLIC KEY", text(file));
         try {
             PublicKey key = der.isPresent()
                     ? decode(der.get())
@@ -217,11 +227,15 @@ record CeremonyPlan(
     }
 
     /** Reads a file of a ceremony, all of which are small. */
-    static byte[] bytes(Path file) throws IOException {
+    static String text(Path file) throws IOException {
+        return TextInput.read(file, MAX_BYTES);
+    }
+
+    private static byte[] bytes(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new IOException(file + ": larger than " + MAX_BYTES + " bytes");
+                throw new IOException("it is larger than " + MAX_BYTES + " bytes");
             }
             return bytes;
         }

@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.cli.cluster;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Utf8;
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.core.shares.InvalidShareException;
 import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.core.shares.ShareSet;
@@ -10,7 +12,6 @@ import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.FileErrors;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,8 @@ import java.util.List;
 
 /** A directory with a set of shares in plain text: {@code share-N.txt} for each, and their public description. */
 record ShareDirectory(Path path) {
+    private static final int MAX_DESCRIPTION_CHARS = 64 * 1024;
+
     private Path description() {
         return path.resolve("set.txt");
     }
@@ -69,7 +72,8 @@ record ShareDirectory(Path path) {
 
     ShareSet set() throws CliException {
         try {
-            return ShareSet.decode(Octets.ofHex(Files.readString(description()).strip()));
+            return ShareSet.decode(Octets.ofHex(
+                    TextInput.read(description(), MAX_DESCRIPTION_CHARS).strip()));
         } catch (IOException | IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, description() + " is not the description of a set of shares");
         }
@@ -91,8 +95,8 @@ record ShareDirectory(Path path) {
 
     private static Share read(Path file) throws CliException {
         byte[] text = {};
-        try (InputStream in = Files.newInputStream(file)) {
-            text = in.readNBytes(Share.MAX_TEXT_BYTES + 1);
+        try {
+            text = Utf8.encodeAndWipe(TextInput.readSecret(file, Share.MAX_TEXT_BYTES));
             return Share.parse(text);
         } catch (IOException e) {
             throw new CliException(ExitCode.USAGE, "cannot read " + FileErrors.describe(e));

@@ -1,47 +1,36 @@
 package io.craton.hsm.ops.cli.command;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.core.tls.CertificatesPem;
+import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.PemText;
+import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.formats.file.FileDigest;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.FileErrors;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the files that commands take. They must not contain secrets. */
+/** Reads the files that commands take. Their text cannot be wiped. */
 public final class InputFiles {
     /** Every such file fits into a request. */
-    private static final int MAX_BYTES = 40 * 1024;
-
-    /** Bundles of CAs can be large. */
-    private static final int MAX_CERTIFICATE_BYTES = 1024 * 1024;
+    private static final int MAX_CHARS = 40 * 1024;
 
     private InputFiles() {}
 
     public static String text(Path file) throws CliException {
-        return text(file, MAX_BYTES);
+        return text(file, MAX_CHARS);
     }
 
-    private static String text(Path file, int maxBytes) throws CliException {
-        return new String(bytes(file, maxBytes), StandardCharsets.US_ASCII);
-    }
-
-    public static byte[] bytes(Path file, int maxBytes) throws CliException {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(maxBytes + 1);
-            if (bytes.length > maxBytes) {
-                throw new CliException(ExitCode.USAGE, file + " must not be larger than " + maxBytes + " bytes");
-            }
-            return bytes;
+    public static String text(Path file, int maxChars) throws CliException {
+        try {
+            return TextInput.read(file, maxChars);
         } catch (IOException e) {
             throw unreadable(file, e);
         }
@@ -50,14 +39,15 @@ public final class InputFiles {
     /** Returns at least one certificate, and nothing else that the file contains. */
     public static List<X509Certificate> certificates(Path file) throws CliException {
         try {
-            List<X509Certificate> certificates = CertificatesPem.read(text(file, MAX_CERTIFICATE_BYTES));
-            if (!certificates.isEmpty()) {
-                return certificates;
+            List<X509Certificate> certificates = PemFiles.certificates(file);
+            if (certificates.size() > CertificatesPem.MAX_CERTIFICATES) {
+                throw new CliException(
+                        ExitCode.USAGE, file + " has more than " + CertificatesPem.MAX_CERTIFICATES + " certificates");
             }
-        } catch (IllegalArgumentException e) {
-            // Reported below.
+            return certificates;
+        } catch (TlsFilesException e) {
+            throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }
-        throw new CliException(ExitCode.USAGE, file + " does not consist of certificates in PEM");
     }
 
     /** The SubjectPublicKeyInfo of a public key, a certificate request or a certificate. */

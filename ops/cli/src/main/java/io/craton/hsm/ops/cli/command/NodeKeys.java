@@ -1,22 +1,25 @@
 package io.craton.hsm.ops.cli.command;
 
 import io.craton.hsm.core.audit.NoteKey;
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Reads the nodes' public keys in the format that {@code audit keys} prints. */
 public final class NodeKeys {
+    /** Enough for thousands of keys. */
+    private static final int MAX_CHARS = 1024 * 1024;
+
     private NodeKeys() {}
 
     /** Returns at least one key. */
     public static List<NoteKey> read(Path file) throws IOException, CliException {
         List<NoteKey> keys = new ArrayList<>();
-        for (String line : Files.readAllLines(file)) {
+        for (String line : TextInput.read(file, MAX_CHARS).lines().toList()) {
             if (!line.isBlank()) {
                 keys.add(NoteKey.parse(line.strip())
                         .orElseThrow(() ->

@@ -84,6 +84,6 @@ class StateFileTest {
         String text = "cluster: a" + "\n".repeat(StateFile.MAX_BYTES - 10);
 
         assertThat(read(text).cluster()).isEqualTo("a");
-        assertThatThrownBy(() -> read(text + "\n")).hasMessageContaining("must not be larger");
+        assertThatThrownBy(() -> read(text + "\n")).hasMessageContaining("is longer than");
     }
 }

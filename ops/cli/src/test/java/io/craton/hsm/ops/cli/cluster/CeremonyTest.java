@@ -119,7 +119,7 @@ class CeremonyTest {
             X25519  | : 2         | : 3         | the threshold must be between 2 and
             X25519  | threshold   | treshold    | unknown field treshold
             X25519  | "Test"      | "Test       | line 1
-            X25519  | "cluster"   | "title"     | Duplicate field
+            X25519  | "cluster"   | "title"     | a repeated field
             ED25519 | Test        | Test        | cannot encrypt to the key in
             RSA -pkeyopt rsa_keygen_bits:1024 | Test | Test | at least 2048 bits
             EC -pkeyopt ec_paramgen_curve:secp256k1 | Test | Test | cannot encrypt to the key in

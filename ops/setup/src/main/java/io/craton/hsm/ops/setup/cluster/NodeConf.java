@@ -2,13 +2,11 @@ package io.craton.hsm.ops.setup.cluster;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.parser.ConfigDocument;
 import com.typesafe.config.parser.ConfigDocumentFactory;
-import io.craton.hsm.formats.file.IncludeRefusal;
+import io.craton.hsm.formats.file.Hocon;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.nio.file.Path;
@@ -91,11 +89,7 @@ public final class NodeConf {
     private NodeConf(String text, String origin) {
         this.text = text;
         try {
-            this.config = ConfigFactory.parseString(
-                            text,
-                            ConfigParseOptions.defaults()
-                                    .setOriginDescription(origin)
-                                    .appendIncluder(new IncludeRefusal()))
+            this.config = Hocon.parse(text, origin)
                     .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
         } catch (ConfigException e) {
             throw new SetupException(String.valueOf(e.getMessage()), e);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.craton.hsm.core.file.AtomicFiles;
+import io.craton.hsm.core.file.TextInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -53,7 +54,11 @@ public final class SafeFiles {
     }
 
     public static String readText(Path file) {
-        return new String(read(file), UTF_8);
+        try {
+            return TextInput.read(file, MAX_BYTES);
+        } catch (IOException e) {
+            throw failure("read", file, e);
+        }
     }
 
     public static void write(Path file, String text, FileAccess access) {

@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.setup.guided;
 
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.ops.program.ExitCode;
+import io.craton.hsm.ops.program.FileErrors;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.Member;
 import io.craton.hsm.ops.setup.cluster.Node;
@@ -40,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "%nExit codes: 0 done; 1 failed; 2 usage error; 4 start the node, then repeat."
         })
 public final class JoinCommand extends GuidedCommand {
-    private static final int MAX_INPUT_BYTES = 1024;
+    private static final int MAX_INPUT_CHARS = 1024;
 
     @Parameters(index = "0", paramLabel = "HOST", description = "The machine that created the join token.")
     private String inviter = "";
@@ -108,7 +110,11 @@ public final class JoinCommand extends GuidedCommand {
             return token;
         }
         if (tokenFile != null) {
-            return SafeFiles.readText(tokenFile);
+            try {
+                return TextInput.read(tokenFile, MAX_INPUT_CHARS);
+            } catch (IOException e) {
+                throw new SetupException("cannot read " + FileErrors.describeSecret("--join-token-file", tokenFile, e));
+            }
         }
         Console console = System.console();
         if (console != null && console.isTerminal()) {
@@ -116,13 +122,7 @@ public final class JoinCommand extends GuidedCommand {
             return typed == null ? "" : new String(typed);
         }
         try {
-            StringBuilder line = new StringBuilder();
-            for (int next = System.in.read(); next >= 0 && next != '\n'; next = System.in.read()) {
-                if (line.append((char) next).length() > MAX_INPUT_BYTES) {
-                    break;
-                }
-            }
-            return line.toString();
+            return new String(TextInput.standardInput().line(MAX_INPUT_CHARS));
         } catch (IOException e) {
             throw new SetupException("cannot read the token from standard input: " + e.getMessage(), e);
         }
