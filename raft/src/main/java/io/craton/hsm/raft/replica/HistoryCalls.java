@@ -17,7 +17,6 @@ import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
@@ -76,7 +75,7 @@ final class HistoryCalls implements AutoCloseable {
                 .build();
     }
 
-    /** Blocks. Empty if the node did not answer. A version without this call counts as having nothing to report. */
+    /** Blocks. Empty if the node did not answer. */
     Optional<HistoryReportProto> exchange(RaftPeer node, HistoryReportProto report) {
         ManagedChannel channel = take(node).orElseGet(() -> channels.connect(node));
         try {
@@ -88,15 +87,8 @@ final class HistoryCalls implements AutoCloseable {
             keep(node, channel);
             return Optional.of(answer).filter(it -> it.getSender().equals(node.name()));
         } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-                channel.shutdownNow();
-                return Optional.empty();
-            }
-            keep(node, channel);
-            return Optional.of(HistoryReportProto.newBuilder()
-                    .setSender(node.name())
-                    .setReceiver(report.getSender())
-                    .build());
+            channel.shutdownNow();
+            return Optional.empty();
         }
     }
 
