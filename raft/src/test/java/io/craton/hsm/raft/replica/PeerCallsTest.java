@@ -575,13 +575,11 @@ class PeerCallsTest {
     }
 
     private static <R> R callWithoutReport(RaftSettings settings, TlsFiles files, Call<R> call) {
+        RenewableTls caller = TestAuthority.tls(files);
         ManagedChannel channel = NettyChannelBuilder.forTarget(
                         settings.selfPeer().address())
-                .sslContext(GrpcUtil.buildSslContextForClient(new GrpcTlsConfig(
-                        files.privateKey().toFile(),
-                        files.certificate().toFile(),
-                        Objects.requireNonNull(files.authorities()).toFile(),
-                        true)))
+                .sslContext(GrpcUtil.buildSslContextForClient(
+                        new GrpcTlsConfig(caller.keyManager(), caller.trustManager(), true)))
                 .build();
         try {
             return call.on(

@@ -37,7 +37,7 @@ class RaftCertificatesTest {
             // This client trusts both CAs, so only its own certificate can cause a failure.
             TlsFiles old = copies(TestAuthority.files(directory, "ca", "n1"), "old");
             Files.write(old.authorities(), Files.readAllBytes(next.certificate()), StandardOpenOption.APPEND);
-            SSLContext holderOfTheOld = TestAuthority.foreign(old).context();
+            SSLContext holderOfTheOld = TestAuthority.tls(old).context();
             int dialled = cluster.settings("n2").selfPeer().raftPort();
             assertThat(TestDialler.isLetIn(holderOfTheOld, dialled)).isTrue();
 
@@ -53,12 +53,11 @@ class RaftCertificatesTest {
             replace(authorities, next.certificate());
             awaitTrust(cluster, 1);
 
-            assertThat(TestDialler.isLetIn(TestAuthority.foreign(old).context(), dialled))
+            assertThat(TestDialler.isLetIn(TestAuthority.tls(old).context(), dialled))
                     .isFalse();
             // This client would resume its first TLS session if the server allowed it.
             assertThat(TestDialler.isLetIn(holderOfTheOld, dialled)).isFalse();
-            assertThat(TestDialler.isLetIn(
-                            TestAuthority.foreign(next.issue("n9")).context(), dialled))
+            assertThat(TestDialler.isLetIn(TestAuthority.tls(next.issue("n9")).context(), dialled))
                     .isTrue();
             reconnectsEveryPair(cluster);
         }
@@ -80,6 +79,19 @@ class RaftCertificatesTest {
             restartApproved(cluster, "n3");
             cluster.awaitEqualReplicas(G1);
         }
+    }
+
+    @Test
+    void letsNoNodeOfVersionOneIn() throws IOException {
+        TestCluster cluster = TestCluster.shared();
+        TlsFiles member = TestAuthority.files(cluster.directory("n1").resolveSibling("."), "ca", "n1");
+        int dialled = cluster.settings("n2").selfPeer().raftPort();
+
+        assertThat(TestDialler.isLetIn(TestAuthority.tls(member).context(), dialled))
+                .isTrue();
+        // Like that version, it presents the chain of its file as it is.
+        assertThat(TestDialler.isLetIn(TestAuthority.foreign(member).context(), dialled))
+                .isFalse();
     }
 
     private static void restartApproved(TestCluster cluster, String name) {

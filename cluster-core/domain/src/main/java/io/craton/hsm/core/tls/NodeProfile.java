@@ -12,21 +12,30 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps nodes in approved mode and nodes in standard mode from connecting to each other (ADR 49). A node in approved mode
- * repeats its own certificate at the end of its chain, which TLS allows (RFC 8446, section 4.4.2) and signs. The chain is
- * the only part of a handshake that all transports between nodes let both sides set and check. Thread-safe.
+ * Keeps nodes that must not work together from connecting to each other. A node marks its chain with further
+ * certificates, which TLS allows (RFC 8446, section 4.4.2) and signs. The chain is the only part of a handshake that all
+ * transports between nodes let both sides set and check. Thread-safe.
+ *
+ * <ol>
+ * <li>Every node appends its own certificate and that of a CA. Version 1.0.0, which has other messages, does not.
+ * <li>A node in approved mode then appends its own certificate once more (ADR 49).
+ * </ol>
  */
 public final class NodeProfile {
     /** Members dial each other far more often, so an older refusal is over. */
     static final Duration CONFLICT_LIFETIME = Duration.ofSeconds(30);
 
+    private static final int VERSION_MARK_LENGTH = 2;
+
     private record Conflict(String reason, long nanos) {}
 
+    private final TlsUse use;
     private final LongSupplier nanos;
     private volatile boolean approved;
     private volatile @Nullable Conflict last;
 
-    NodeProfile(LongSupplier nanos) {
+    NodeProfile(TlsUse use, LongSupplier nanos) {
+        this.use = use;
         this.nanos = nanos;
     }
 
@@ -35,7 +44,7 @@ public final class NodeProfile {
         approved = approvedMode;
     }
 
-    /** One line for operators, if a node with the other profile was refused recently. */
+    /** One line for operators, if a node with another profile or version was refused recently. */
     public Optional<String> conflict() {
         return Optional.ofNullable(last)
                 .filter(it -> nanos.getAsLong() - it.nanos() < CONFLICT_LIFETIME.toNanos())
@@ -43,40 +52,67 @@ public final class NodeProfile {
     }
 
     /** The chain to present. A file that repeats the certificate is no valid chain, so it cannot pass as marked. */
-    List<X509Certificate> marked(List<X509Certificate> chain) {
-        return Stream.concat(chain.stream(), chain.stream().limit(approved ? 1 : 0))
-                .toList();
+    List<X509Certificate> marked(List<X509Certificate> chain, List<X509Certificate> authorities) {
+        if (use != TlsUse.NODE) {
+            return chain;
+        }
+        X509Certificate own = chain.getFirst();
+        Stream<X509Certificate> marks =
+                approved ? Stream.of(own, authorities.getFirst(), own) : Stream.of(own, authorities.getFirst());
+        return Stream.concat(chain.stream(), marks).toList();
     }
 
-    /** Extends a trust manager so that it refuses peers with the other profile. */
+    /** Extends a trust manager so that it refuses peers with another profile or version. */
     X509ExtendedTrustManager enforcedBy(X509ExtendedTrustManager authorities) {
         return new ExtendedTrust(authorities) {
             @Override
             void check(X509Certificate[] chain, boolean isClient, ChainCheck byAuthorities)
                     throws CertificateException {
-                boolean isMarked = chain.length > 1 && chain[0].equals(chain[chain.length - 1]);
+                boolean isApproved = repeatsAt(chain, chain.length - 1);
+                int length = isApproved ? chain.length - 1 : chain.length;
+                boolean isCurrent = repeatsAt(chain, length - VERSION_MARK_LENGTH);
                 // First, so that a stranger cannot cause a conflict.
-                byAuthorities.run(isMarked ? Arrays.copyOf(chain, chain.length - 1) : chain);
-                if (isMarked != approved) {
-                    String reason = "this node has crypto.profile = " + word(approved) + ", but "
-                            + chain[0].getSubjectX500Principal() + " has " + word(isMarked)
-                            + "; all nodes need the same profile";
-                    last = new Conflict(reason, nanos.getAsLong());
-                    throw new MismatchException(reason);
+                byAuthorities.run(Arrays.copyOf(chain, isCurrent ? length - VERSION_MARK_LENGTH : length));
+                if (!isCurrent) {
+                    throw noted(new OldVersionException(
+                            chain[0].getSubjectX500Principal() + " runs version 1.0.0; stop it, and upgrade it"));
+                }
+                if (isApproved != approved) {
+                    throw noted(new MismatchException("this node has crypto.profile = " + word(approved) + ", but "
+                            + chain[0].getSubjectX500Principal() + " has " + word(isApproved)
+                            + "; all nodes need the same profile"));
                 }
             }
         };
+    }
+
+    private static boolean repeatsAt(X509Certificate[] chain, int index) {
+        return index > 0 && chain[0].equals(chain[index]);
+    }
+
+    private MismatchException noted(MismatchException refusal) {
+        last = new Conflict(String.valueOf(refusal.getMessage()), nanos.getAsLong());
+        return refusal;
     }
 
     private static String word(boolean approvedMode) {
         return approvedMode ? "fips" : "default";
     }
 
-    /** The peer is a genuine node with the other profile. */
-    public static final class MismatchException extends CertificateException {
+    /** The peer is a genuine node with another profile or version. */
+    public static sealed class MismatchException extends CertificateException {
         private static final long serialVersionUID = 1L;
 
         private MismatchException(String reason) {
+            super(reason);
+        }
+    }
+
+    /** The peer is a genuine node of version 1.0.0. */
+    public static final class OldVersionException extends MismatchException {
+        private static final long serialVersionUID = 1L;
+
+        private OldVersionException(String reason) {
             super(reason);
         }
     }

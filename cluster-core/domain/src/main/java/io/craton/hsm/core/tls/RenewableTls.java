@@ -106,7 +106,7 @@ public final class RenewableTls {
         this.listener = listener;
         this.clock = clock;
         this.nanos = nanos;
-        this.profile = new NodeProfile(nanos);
+        this.profile = new NodeProfile(use, nanos);
         this.tried = Version.of(files);
         this.seen = tried;
         this.checkedNanos = nanos.getAsLong();

@@ -233,7 +233,7 @@ public final class TlsMaterial {
     }
 
     List<X509Certificate> chain() {
-        return profile.marked(issued == null ? chain : issued.chain());
+        return profile.marked(issued == null ? chain : issued.chain(), authorities);
     }
 
     PrivateKey key() {

@@ -244,7 +244,7 @@ class RenewableTlsTest {
     void trustsEveryAuthorityInTheFile() throws IOException, CertificateException {
         RenewableTls tls = open();
         TestAuthority next = TestAuthority.create(folder, "next");
-        X509Certificate[] peer = {in(next.issue("n2").certificate())};
+        X509Certificate[] peer = chainOf(open(TlsUse.NODE, next.issue("n2")));
         assertThatThrownBy(() -> tls.trustManager().checkClientTrusted(peer, "EC"))
                 .isInstanceOf(CertificateException.class);
         append(requireNonNull(files.authorities()), next.certificate());
@@ -264,18 +264,19 @@ class RenewableTlsTest {
                                 files.privateKey(),
                                 List.of(authority.revoke())))
                 .trustManager();
+        X509Certificate[] node = chainOf(open());
         X509TrustManager withoutList = open().trustManager();
         Instant start = now;
 
         now = start;
         withList.checkClientTrusted(peer, "EC");
         now = start.plus(Duration.ofHours(30));
-        withoutList.checkClientTrusted(peer, "EC");
+        withoutList.checkClientTrusted(node, "EC");
         assertThatExceptionOfType(CertificateException.class).isThrownBy(() -> withList.checkClientTrusted(peer, "EC"));
         for (int days : List.of(-3, 3)) {
             now = start.plus(Duration.ofDays(days));
             assertThatExceptionOfType(CertificateException.class)
-                    .isThrownBy(() -> withoutList.checkClientTrusted(peer, "EC"));
+                    .isThrownBy(() -> withoutList.checkClientTrusted(node, "EC"));
         }
     }
 
@@ -311,10 +312,10 @@ class RenewableTlsTest {
         replace(files.certificate(), next.certificate());
         afterAChange(tls);
         String later = tls.keyManager().chooseEngineServerAlias("EC", null, null);
-        assertThat(tls.keyManager().getCertificateChain(alias)).containsExactly(first);
+        assertThat(tls.keyManager().getCertificateChain(alias)).startsWith(first);
         assertThat(tls.keyManager().getPrivateKey(alias))
                 .isNotEqualTo(tls.keyManager().getPrivateKey(later));
-        assertThat(tls.keyManager().getCertificateChain(later)).containsExactly(in(next.certificate()));
+        assertThat(tls.keyManager().getCertificateChain(later)).startsWith(in(next.certificate()));
     }
 
     @Test
@@ -370,7 +371,27 @@ class RenewableTlsTest {
         assertThat(approved.profile().conflict()).isEmpty();
     }
 
+    @Test
+    void nodesRefuseTheChainsOfVersionOneInBothProfiles() {
+        for (boolean isApproved : new boolean[] {false, true}) {
+            RenewableTls node = open();
+            node.profile().setApproved(isApproved);
+            X509Certificate own = node.current().certificate();
+            X509Certificate ca = node.current().authorities().getFirst();
+
+            for (X509Certificate[] chain : new X509Certificate[][] {{own}, {own, ca}, {own, own}, {own, ca, own}}) {
+                assertThatThrownBy(() -> node.trustManager().checkClientTrusted(chain, "EC"))
+                        .isInstanceOf(NodeProfile.OldVersionException.class);
+            }
+            assertThat(node.profile().conflict().orElseThrow()).contains("n1", "1.0.0");
+        }
+    }
+
     private static void present(RenewableTls from, RenewableTls to) throws CertificateException {
-        to.trustManager().checkClientTrusted(from.current().chain().toArray(X509Certificate[]::new), "EC");
+        to.trustManager().checkClientTrusted(chainOf(from), "EC");
+    }
+
+    private static X509Certificate[] chainOf(RenewableTls tls) {
+        return tls.current().chain().toArray(X509Certificate[]::new);
     }
 }
