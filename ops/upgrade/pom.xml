@@ -15,7 +15,7 @@
   <description>Reads and converts what version 1.0.0 stored.</description>
 
   <properties>
-    <automatic.module.name>io.craton.hsm.ops.upgrade</automatic.module.name>
+    <automatic.module.name>io.craton.hsm.ops.conversion</automatic.module.name>
   </properties>
 
   <dependencies>

@@ -12,7 +12,8 @@ spec:
   # No node is ready without a majority, so no pod may wait for another one to become ready.
   podManagementPolicy: Parallel
   minReadySeconds: 10
-  updateStrategy: {type: RollingUpdate}
+  # Without a partition, Kubernetes may recreate a deleted pod from the previous template.
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
   selector:
     matchLabels: {{- include "craton-hsm.selector" . | nindent 6 }}
   template:

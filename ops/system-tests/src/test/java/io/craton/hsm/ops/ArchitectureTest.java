@@ -113,6 +113,7 @@ class ArchitectureTest {
             RAFT,
             CRYPTOKI,
             AUDIT);
+    private static final Module UPGRADE = new Module("ops/upgrade", "ops.conversion..", CLUSTER);
     private static final Module ADMIN = new Module(
             "ops/admin",
             "ops.admin.. ops.alerts.. ops.monitor.. ops.route.. ops.rest.. ops.approvals.. ops.operators.. "
@@ -124,8 +125,8 @@ class ArchitectureTest {
     private static final Module CONSOLE = new Module("ops/console", "ops.console..", ADMIN);
     private static final Module CERTIFICATION = new Module("ops/certification", "ops.cert..", PROGRAM, CLUSTER);
     private static final Module SETUP = new Module("ops/setup", "ops.setup..", CLI);
-    private static final Module NODE =
-            new Module("ops/node", "ops ops.node.. ops.status.. ops.hardening..", GATEWAY, KMIP, PROGRAM, CONSOLE);
+    private static final Module NODE = new Module(
+            "ops/node", "ops ops.node.. ops.status.. ops.hardening..", GATEWAY, KMIP, PROGRAM, CONSOLE, UPGRADE);
 
     private static final Module DEV = new Module("ops/dev", "ops.dev..", NODE, SETUP);
 
@@ -149,6 +150,7 @@ class ArchitectureTest {
                 AUDIT,
                 CLI,
                 CLUSTER,
+                UPGRADE,
                 ADMIN,
                 CONSOLE,
                 CERTIFICATION,

@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
 public record DataDirectory(Path root) {
     private static final String CLUSTER = "cluster=";
 
-    /** The first line of {@code identity}. From 1.0.0 on, the format of every release must stay readable. */
-    private static final String FORMAT = "format=8\n";
+    /** The first line of {@code identity} names it. The formats of earlier releases are converted before Raft starts. */
+    private static final int FORMAT = 9;
 
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
@@ -67,10 +67,41 @@ public record DataDirectory(Path root) {
     public void requireFormat() throws IOException {
         Path file = root.resolve("identity");
         Optional<byte[]> identity = Files.exists(file) ? Checksummed.unwrap(Disk.read(file)) : Optional.empty();
-        if (identity.isPresent() && !new String(identity.get(), StandardCharsets.UTF_8).startsWith(FORMAT)) {
+        if (identity.isPresent() && !new String(identity.get(), StandardCharsets.UTF_8).startsWith(line(FORMAT))) {
             throw new RaftStartException("the data directory " + root + " has a format that this build cannot read;"
                     + " use the build that wrote it, or start with an empty data directory");
         }
+    }
+
+    /** Whether the data has this format. Damage in the rest of {@code identity} does not matter. Changes nothing. */
+    public boolean hasFormat(int format) throws IOException {
+        Path file = root.resolve("identity");
+        return Files.exists(file) && new String(Disk.read(file), StandardCharsets.UTF_8).startsWith(line(format));
+    }
+
+    private static String line(int format) {
+        return "format=" + format + "\n";
+    }
+
+    /**
+     * Refuses the directory of another node or cluster, whatever its format. It must have an identity. Changes nothing.
+     *
+     * @throws RaftStartException names both owners
+     */
+    public void requireOwner(RaftSettings settings) throws IOException {
+        Optional<String> found = Checksummed.unwrap(Disk.read(root.resolve("identity")))
+                .map(bytes -> owner(new String(bytes, StandardCharsets.UTF_8)));
+        String expected = owner(identity(settings));
+        if (found.isPresent() ? !found.get().equals(expected) : hasOtherGroups(settings)) {
+            throw new RaftStartException("the data directory " + root + " belongs to ("
+                    + found.orElse("another cluster") + "), but the configuration says (" + expected + ")");
+        }
+    }
+
+    /** Declares, atomically and durably, that the data has the format of this build and this owner. */
+    public void writeIdentity(RaftSettings settings) throws IOException {
+        Disk.REAL.replace(
+                root.resolve("identity"), Checksummed.wrap(identity(settings).getBytes(StandardCharsets.UTF_8)));
     }
 
     public Path log() {
@@ -211,28 +242,21 @@ public record DataDirectory(Path root) {
     }
 
     private static String identity(RaftSettings settings) {
-        return FORMAT + CLUSTER + settings.clusterName() + "\nnode=" + settings.self() + "\ntoken-groups="
+        return line(FORMAT) + CLUSTER + settings.clusterName() + "\nnode=" + settings.self() + "\ntoken-groups="
                 + settings.tokenGroups() + "\n";
     }
 
     private void checkIdentity(RaftSettings settings) throws IOException {
         Path file = root.resolve("identity");
-        String expected = identity(settings);
         if (Files.exists(file)) {
-            Optional<String> found =
-                    Checksummed.unwrap(Disk.read(file)).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
-            if (found.equals(Optional.of(expected))) {
+            requireOwner(settings);
+            if (Checksummed.unwrap(Disk.read(file)).isPresent()) {
                 return;
-            }
-            if (found.isPresent() || hasOtherGroups(settings)) {
-                throw new RaftStartException("the data directory " + root + " belongs to ("
-                        + oneLine(found.orElse("another cluster")) + "), but the configuration says ("
-                        + oneLine(expected) + ")");
             }
             LOG.warn("{} is damaged, and is written again from the configuration", file);
             Disk.REAL.replace(root.resolve("identity.damaged"), Disk.read(file));
         }
-        Disk.REAL.replace(file, Checksummed.wrap(expected.getBytes(StandardCharsets.UTF_8)));
+        writeIdentity(settings);
     }
 
     private boolean hasOtherGroups(RaftSettings settings) throws IOException {
@@ -243,7 +267,7 @@ public record DataDirectory(Path root) {
         return !own.containsAll(Disk.entries(log()));
     }
 
-    private static String oneLine(String identity) {
-        return identity.replace(FORMAT, "").strip().replace("\n", ", ");
+    private static String owner(String identity) {
+        return String.join(", ", identity.lines().skip(1).toList());
     }
 }

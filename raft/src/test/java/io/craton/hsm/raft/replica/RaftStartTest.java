@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.codec.Checksummed;
+import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.raft.PersistenceIds;
@@ -65,7 +66,7 @@ class RaftStartTest {
         Files.createDirectories(data);
         Files.write(
                 data.resolve("identity"),
-                Checksummed.wrap("format=8\ncluster=test\nnode=n7\ntoken-groups=1\n".getBytes(StandardCharsets.UTF_8)));
+                Checksummed.wrap("format=9\ncluster=test\nnode=n7\ntoken-groups=1\n".getBytes(StandardCharsets.UTF_8)));
         assertRefused(settings("owned", freePort(), tls), "node=n7", "node=n1");
     }
 
@@ -105,13 +106,8 @@ class RaftStartTest {
     @Test
     void servesNoClientsEvenWithACertificateOfTheCluster() throws IOException {
         try (RaftNode node = RaftNode.start(founding("clients"))) {
-            assertClientRefused(
-                    node,
-                    new GrpcTlsConfig(
-                            tls.privateKey().toFile(),
-                            tls.certificate().toFile(),
-                            requireNonNull(tls.authorities()).toFile(),
-                            true));
+            RenewableTls member = TestAuthority.tls(tls);
+            assertClientRefused(node, new GrpcTlsConfig(member.keyManager(), member.trustManager(), true));
         }
     }
 

@@ -29,10 +29,15 @@ final class BackupEncryption {
     private BackupEncryption() {}
 
     static void encrypt(PrivateFile.Content archive, ClusterKey key, OutputStream target) throws IOException {
+        encrypt(BackupEnvelope.VERSION, archive, key, target);
+    }
+
+    static void encrypt(int version, PrivateFile.Content archive, ClusterKey key, OutputStream target)
+            throws IOException {
         byte[] random = new byte[DataKey.BYTES];
         ModuleRandom.fill(random);
         try (DataKey fileKey = DataKey.of(SecretMemory.ofProcess().take(random))) {
-            BackupEnvelope.Writer writer = new BackupEnvelope.Writer(target, header(key, fileKey), fileKey);
+            BackupEnvelope.Writer writer = new BackupEnvelope.Writer(target, header(version, key, fileKey), fileKey);
             OutputStream records = new BufferedOutputStream(new RecordStream(writer), RECORD_BYTES);
             archive.writeTo(records);
             records.flush();
@@ -40,13 +45,14 @@ final class BackupEncryption {
         }
     }
 
-    private static Header header(ClusterKey key, DataKey fileKey) {
+    private static Header header(int version, ClusterKey key, DataKey fileKey) {
         List<KeyId> ids = key.ids();
         Octets sealed = key.sealer(Purpose.BACKUP).seal(fileKey.bytes(), CONTEXT);
         ByteBuffer slot = ByteBuffer.allocate(1 + ids.size() * KeyId.BYTES + sealed.length());
         slot.put((byte) ids.size());
         ids.forEach(id -> slot.put(id.value().toByteArray()));
         return new Header(
+                version,
                 Protection.CLUSTER_KEY,
                 Octets.wrap(slot.put(sealed.toByteArray()).array()));
     }

@@ -22,8 +22,12 @@ import java.util.stream.Stream;
 final class BackupEnvelope {
     static final int MAX_RECORD_BYTES = 4 << 20;
 
+    /** What this build writes. Its content may have records that the previous format lacks; the layout is the same. */
+    static final int VERSION = 9;
+
+    private static final int OLDEST_VERSION = 8;
+
     private static final byte[] MAGIC = "CRATONBK".getBytes(StandardCharsets.US_ASCII);
-    private static final int VERSION = 8;
     private static final int MAX_SEAL_BYTES = 1024;
 
     private BackupEnvelope() {}
@@ -45,11 +49,15 @@ final class BackupEnvelope {
     }
 
     /** @param keySlot what the holder of the secret needs to get the file key */
-    record Header(Protection protection, Octets keySlot) {
+    record Header(int version, Protection protection, Octets keySlot) {
+        Header(Protection protection, Octets keySlot) {
+            this(VERSION, protection, keySlot);
+        }
+
         byte[] encode() {
             return ByteBuffer.allocate(MAGIC.length + 2 + Short.BYTES + keySlot.length())
                     .put(MAGIC)
-                    .put((byte) VERSION)
+                    .put((byte) version)
                     .put((byte) protection.id)
                     .putShort((short) keySlot.length())
                     .put(keySlot.toByteArray())
@@ -63,16 +71,17 @@ final class BackupEnvelope {
             }
             ByteBuffer fields = ByteBuffer.wrap(exactly(source, 2 + Short.BYTES));
             int version = Byte.toUnsignedInt(fields.get());
-            if (version != VERSION) {
+            if (version < OLDEST_VERSION || version > VERSION) {
                 throw new BackupException("the backup has format " + version + ", but this build reads only format "
-                        + VERSION + "; restore it with the build that created it");
+                        + OLDEST_VERSION + " or " + VERSION + "; restore it with the build that created it");
             }
             int id = fields.get();
             Protection protection = Stream.of(Protection.values())
                     .filter(it -> it.id == id)
                     .findFirst()
                     .orElseThrow(BackupEnvelope::damaged);
-            return new Header(protection, Octets.wrap(exactly(source, Short.toUnsignedInt(fields.getShort()))));
+            return new Header(
+                    version, protection, Octets.wrap(exactly(source, Short.toUnsignedInt(fields.getShort()))));
         }
     }
 

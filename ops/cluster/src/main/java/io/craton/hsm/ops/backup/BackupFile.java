@@ -41,7 +41,7 @@ public final class BackupFile {
     private BackupFile() {}
 
     /** Returns the digests of all files under {@code directory}, by relative path. */
-    static Map<String, String> digests(Path directory) throws IOException {
+    public static Map<String, String> digests(Path directory) throws IOException {
         Map<String, String> digests = new TreeMap<>();
         for (Path file : files(directory)) {
             digests.put(directory.relativize(file).toString(), FileDigest.sha256(file));
@@ -52,8 +52,21 @@ public final class BackupFile {
     /** Writes the backup atomically and durably, with mode 0600. */
     static void write(Path target, Manifest manifest, Path directory, ClusterKey key, BackupProgress progress)
             throws IOException {
+        write(BackupEnvelope.VERSION, target, manifest, directory, key, progress);
+    }
+
+    /**
+     * The same for data that a build with another format has stored.
+     *
+     * @throws IOException also if the disk would have too little space left for the node
+     */
+    public static void write(
+            int format, Path target, Manifest manifest, Path directory, ClusterKey key, BackupProgress progress)
+            throws IOException {
         byte[] contents = manifest.encode();
-        progress.begin("Writing", bytes(directory));
+        long bytes = bytes(directory);
+        DataDiskReserve.requireRoomToWork(directory, bytes);
+        progress.begin("Writing", bytes);
         PrivateFile.Content archive = out -> {
             ZipOutputStream zip = new ZipOutputStream(out);
             // Encrypted data does not compress.
@@ -67,7 +80,7 @@ public final class BackupFile {
             }
             zip.finish();
         };
-        PrivateFile.replace(target, out -> BackupEncryption.encrypt(archive, key, out));
+        PrivateFile.replace(target, out -> BackupEncryption.encrypt(format, archive, key, out));
     }
 
     /**

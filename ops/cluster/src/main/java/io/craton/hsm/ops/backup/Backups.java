@@ -151,7 +151,6 @@ public final class Backups {
             Path snapshots = work.resolve("groups");
             progress.begin("Taking and checking the snapshots for", 0);
             List<Position> groups = raft.copySnapshots(snapshots, SNAPSHOT_TIMEOUT);
-            DataDiskReserve.requireRoomToWork(work, BackupFile.bytes(snapshots));
             Manifest manifest = new Manifest(
                     Manifest.FORMAT,
                     cluster,

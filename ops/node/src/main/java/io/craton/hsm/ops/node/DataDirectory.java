@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.conversion.Conversion;
 import io.craton.hsm.raft.RaftStartException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -22,14 +23,17 @@ final class DataDirectory implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Creates {@code directory} (mode 0700) if it is missing, and locks it. Refuses a format that this build cannot read. */
+    /** Creates {@code directory} (mode 0700) if it is missing, and locks it. Refuses a format that this build can neither read nor convert. */
     static DataDirectory open(Path directory) throws NodeStartException {
         try {
             if (!Files.exists(directory)) {
                 Files.createDirectory(
                         directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             }
-            new io.craton.hsm.raft.storage.DataDirectory(directory.resolve("raft")).requireFormat();
+            Path raft = directory.resolve("raft");
+            if (!Conversion.isDue(raft)) {
+                new io.craton.hsm.raft.storage.DataDirectory(raft).requireFormat();
+            }
             FileChannel channel = FileChannel.open(
                     directory.resolve("node.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (tryLock(channel) == null) {

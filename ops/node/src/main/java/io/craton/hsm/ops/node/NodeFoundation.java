@@ -74,11 +74,12 @@ public record NodeFoundation(
                 clusterKey,
                 configuration.cluster().keyFile(),
                 configuration.node().dataDirectory());
+        RaftSettings settings = settings(configuration, certificates.node());
+        FirstStart.convert(configuration, settings, clusterKey);
         NodeAudit audit = started.add(NodeAudit.start(configuration));
         OperatorSettingsService operatorSettings = operatorSettings(configuration, clusterKey, audit);
         // The self-tests take about as long as starting Raft, so run both in parallel.
         CompletableFuture<CryptoModule> opening = openCrypto(cryptoSettings(configuration), mode);
-        RaftSettings settings = settings(configuration, certificates.node());
         RaftNode raft = started.add(startRaft(mode.isDevelopment() ? settings.withoutNetwork() : settings, opening));
         CryptoModule crypto = started.add(opened(opening));
         audit.tested(crypto);
@@ -135,7 +136,7 @@ public record NodeFoundation(
         }
     }
 
-    private static RaftSettings settings(NodeConfiguration configuration, RenewableTls tls) {
+    static RaftSettings settings(NodeConfiguration configuration, RenewableTls tls) {
         return new RaftSettings(
                         configuration.cluster().name(),
                         configuration.node().name(),

@@ -67,6 +67,7 @@ public final class SealedStart implements NodeAssembly {
         KeyFileAccess before = access == null ? KeyFileAccess.plain(configuration) : access;
         access = before;
         try {
+            FirstStart.requireNoOldNodes(configuration);
             Optional<ProtectedKeyFile> file =
                     ProtectedKeyFile.read(configuration.cluster().keyFile());
             if (before.opened().isEmpty() && file.isPresent()) {

@@ -3,7 +3,6 @@ package io.craton.hsm.ops.cluster.recovery;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.Shell;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Runs this build on the data directory and the backups of every release, and compares the APIs. The nodes get new
  * certificates. A sample of this build is checked in the same way, and is saved with {@code -Dcraton.sample=VERSION}.
- * The samples in {@code refused} are from before 1.0.0, and must not be read.
  */
 @Tag("own-node")
 @Timeout(600)
@@ -53,10 +52,6 @@ class ReleaseSamplesIT {
     static List<Path> archives() throws IOException {
         return Stream.concat(archivesIn(SAMPLES).stream(), archivesIn(ofThisBuild).stream())
                 .toList();
-    }
-
-    static List<Path> refusedArchives() throws IOException {
-        return archivesIn(SAMPLES.resolve("refused"));
     }
 
     private static List<Path> archivesIn(Path directory) throws IOException {
@@ -112,10 +107,7 @@ class ReleaseSamplesIT {
     @MethodSource("archives")
     void startsOnTheDataDirectoryAndKeepsTheApis(Path archive) throws IOException {
         unpack(archive);
-        try (TestCluster cluster = TestCluster.up(1, home -> {
-            takeSecrets(home);
-            shell(home, "rm -r n1/data; cp -a \"$1/data\" n1", sample);
-        })) {
+        try (TestCluster cluster = TestCluster.up(1, this::takeData)) {
             assertThat(contract(cluster).breaks(Files.readAllLines(sample.resolve("api.txt"))))
                     .isEmpty();
             SampleContent content = new SampleContent(cluster, sample);
@@ -135,7 +127,14 @@ class ReleaseSamplesIT {
     @MethodSource("archives")
     void restoresTheClusterBackup(Path archive) throws IOException {
         unpack(archive);
-        try (TestCluster cluster = TestCluster.up(1, home -> {
+        try (TestCluster cluster = restored(sample.resolve("cluster.backup"))) {
+            renewAuditLog(cluster);
+            new SampleContent(cluster, sample).checkCluster();
+        }
+    }
+
+    private TestCluster restored(Path backup) throws IOException {
+        return TestCluster.up(1, home -> {
             takeSecrets(home);
             TestCluster.in(requireNonNull(home.getParent()))
                     .craton(
@@ -144,12 +143,13 @@ class ReleaseSamplesIT {
                             home + "/n1/node.conf",
                             "--audit-log",
                             sample + "/data/audit",
-                            sample + "/cluster.backup");
-        })) {
-            cluster.craton("operator-certificate", "--roles=cluster-admin,security-officer,approver", "second-officer");
-            AdminProgram.demo(cluster, sample).doneApproved(cluster, "audit renew n1 --yes");
-            new SampleContent(cluster, sample).checkCluster();
-        }
+                            backup.toString());
+        });
+    }
+
+    private void renewAuditLog(TestCluster cluster) {
+        cluster.craton("operator-certificate", "--roles=cluster-admin,security-officer,approver", "second-officer");
+        AdminProgram.demo(cluster, sample).doneApproved(cluster, "audit renew n1 --yes");
     }
 
     @ParameterizedTest
@@ -170,29 +170,17 @@ class ReleaseSamplesIT {
         assertThat(Files.readAllLines(IDS)).containsAll(Files.readAllLines(sample.resolve("ids.txt")));
     }
 
-    @ParameterizedTest
-    @MethodSource("refusedArchives")
-    void refusesTheDataOfAnEarlierFormatAndChangesNothing(Path archive) throws IOException {
-        unpack(archive);
-        try (TestCluster cluster = TestCluster.up(1, this::takeSecrets)) {
-            assertThatThrownBy(() -> AdminProgram.demo(cluster, sample).doneApproved(cluster, restoreToken(cluster)))
-                    .hasMessageContaining("but this build reads only format");
-
-            cluster.killAll();
-            shell(cluster.home(), "rm -r n1/data", sample);
-            assertThatThrownBy(() -> cluster.craton(
-                            "restore",
-                            "--config",
-                            cluster.home() + "/n1/node.conf",
-                            "--audit-log",
-                            sample + "/data/audit",
-                            sample + "/cluster.backup"))
-                    .hasMessageContaining("but this build reads only format");
-
-            shell(cluster.home(), "test ! -e n1/data/raft; rm -rf n1/data; cp -a \"$1/data\" n1", sample);
-            assertThatThrownBy(() -> cluster.craton("start", "n1"))
-                    .hasMessageContaining("has a format that this build cannot read");
-            shell(cluster.home(), "diff -r n1/data \"$1/data\"", sample);
+    @Test
+    void savesABackupWithTheLastChangesOfVersionOneBeforeItConverts() throws IOException {
+        unpack(SAMPLES.resolve("1.0.0.tar.gz"));
+        try (TestCluster cluster = TestCluster.up(1, this::takeData)) {
+            shell(cluster.home(), "cp n1/data/upgrade/1.0.0.backup \"$1\"", sample);
+        }
+        try (TestCluster cluster = restored(sample.resolve("1.0.0.backup"))) {
+            renewAuditLog(cluster);
+            SampleContent content = new SampleContent(cluster, sample);
+            content.checkCluster();
+            content.checkLogTail();
         }
     }
 
@@ -204,6 +192,11 @@ class ReleaseSamplesIT {
 
     private void unpack(Path archive) {
         shell(sample, "tar -xzf \"$1\"", archive);
+    }
+
+    private void takeData(Path home) throws IOException {
+        takeSecrets(home);
+        shell(home, "rm -r n1/data; cp -a \"$1/data\" n1", sample);
     }
 
     private void takeSecrets(Path home) throws IOException {

@@ -1,0 +1,4 @@
+@NullMarked
+package io.craton.hsm.ops.conversion;
+
+import org.jspecify.annotations.NullMarked;
