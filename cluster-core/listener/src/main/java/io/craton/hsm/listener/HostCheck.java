@@ -17,7 +17,7 @@ final class HostCheck extends SecureRequestCustomizer {
         }
     }
 
-    private static boolean isAddress(String host) {
+    static boolean isAddress(String host) {
         try {
             InetAddress _ = InetAddress.ofLiteral(host);
             return true;

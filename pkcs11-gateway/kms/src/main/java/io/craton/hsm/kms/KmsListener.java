@@ -6,6 +6,7 @@ import io.craton.hsm.core.tls.TlsRange;
 import io.craton.hsm.listener.AnonymousRequestHandler;
 import io.craton.hsm.listener.HttpsConnector;
 import io.craton.hsm.listener.ListenerSettings;
+import io.craton.hsm.listener.PlainHttpGuard;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +71,7 @@ public final class KmsListener implements AutoCloseable {
                 Thread.ofVirtual().name("kms-request").factory()));
         HttpConfiguration http = new HttpConfiguration();
         http.setUriCompliance(RAW_PATHS);
-        // Any host name is accepted: a load balancer passes its own on.
+        // With TLS, any host name is accepted: a load balancer passes its own on.
         http.addCustomizer(new SecureRequestCustomizer(false));
 
         this.server = new Server(threads);
@@ -79,7 +80,8 @@ public final class KmsListener implements AutoCloseable {
         this.handler = handler;
         this.limits = limits;
         server.addConnector(connector);
-        server.setHandler(new AnonymousRequestHandler(handler));
+        server.setHandler(new AnonymousRequestHandler(
+                settings.acceptsPlainHttp() ? new PlainHttpGuard(settings.tls(), handler) : handler));
         server.setErrorHandler(KmsHandler::malformed);
         server.setStopTimeout(STOP.toMillis());
     }

@@ -64,7 +64,7 @@ final class DevOptions {
             names = "--tls-name",
             paramLabel = "HOST",
             split = ",",
-            description = "An extra host name for the TLS certificate, besides localhost and 127.0.0.1.")
+            description = "An extra host name of the server, for the TLS certificate and for --plain-http.")
     List<String> tlsNames = new ArrayList<>();
 
     @Option(names = "--plain-http", description = "Also accept HTTP without TLS on PORT, and print http:// addresses.")
