@@ -9,6 +9,7 @@
 #include "integrity.h"
 #include "ksp.h"
 #include "stored_pin.h"
+#include "text.h"
 #include "wide.h"
 
 #define PATH_LENGTH 1024
@@ -245,9 +246,11 @@ static bool read_pin(struct pin *pin, wchar_t wide[MAX_PIN_BYTES + 1]) {
     while (length < MAX_PIN_BYTES && strchr(pin->text, '\n') == NULL && ReadFile(input, pin->text + length, MAX_PIN_BYTES - length, &more, NULL) && more > 0) {
         length += more;
     }
-    if (strncmp(pin->text, "\xef\xbb\xbf", 3) == 0) { /* a byte order mark, as PowerShell writes it */
-        memmove(pin->text, pin->text + 3, sizeof pin->text - 3);
+    if (ch_text_is_wide(pin->text, length)) {
+        return false;
     }
+    size_t mark = ch_text_mark(pin->text, length);
+    memmove(pin->text, pin->text + mark, sizeof pin->text - mark);
     pin->text[strcspn(pin->text, "\r\n")] = '\0';
     return pin->text[0] != '\0' && ch_to_wide(pin->text, wide, MAX_PIN_BYTES + 1);
 }

@@ -8,6 +8,7 @@
 
 #include "file.h"
 #include "network.h"
+#include "text.h"
 #include "this_process.h"
 
 #define MAX_LINE 1024
@@ -216,13 +217,13 @@ static bool read_file(struct ch_config *config, const char *path, FILE *file) {
     char line[MAX_LINE];
     unsigned line_number = 0;
     while (fgets(line, sizeof line, file) != NULL) {
-        /* Editors on Windows may begin the file with a byte order mark. */
-        if (line_number++ == 0 && strncmp(line, "\xef\xbb\xbf", 3) == 0) {
-            memset(line, ' ', 3);
-        }
+        line_number++;
+        size_t length = strlen(line);
+        memset(line, ' ', ch_text_mark(line, length));
         bool whole = strchr(line, '\n') != NULL || feof(file);
-        bool is_utf16 = strncmp(line, "\xff\xfe", 2) == 0;
-        const char *problem = is_utf16 ? "this is UTF-16; save the file as UTF-8" : whole ? accept_line(config, line) : "line too long";
+        /* A line that ends early contains a NUL. */
+        bool is_wide = ch_text_is_wide(line, length) || (!whole && length < sizeof line - 1);
+        const char *problem = is_wide ? CH_NOT_UTF8 : whole ? accept_line(config, line) : "line too long";
         /* accept_line has cut the line off after the key. */
         if (problem == UNKNOWN_SETTING && looks_like_a_setting(trim(line))) {
             fprintf(stderr, "craton-hsm: %s:%u: %s '%s'\n", path, line_number, problem, trim(line));

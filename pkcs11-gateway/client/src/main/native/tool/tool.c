@@ -2,6 +2,7 @@
 
 #include <dlfcn.h>
 #include <errno.h>
+#include <iconv.h>
 #include <stdarg.h>
 #include <stdatomic.h>
 #include <stdbool.h>
@@ -9,6 +10,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+
+#include "text.h"
+
+#define RAW "raw:"
 
 struct pin so_pin;
 struct pin user_pin;
@@ -64,8 +69,40 @@ void check(CK_RV rv, const char *what) {
     }
 }
 
+static bool is_utf8(struct pin *pin) {
+    wchar_t wide[sizeof pin->bytes];
+    char *from = (char *)pin->bytes;
+    char *to = (char *)wide;
+    size_t left = pin->size;
+    size_t room = sizeof wide;
+    iconv_t decoder = iconv_open("WCHAR_T", "UTF-8");
+    if (decoder == (iconv_t)-1) {
+        stop("cannot decode UTF-8: %s", strerror(errno));
+    }
+    bool is_valid = iconv(decoder, &from, &left, &to, &room) != (size_t)-1;
+    iconv_close(decoder);
+    explicit_bzero(wide, sizeof wide);
+    return is_valid;
+}
+
+/* Whether the path begins with a directory that exists. Keeps errno. */
+static bool is_in_directory(const char *path) {
+    int error = errno;
+    const char *slash = strrchr(path, '/');
+    char *directory = slash == NULL ? NULL : strndup(path, (size_t)(slash - path));
+    bool exists = directory != NULL && access(directory, F_OK) == 0;
+    free(directory);
+    errno = error;
+    return exists;
+}
+
 void read_pin(const char *path, struct pin *pin) {
+    bool is_raw = strncmp(path, RAW, strlen(RAW)) == 0;
+    path += is_raw ? strlen(RAW) : 0;
     FILE *file = fopen(path, "re");
+    if (file == NULL && errno == ENOENT && !is_in_directory(path)) { /* the name may be the PIN itself */
+        stop("there is no such PIN file; give the name of a file, not the PIN itself");
+    }
     if (file == NULL) {
         stop("%s: %s", path, strerror(errno));
     }
@@ -73,6 +110,9 @@ void read_pin(const char *path, struct pin *pin) {
     size_t size = fread(pin->bytes, 1, sizeof pin->bytes, file);
     bool failed = ferror(file) != 0;
     fclose(file);
+    size_t mark = is_raw ? 0 : ch_text_mark(pin->bytes, size);
+    size -= mark;
+    memmove(pin->bytes, pin->bytes + mark, size);
     unsigned char *end = memchr(pin->bytes, '\n', size);
     pin->size = end == NULL ? size : (CK_ULONG)(end - pin->bytes);
     if (pin->size > 0 && pin->bytes[pin->size - 1] == '\r') {
@@ -80,6 +120,9 @@ void read_pin(const char *path, struct pin *pin) {
     }
     if (failed || pin->size == 0 || pin->size > MAX_PIN) {
         stop("%s: the first line must be a PIN of 1 to %d bytes", path, MAX_PIN);
+    }
+    if (!is_raw && (ch_text_is_wide(pin->bytes, pin->size) || !is_utf8(pin))) {
+        stop("%s: " CH_NOT_UTF8 ". If version 1.0.0 has set the PIN from it, use " RAW "%s", path, path);
     }
 }
 

@@ -8,7 +8,7 @@
 #define MAX_SLOTS 256
 
 struct pin {
-    unsigned char bytes[MAX_PIN + 2];
+    unsigned char bytes[MAX_PIN + 5]; /* with a byte order mark and CR LF */
     CK_ULONG size;
 };
 
@@ -16,7 +16,10 @@ struct pin {
 extern struct pin so_pin;
 extern struct pin user_pin;
 
-/* Reads the first line of the file, without the line ending. */
+/*
+ * Reads the first line of the file, without a byte order mark and the line ending. It must be UTF-8, unless the path
+ * begins with "raw:": version 1.0.0 has set PINs of any bytes.
+ */
 void read_pin(const char *path, struct pin *pin);
 void wipe_pins(void);
 

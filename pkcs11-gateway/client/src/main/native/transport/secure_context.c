@@ -76,7 +76,7 @@ static void log_failure(const struct ch_config *config, const char *path) {
         return;
     }
     const char *reason = ERR_reason_error_string(ERR_peek_last_error());
-    ch_log(config, "%s cannot be used: %s", path, reason == NULL ? "unknown reason" : reason);
+    ch_log(config, "%s cannot be used: %s (expected PEM, saved as UTF-8 and not as UTF-16)", path, reason == NULL ? "unknown reason" : reason);
 }
 
 static SSL_CTX *read_files(struct ch_secure_context *context) {

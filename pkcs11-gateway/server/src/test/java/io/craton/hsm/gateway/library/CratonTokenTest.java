@@ -3,7 +3,9 @@ package io.craton.hsm.gateway.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.core.file.SavedText;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The program that initialises a token, against a fake gateway whose slot 1 is blank. */
 final class CratonTokenTest {
@@ -89,6 +93,43 @@ final class CratonTokenTest {
         assertThat(outcome.code()).isEqualTo(1);
         assertThat(outcome.output())
                 .isEqualTo("craton-token: " + directory.resolve("user.pin") + ": No such file or directory\n");
+    }
+
+    /** The longest PIN leaves no room for a mark that is counted as part of it. */
+    @Test
+    void readsItsConfigurationAndPinsAsNotepadSavesThem() throws Exception {
+        Path config = directory.resolve("client.conf");
+        SavedText.NOTEPAD.write(config, Files.readString(config));
+        SavedText.NOTEPAD.write(directory.resolve("user.pin"), "\u00e4".repeat(128) + "\n");
+
+        assertThat(init("fresh").output()).isEqualTo("token 'fresh' initialised in slot 1\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "UTF-16BE", "ISO-8859-1"})
+    void refusesAPinInAnotherEncodingUnlessItIsTakenRaw(String charset) throws Exception {
+        Path pin = Files.writeString(directory.resolve("user.pin"), "hunter\u00e42\r\n", Charset.forName(charset));
+
+        assertThat(init("fresh").output())
+                .contains(pin + ": this is not text in UTF-8")
+                .doesNotContain("hunter");
+        assertThat(init("fresh", "--user-pin-file", "raw:" + pin).code()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "UTF-16BE"})
+    void saysThatAConfigurationIsNotInUtf8(String charset) throws Exception {
+        Path config = directory.resolve("client.conf");
+        Files.writeString(config, Files.readString(config), Charset.forName(charset));
+
+        assertThat(init("fresh").output()).contains(config + ":1: this is not text in UTF-8");
+    }
+
+    @Test
+    void doesNotRepeatAPinThatWasGivenInPlaceOfItsFile() throws Exception {
+        assertThat(init("fresh", "--user-pin-file", "hunter/2").output())
+                .contains("no such PIN file")
+                .doesNotContain("hunter");
     }
 
     @Test
