@@ -21,7 +21,10 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.file.TextInput;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -88,7 +91,7 @@ public final class Json {
     /** Empty unless the text is one JSON value within the limits. The parser's message would quote the text. */
     public static Optional<JsonNode> read(byte[] text) {
         try {
-            return Optional.of(READER.readTree(text));
+            return Optional.of(READER.readTree(decoded(text)));
         } catch (IOException | NumberFormatException _) {
             return Optional.empty();
         }
@@ -114,7 +117,7 @@ public final class Json {
 
     private static <R> R read(byte[] body, ObjectReader reader) {
         try {
-            R request = reader.readValue(body.length == 0 ? EMPTY_OBJECT : body);
+            R request = reader.readValue(decoded(body.length == 0 ? EMPTY_OBJECT : body));
             if (request != null) {
                 return request;
             }
@@ -135,7 +138,12 @@ public final class Json {
         } catch (IOException | NumberFormatException _) {
             // Refused below.
         }
-        throw Refusal.malformed("The body must be one JSON object without repeated fields.");
+        throw Refusal.malformed("The body must be one JSON object without repeated fields, in UTF-8.");
+    }
+
+    /** Without its table of names, Jackson would replace invalid bytes. */
+    private static Reader decoded(byte[] text) {
+        return TextInput.reader(new ByteArrayInputStream(text));
     }
 
     /** Omits the fields of a record that are null. */

@@ -41,7 +41,7 @@ public final class TextInput {
 
     private TextInput(Source source) {
         this.source = source;
-        this.reader = new UnicodeReader(source);
+        this.reader = reader(source);
     }
 
     /**
@@ -68,6 +68,14 @@ public final class TextInput {
     /** Reads a stream to its end. The caller wipes the result. */
     public static char[] readSecret(InputStream in, int maxChars) throws IOException {
         return new TextInput(new Source(in, false)).take(maxChars, false);
+    }
+
+    /**
+     * Only decodes, for a parser of bytes that are already bounded. Nothing is wiped. Reading throws a {@link
+     * CharacterCodingException} for invalid bytes.
+     */
+    public static Reader reader(InputStream in) {
+        return new UnicodeReader(in);
     }
 
     /** Reads the secret in the first line of a file, as {@link #line} and {@link #requireTypable} do. */

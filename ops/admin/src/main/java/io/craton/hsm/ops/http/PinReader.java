@@ -4,8 +4,10 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
+import io.craton.hsm.core.Utf8;
 import io.craton.hsm.ops.api.Pin;
 import java.io.IOException;
+import java.nio.CharBuffer;
 import java.util.Arrays;
 
 /** Reads a PIN without creating a string, wipes the parser's copy, and adds the PIN to the {@link RequestPins}. */
@@ -28,6 +30,6 @@ final class PinReader extends StdDeserializer<Pin> {
         Arrays.fill(buffer, start, end, '\0');
         Pin pin = new Pin(characters);
         ((RequestPins) context.getAttribute(RequestPins.class)).add(pin);
-        return pin;
+        return Utf8.canEncode(CharBuffer.wrap(characters)) ? pin : context.reportInputMismatch(this, "not Unicode");
     }
 }

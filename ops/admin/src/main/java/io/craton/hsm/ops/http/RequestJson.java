@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.craton.hsm.core.Utf8;
 import io.craton.hsm.ops.api.ApiJson;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.token.TokenBackupApi;
@@ -71,6 +72,9 @@ final class RequestJson {
 
     /** @param pins collects every PIN in the body, even if parsing fails */
     static <Q extends Record> Q readBody(byte[] body, Class<Q> type, RequestPins pins) throws MalformedException {
+        if (!Utf8.isValid(body)) {
+            throw new MalformedException("the body is not JSON in UTF-8");
+        }
         try {
             return complete(JSON.readerFor(type)
                     .withAttribute(RequestPins.class, pins)
@@ -114,6 +118,10 @@ final class RequestJson {
                 String name = URLDecoder.decode(parts[0], StandardCharsets.UTF_8);
                 if (known.contains(name)) {
                     String value = parts.length < 2 ? "" : URLDecoder.decode(parts[1], StandardCharsets.UTF_8);
+                    // The decoders put this character in place of invalid bytes.
+                    if (value.indexOf('\uFFFD') >= 0) {
+                        throw new MalformedException("the body is not a form in UTF-8");
+                    }
                     fields.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
                 }
             }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
+import io.craton.hsm.core.Utf8;
 import java.io.IOException;
 
 /** Limits the fields that may end up in the audit log or in replicated state. Only secret fields can be longer. */
@@ -16,6 +17,7 @@ final class TextReader extends StringDeserializer {
         if (parser.hasToken(JsonToken.VALUE_STRING) && parser.getTextLength() > MAX_CHARS) {
             return context.reportInputMismatch(this, "the text is too long");
         }
-        return super.deserialize(parser, context);
+        String text = super.deserialize(parser, context);
+        return text == null || Utf8.canEncode(text) ? text : context.reportInputMismatch(this, "not Unicode");
     }
 }

@@ -1,10 +1,12 @@
 package io.craton.hsm.ops.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.craton.hsm.actors.message.MinorityPolicy;
 import io.craton.hsm.auth.application.ApplicationLimits;
+import io.craton.hsm.core.file.SavedText;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.crypto.BackendChoice;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeConfigurationTest {
@@ -55,6 +58,25 @@ class NodeConfigurationTest {
         assertThat(configuration.crypto().backendsDirectory()).isAbsolute();
         assertThat(configuration.limits().start()).isEqualTo(Duration.ofSeconds(90));
         assertThat(configuration.limits().stop()).isEqualTo(Duration.ofSeconds(10));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void readsTheFileHoweverItWasSaved(SavedText form) throws Exception {
+        NodeConfiguration clean = files.load();
+        form.write(clean.file(), Files.readString(clean.file()));
+
+        assertThat(NodeConfiguration.load(clean.file()).cluster()).isEqualTo(clean.cluster());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hunter2", "a = hunter2@", "a = \"hunter2\\x\"", "hunter2..b = 1", "a = ${hunter2..}"})
+    void namesTheLineOfASyntaxErrorWithoutQuotingIt(String line) throws Exception {
+        Path file = Files.writeString(directory.resolve("pin"), "\n" + line);
+
+        assertThatThrownBy(() -> NodeConfiguration.load(file))
+                .hasMessageStartingWith(file + ": 2: invalid syntax")
+                .hasMessageNotContaining("hunter");
     }
 
     @Test

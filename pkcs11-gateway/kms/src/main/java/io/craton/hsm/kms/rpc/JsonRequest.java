@@ -7,6 +7,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.craton.hsm.core.Utf8;
 import io.craton.hsm.core.fault.Refusal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +42,9 @@ final class JsonRequest {
     }
 
     static void read(byte[] body, Message.Builder request, SecretArrays arrays) {
+        if (!Utf8.isValid(body)) {
+            throw Refusal.malformed("The body is not valid JSON in UTF-8.");
+        }
         try (JsonParser parser = JSON.createParser(body)) {
             boolean isObject = parser.nextToken() == JsonToken.START_OBJECT;
             if (isObject) {

@@ -119,7 +119,7 @@ public record VaultRequest(KmsRequest http, Operation operation, List<String> pa
                     .forEach(form::put);
             return form;
         }
-        throw Refusal.malformed("The body must be one JSON object without duplicate members, with at most "
+        throw Refusal.malformed("The body must be one JSON object without duplicate members, in UTF-8, with at most "
                 + Json.MAX_DEPTH + " levels and " + Json.MAX_TOKENS + " names and values, or a form of at most "
                 + MAX_FORM_BYTES / 1024 + " KiB.");
     }

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.console.page;
 
 import io.craton.hsm.core.SecretJson;
+import io.craton.hsm.core.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,11 @@ public final class Form implements AutoCloseable {
         byte[] name = decoded(body, from, equals);
         byte[] value = decoded(body, Math.min(equals + 1, end), end);
         String key = new String(name, StandardCharsets.UTF_8);
-        if (key.isEmpty() || fields.size() + listed.size() >= MAX_FIELDS || fields.containsKey(key)) {
+        if (key.isEmpty()
+                || !Utf8.isValid(name)
+                || !Utf8.isValid(value)
+                || fields.size() + listed.size() >= MAX_FIELDS
+                || fields.containsKey(key)) {
             Arrays.fill(value, (byte) 0);
             return false;
         }

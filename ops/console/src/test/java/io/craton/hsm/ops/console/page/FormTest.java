@@ -28,6 +28,12 @@ class FormTest {
     }
 
     @Test
+    void refusesAFieldThatIsNotUtf8() {
+        assertThat(Form.read("pin=p%E4ss".getBytes(UTF_8))).isEmpty();
+        assertThat(Form.read("p%E4n=1".getBytes(UTF_8))).isEmpty();
+    }
+
+    @Test
     void wipesTheBodyItWasReadFrom() {
         byte[] body = "pin=1234".getBytes(UTF_8);
         assertThat(Form.read(body)).isPresent();
