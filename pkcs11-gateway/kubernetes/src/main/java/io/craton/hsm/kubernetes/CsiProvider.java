@@ -64,7 +64,9 @@ final class CsiProvider extends CSIDriverProviderGrpc.CSIDriverProviderImplBase 
     }
 
     private Volume volume(MountRequest request) {
-        if (!JsonText.parse("The field secrets", request.getSecrets()).isEmpty()) {
+        // With serviceAccountTokenInSecrets, the kubelet passes the pod's tokens here.
+        JsonNode secrets = JsonText.parse("The field secrets", request.getSecrets());
+        if (secrets.size() > (secrets.has(POD_TOKENS) ? 1 : 0)) {
             throw Replies.invalid(
                     "nodePublishSecretRef is not supported. The pod's service account is its credential.");
         }
@@ -74,7 +76,7 @@ final class CsiProvider extends CSIDriverProviderGrpc.CSIDriverProviderImplBase 
         }
         JsonNode attributes = JsonText.parse("The field attributes", request.getAttributes());
         VolumeSpec spec = VolumeSpec.of(attributes);
-        String jwt = podToken(attributes);
+        String jwt = podToken(secrets.has(POD_TOKENS) ? secrets : attributes);
 
         // Each object is read once, so that a user name and its password come from the same version.
         Map<VolumeSpec.Source, Content> contents = new HashMap<>();
@@ -98,8 +100,8 @@ final class CsiProvider extends CSIDriverProviderGrpc.CSIDriverProviderImplBase 
     }
 
     /** The tokens for other audiences never leave this process. */
-    private String podToken(JsonNode attributes) {
-        String jwt = JsonText.parse(POD_TOKENS, attributes.path(POD_TOKENS).asText())
+    private String podToken(JsonNode source) {
+        String jwt = JsonText.parse(POD_TOKENS, source.path(POD_TOKENS).asText())
                 .path(audience)
                 .path("token")
                 .asText();
@@ -131,7 +133,7 @@ final class CsiProvider extends CSIDriverProviderGrpc.CSIDriverProviderImplBase 
 
     private static ByteString field(VolumeSpec.Entry entry, Content content) {
         String subject = "The object for " + entry.file();
-        JsonNode value = JsonText.parse(subject, content.bytes().toStringUtf8()).path(entry.field());
+        JsonNode value = JsonText.parse(subject, content.bytes().newInput()).path(entry.field());
         if (value.isMissingNode()) {
             throw Replies.invalid(subject + " has no field \"" + Printable.shortened(entry.field()) + "\".");
         }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.file.SavedText;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
@@ -147,6 +148,35 @@ abstract class CsiProviderCases {
         assertThatThrownBy(() -> mount(PASSWORD)).hasMessageContaining("tokenRequests");
         request.setSecrets("{\"token\":\"other\"}");
         assertThatThrownBy(() -> mount(PASSWORD)).hasMessageContaining("nodePublishSecretRef");
+    }
+
+    /** As version 1.6 of the driver does from Kubernetes 1.35 on. It also copies them into the attributes. */
+    @Test
+    void takesThePodsTokensFromTheSecrets() {
+        ObjectNode secrets = JsonNodeFactory.instance.objectNode().set(POD_TOKENS, attributes.get(POD_TOKENS));
+        request.setSecrets(secrets.toString());
+        assertThat(mount(PASSWORD).getFiles(0).getContents().toStringUtf8()).isEqualTo("hunter2");
+
+        // The author of a pod or class can set this attribute.
+        attributes.put(POD_TOKENS, tokens("other", "export,verify"));
+        assertThat(mount(PASSWORD).getFiles(0).getContents().toStringUtf8()).isEqualTo("hunter2");
+
+        request.setSecrets(secrets.put("token", "other").toString());
+        assertThatThrownBy(() -> mount(PASSWORD)).hasMessageContaining("nodePublishSecretRef");
+    }
+
+    @Test
+    void readsAFieldOfAFileFromWindowsAndReplacesNoBytes() {
+        String json = "{\"password\":\"p\u00e4ss\"}\n";
+        token.keys().secrets().create("wide", Octets.wrap(SavedText.POWERSHELL.bytes(json)));
+        token.keys().secrets().create("latin", Octets.wrap(json.getBytes(StandardCharsets.ISO_8859_1)));
+
+        assertThat(mount(PASSWORD.replace("db", "wide"))
+                        .getFiles(0)
+                        .getContents()
+                        .toStringUtf8())
+                .isEqualTo("p\u00e4ss");
+        assertThatThrownBy(() -> mount(PASSWORD.replace("db", "latin"))).hasMessageContaining("UTF-8");
     }
 
     @Test
