@@ -29,6 +29,6 @@ public final class Main {
             command.getErr().println("craton: " + (failure instanceof IOException ? failure.getMessage() : failure));
             return ExitCode.FAILED;
         });
-        return ProgramArguments.execute(program, arguments);
+        return ProgramArguments.execute(ProgramArguments.guarded(program), arguments);
     }
 }

@@ -1,5 +1,6 @@
 package io.craton.hsm.kubernetes;
 
+import io.craton.hsm.core.UnknownArguments;
 import io.grpc.BindableService;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -9,9 +10,12 @@ import java.util.Objects;
 import java.util.logging.Logger;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The command line of craton-kubernetes. Each command serves one socket until the process is stopped. */
 @Command(
@@ -45,10 +49,13 @@ public final class KubernetesMain {
 
     /** Its exit code is 2 for wrong settings, and 1 for other failures. */
     public static CommandLine commandLine() {
-        CommandLine program = new CommandLine(new KubernetesMain());
+        CommandLine program = new CommandLine(new KubernetesMain()).setExpandAtFiles(false);
         String version = "Craton HSM " + version();
         program.getCommandSpec().version(version);
         program.getSubcommands().values().forEach(it -> it.getCommandSpec().version(version));
+        IParameterExceptionHandler standard = program.getParameterExceptionHandler();
+        program.setParameterExceptionHandler(
+                (failure, arguments) -> standard.handleParseException(masked(failure), arguments));
         return program.setExecutionExceptionHandler((failure, command, _) -> {
             String reason = switch (failure) {
                 case StatusRuntimeException refusal -> refusal.getStatus().getDescription();
@@ -58,6 +65,16 @@ public final class KubernetesMain {
             command.getErr().println(NAME + ": " + reason);
             return failure instanceof IOException ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.USAGE;
         });
+    }
+
+    /** An argument that is too many may be an API token. */
+    private static ParameterException masked(ParameterException failure) {
+        CommandLine command = failure.getCommandLine();
+        return failure instanceof UnmatchedArgumentException unmatched
+                        && !unmatched.getUnmatched().isEmpty()
+                ? new UnmatchedArgumentException(
+                        command, UnknownArguments.masked(unmatched.getUnmatched(), command.getParent() == null))
+                : failure;
     }
 
     static String version() {

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cert;
 
 import io.craton.hsm.ops.program.ExitCode;
+import io.craton.hsm.ops.program.ProgramArguments;
 import io.craton.hsm.ops.program.ProgramVersion;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
@@ -36,12 +37,12 @@ public final class CertCli {
     }
 
     static int execute(String... arguments) {
-        return program().execute(arguments);
+        return ProgramArguments.execute(program(), arguments);
     }
 
     public static CommandLine program() {
-        return new CommandLine(new CertCli())
-                .addSubcommand("completion", new GenerateCompletion())
+        return ProgramArguments.guarded(
+                        new CommandLine(new CertCli()).addSubcommand("completion", new GenerateCompletion()))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler((failure, command, _) -> {
                     // Our own errors have self-contained messages; for other exceptions, print the type too.

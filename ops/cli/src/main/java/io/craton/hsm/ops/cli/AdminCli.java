@@ -224,6 +224,7 @@ public final class AdminCli implements GlobalOptions {
             line.addSubcommand(new CommandLine(new GenerateCompletion()).setCommandName(COMPLETION));
         }
         line.setParameterExceptionHandler(briefErrors(line.getParameterExceptionHandler()));
+        ProgramArguments.guarded(line);
         return line.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler((failure, command, _) -> {
             // A refused sign-in has not used the saved credentials.
             String advice = command.getCommand() instanceof LoginCommand ? "" : options.adviceOnDenial(failure);

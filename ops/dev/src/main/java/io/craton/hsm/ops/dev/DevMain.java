@@ -69,8 +69,7 @@ public final class DevMain implements Callable<Integer> {
     }
 
     static CommandLine commandLine(Map<String, String> environment) {
-        return new CommandLine(new DevMain())
-                .setExpandAtFiles(false)
+        CommandLine line = new CommandLine(new DevMain())
                 .setDefaultValueProvider(argument -> argument instanceof OptionSpec option
                         ? Optional.ofNullable(environment.get(DevOptions.variable(option.longestName())))
                                 .filter(value -> !value.isEmpty() && !option.usageHelp() && !option.versionHelp())
@@ -81,6 +80,7 @@ public final class DevMain implements Callable<Integer> {
                         : null)
                 .setParameterExceptionHandler((failure, _) -> report(failure, failure.getCommandLine()))
                 .setExecutionExceptionHandler((failure, command, _) -> report(failure, command));
+        return ProgramArguments.guarded(line);
     }
 
     @Override

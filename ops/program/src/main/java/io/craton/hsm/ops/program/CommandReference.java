@@ -41,7 +41,8 @@ public final class CommandReference implements Callable<Integer> {
     private CommandReference() {}
 
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new CommandReference()).execute(arguments));
+        System.exit(ProgramArguments.guarded(new CommandLine(new CommandReference()))
+                .execute(arguments));
     }
 
     @Override

@@ -69,10 +69,10 @@ public final class SetupMain {
         commands.values().stream()
                 .filter(type -> named == null || type == named)
                 .forEach(line::addSubcommand);
-        return line.setCaseInsensitiveEnumValuesAllowed(true)
-                .setExpandAtFiles(false)
+        line.setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((failure, _) -> report(failure, failure.getCommandLine()))
                 .setExecutionExceptionHandler((failure, command, _) -> report(failure, command));
+        return ProgramArguments.guarded(line);
     }
 
     private static int report(Exception failure, CommandLine command) {

@@ -143,7 +143,11 @@ public final class VectorFile {
                 throw new VectorException(path + " has data after the end of the JSON document");
             }
         } catch (JsonProcessingException e) {
-            throw new VectorException(path + " is not valid JSON: " + e.getOriginalMessage());
+            // The parser's message quotes the file, which may be a secret that was named by mistake.
+            throw new VectorException(path + " is not valid JSON"
+                    + (e.getLocation() == null
+                            ? ""
+                            : " in line " + e.getLocation().getLineNr()));
         }
     }
 
