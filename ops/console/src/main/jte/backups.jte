@@ -62,7 +62,11 @@
       @for(BackupApi.StoredBackup backup : list.rows())
         !{String name = backup.name();}
         <tr>
-          <th scope="row">@template.ui.time(frame = frame, at = backup.created(), style = "second")</th>
+          <th scope="row">@template.ui.time(frame = frame, at = backup.created(), style = "second")
+            @if(backup.missingKeys() != null && !backup.missingKeys().isEmpty())
+              @template.ui.badge(text = "needs another cluster key", tone = "warn")
+            @endif
+          </th>
           <td data-label="Age">${Format.ago(backup.created())}</td>
           <td class="wide-only">@template.ui.code(value = name, shown = name, what = "the name " + name)</td>
           <td class="num" data-label="Bytes">${Format.count(backup.bytes())}</td>
@@ -74,6 +78,9 @@
         </tr>
       @endfor
     `)
+    @if(report.total() > report.backups().size())
+      <p class="muted">These are the newest ${Format.count(report.backups().size())} of ${Format.count(report.total())} backups.</p>
+    @endif
   @endif
   <details>
     <summary>Restore a backup</summary>

@@ -86,7 +86,13 @@
       @elseif(step == 3)
         @template.ui.needs(frame = frame, operation = AdminOperation.CLUSTER_KEY_FINISH, content = @`
           @template.ui.confirm(frame = frame, label = "Delete", about = "the old cluster key", action = "/nodes/cluster-key/finish",
-              cli = "craton-admin cluster key finish", loss = "Older backups can then be restored only with a copy of the old key file.")
+              cli = "craton-admin cluster key finish", loss = "Older backups can then be restored only with a copy of the old key file.",
+              content = @`
+            <p>The node first makes a backup under the new key.</p>
+            @if(Boolean.TRUE.equals(keys.backupsNeedOldKey()))
+              @template.ui.check(label = "I have a copy of the old key, or need none of the older backups", name = "oldKeySaved")
+            @endif
+          `)
         `)
       @endif
     `)

@@ -130,6 +130,20 @@ public final class ClusterKey implements AutoCloseable {
         return new OpenKeyFile(new KeyRing(copies, copies.get(ring.keys().indexOf(ring.active())), List.of()));
     }
 
+    /**
+     * Copies the active key and the other keys that are not {@code omitted}. The copy has no file, and does not follow
+     * a rotation. The caller closes it.
+     */
+    public synchronized ClusterKey copyWithout(Collection<KeyId> omitted) {
+        List<RootKey> kept = ring.keys().stream()
+                .filter(key -> key == ring.active() || !omitted.contains(key.id()))
+                .toList();
+        List<RootKey> copies = kept.stream()
+                .map(key -> key.bytes().withBytes(bytes -> RootKey.of(bytes.clone())))
+                .toList();
+        return new ClusterKey(null, null, new KeyRing(copies, copies.get(kept.indexOf(ring.active())), List.of()));
+    }
+
     /** Whether the operator provides every key in the key file. The node then never writes a key to disk. */
     public boolean isProvided() {
         return provided != null;

@@ -3,6 +3,7 @@ package io.craton.hsm.crypto.seal;
 import io.craton.hsm.core.Octets;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /**
  * Identifies a cluster key: 8 bytes derived from the key, the same on every node. It reveals nothing about the key and
@@ -22,6 +23,11 @@ public record KeyId(Octets value) {
     static KeyId of(byte[] key) {
         // Validated modules do not derive as few as 8 bytes.
         return new KeyId(Octets.copyOf(StorageCrypto.hkdf(key, new byte[0], INFO, ClusterKey.BYTES), 0, BYTES));
+    }
+
+    /** The cluster key that a blob names as the one that has sealed it. Only opening the blob confirms this. */
+    public static Optional<KeyId> inBlob(Octets blob) {
+        return RootSealer.keyOf(blob);
     }
 
     /** Hexadecimal. */

@@ -88,7 +88,7 @@ public class FakeNode implements NodeAccess, LocalServices.Status {
         with(ApprovalRules.STANDARD);
         backups = new BackupScheduler(
                 "n1",
-                new Backups(configuration, null, KEY, "test", TimeOfDay.CLOCK, _ -> {}),
+                new Backups(configuration, null, KEY, "test", TimeOfDay.CLOCK, _ -> {}, List::of),
                 Optional::empty,
                 () -> false,
                 TimeOfDay.CLOCK,

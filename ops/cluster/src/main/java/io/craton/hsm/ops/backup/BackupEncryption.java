@@ -11,6 +11,7 @@ import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.backup.BackupEnvelope.Header;
 import io.craton.hsm.ops.backup.BackupEnvelope.Protection;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,6 +24,9 @@ import java.util.Optional;
 
 /** Encrypts the archive of a cluster backup as a whole, under a random file key that the cluster key seals. */
 final class BackupEncryption {
+    /** More than the header of any cluster backup. */
+    static final int MAX_HEADER_BYTES = 512;
+
     private static final int RECORD_BYTES = 1 << 20;
     private static final byte[] CONTEXT = "backup file key".getBytes(StandardCharsets.US_ASCII);
 
@@ -60,10 +64,7 @@ final class BackupEncryption {
     /** Writes the archive. It is complete only if this method returns. */
     static void decrypt(InputStream source, ClusterKey key, OutputStream archive) throws IOException, BackupException {
         Header header = Header.read(source);
-        if (header.protection() != Protection.CLUSTER_KEY) {
-            throw new BackupException("this is the backup of a token; use 'craton-admin token restore'");
-        }
-        try (DataKey fileKey = fileKey(header.keySlot().toByteArray(), key)) {
+        try (DataKey fileKey = Slot.of(header).open(key)) {
             BackupEnvelope.Reader reader = new BackupEnvelope.Reader(source, header, fileKey);
             for (Optional<byte[]> next = reader.next(); next.isPresent(); next = reader.next()) {
                 archive.write(next.get());
@@ -71,22 +72,44 @@ final class BackupEncryption {
         }
     }
 
-    private static DataKey fileKey(byte[] slot, ClusterKey key) throws BackupException {
-        int end = slot.length == 0 ? 1 : 1 + Byte.toUnsignedInt(slot[0]) * KeyId.BYTES;
-        if (end > slot.length) {
-            throw BackupEnvelope.damaged();
+    /** The cluster keys that a restore needs, by the first bytes of a backup. They are not authenticated. */
+    static List<KeyId> neededKeys(byte[] beginning) throws IOException, BackupException {
+        return Slot.of(Header.read(new ByteArrayInputStream(beginning))).needed();
+    }
+
+    /**
+     * @param needed the key that has sealed the file key, and those before it: during a rotation, they seal some of
+     *     the records in the backup. A key after it was not in use yet.
+     */
+    private record Slot(List<KeyId> needed, Octets sealedFileKey) {
+        static Slot of(Header header) throws BackupException {
+            if (header.protection() != Protection.CLUSTER_KEY) {
+                throw new BackupException("this is the backup of a token; use 'craton-admin token restore'");
+            }
+            byte[] slot = header.keySlot().toByteArray();
+            int end = slot.length == 0 ? 1 : 1 + Byte.toUnsignedInt(slot[0]) * KeyId.BYTES;
+            if (end > slot.length) {
+                throw BackupEnvelope.damaged();
+            }
+            List<KeyId> ids = new ArrayList<>();
+            for (int at = 1; at < end; at += KeyId.BYTES) {
+                ids.add(new KeyId(Octets.copyOf(slot, at, KeyId.BYTES)));
+            }
+            Octets sealed = Octets.copyOf(slot, end, slot.length - end);
+            KeyId active = KeyId.inBlob(sealed).filter(ids::contains).orElseThrow(BackupEnvelope::damaged);
+            return new Slot(List.copyOf(ids.subList(0, ids.indexOf(active) + 1)), sealed);
         }
-        List<KeyId> ids = new ArrayList<>();
-        for (int at = 1; at < end; at += KeyId.BYTES) {
-            ids.add(new KeyId(Octets.copyOf(slot, at, KeyId.BYTES)));
+
+        DataKey open(ClusterKey key) throws BackupException {
+            if (!key.ids().containsAll(needed)) {
+                throw new BackupException("the backup was created with a different cluster key: it needs " + needed
+                        + ", and this node has " + key.ids() + "; use a key file from the time of the backup");
+            }
+            return key.sealer(Purpose.BACKUP)
+                    .openSecret(sealedFileKey, CONTEXT)
+                    .map(DataKey::of)
+                    .orElseThrow(BackupEnvelope::damaged);
         }
-        return key.sealer(Purpose.BACKUP)
-                .openSecret(Octets.copyOf(slot, end, slot.length - end), CONTEXT)
-                .map(DataKey::of)
-                .orElseThrow(() -> key.ids().containsAll(ids)
-                        ? BackupEnvelope.damaged()
-                        : new BackupException("the backup was created with a different cluster key: it needs " + ids
-                                + ", and this node has " + key.ids()));
     }
 
     private static final class RecordStream extends OutputStream {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,7 @@ public final class Backups {
     private final boolean approvedMode;
     private final ClusterTime clock;
     private final Consumer<Instant> made;
+    private final Supplier<List<KeyId>> unusedKeys;
     private final Path directory;
     private final BackupStore store;
     private final StoredBackups stored;
@@ -60,6 +62,7 @@ public final class Backups {
     /**
      * @param version the program version
      * @param made told the time of each backup that has reached the configured destination
+     * @param unusedKeys the former cluster keys that no data depends on any more; may block
      */
     public Backups(
             NodeConfiguration configuration,
@@ -67,7 +70,8 @@ public final class Backups {
             ClusterKey key,
             String version,
             ClusterTime clock,
-            Consumer<Instant> made) {
+            Consumer<Instant> made,
+            Supplier<List<KeyId>> unusedKeys) {
         this.raft = raft;
         this.key = key;
         this.cluster = configuration.cluster().name();
@@ -75,6 +79,7 @@ public final class Backups {
         this.approvedMode = configuration.crypto().mechanisms().approvedOnly();
         this.clock = clock;
         this.made = made;
+        this.unusedKeys = unusedKeys;
         this.directory = BackupSettings.localDirectory(configuration.node().dataDirectory());
         this.store = BackupStore.of(configuration.backup());
         this.stored = new StoredBackups(store, cluster, key, directory.resolve("verifying"));
@@ -113,6 +118,34 @@ public final class Backups {
      * @param isLocal whether to keep the backup on this node, whatever the configured destination
      */
     public Backup make(boolean isLocal) throws BackupException {
+        BackupStore target = isLocal ? new DirectoryStore(directory) : store;
+        Backup backup = make(target, unusedKeys.get());
+        if (target.equals(store)) {
+            made.accept(backup.name().created());
+        }
+        return backup;
+    }
+
+    /**
+     * Makes the backup that lets the former cluster keys go, and reads it back from the destination. It is not
+     * recorded as the last backup, so that a repeated attempt does not take it for one that needs those keys.
+     *
+     * @param former keys that no data depends on any more
+     */
+    public Backup makeWithout(List<KeyId> former) throws BackupException {
+        Backup backup = make(store, former);
+        stored.verify(backup.name());
+        return backup;
+    }
+
+    /** Whether the destination or this node has a backup that may need another cluster key than the active one. */
+    public boolean mayNeedFormerKey() throws BackupException {
+        return stored.mayNeedFormerKey()
+                || new StoredBackups(new DirectoryStore(directory), cluster, key, directory.resolve("verifying"))
+                        .mayNeedFormerKey();
+    }
+
+    private Backup make(BackupStore target, List<KeyId> unused) throws BackupException {
         try {
             if (!lock.tryLock(TURN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new BackupException("another backup is in progress on this node");
@@ -121,13 +154,9 @@ public final class Backups {
             Thread.currentThread().interrupt();
             throw new BackupException("the node is stopping", e);
         }
-        try {
-            BackupStore target = isLocal ? new DirectoryStore(directory) : store;
-            Backup backup = make(target, new BackupName(cluster, clock.instant()));
-            if (target.equals(store)) {
-                made.accept(backup.name().created());
-            }
-            return backup;
+        // The header lists the keys of this copy. The node's own ring can lose a key that the snapshots still need.
+        try (ClusterKey keys = key.copyWithout(unused)) {
+            return write(target, new BackupName(cluster, clock.instant()), keys);
         } catch (JournalException e) {
             throw new BackupException("backup failed: " + e.getMessage(), e);
         } catch (DamagedException e) {
@@ -143,7 +172,7 @@ public final class Backups {
     }
 
     /** The work directory is on the file system of the node's data, because snapshots are copied as links. */
-    private Backup make(BackupStore target, BackupName name) throws IOException {
+    private Backup write(BackupStore target, BackupName name, ClusterKey keys) throws IOException, BackupException {
         Path work = directory.resolve("snapshots.new");
         Directories.delete(work);
         DirectoryStore.createPrivate(work);
@@ -151,6 +180,9 @@ public final class Backups {
             Path snapshots = work.resolve("groups");
             progress.begin("Taking and checking the snapshots for", 0);
             List<Position> groups = raft.copySnapshots(snapshots, SNAPSHOT_TIMEOUT);
+            if (!key.active().equals(keys.active())) {
+                throw new BackupException("a new cluster key was activated during the backup; try again");
+            }
             Manifest manifest = new Manifest(
                     Manifest.FORMAT,
                     cluster,
@@ -164,7 +196,7 @@ public final class Backups {
                             .toList(),
                     BackupFile.digests(snapshots));
             Path file = work.resolve(name.toString());
-            BackupFile.write(file, manifest, snapshots, key, progress);
+            BackupFile.write(file, manifest, snapshots, keys, progress);
             progress.begin("Storing", Files.size(file));
             target.put(name, file);
             return new Backup(name, target.locate(name.toString()), Files.size(file), groups);

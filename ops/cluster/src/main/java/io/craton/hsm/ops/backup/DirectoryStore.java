@@ -113,7 +113,7 @@ record DirectoryStore(Path directory) implements BackupStore {
     }
 
     /** Does not follow links: whoever can write to the directory must not get other files of the node. */
-    private static byte[] read(Path path, long offset, int length) throws IOException {
+    static byte[] read(Path path, long offset, int length) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
             return Channels.newInputStream(file.position(offset)).readNBytes(length);
         }

@@ -2,13 +2,17 @@ package io.craton.hsm.ops.backup;
 
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.KeyId;
 import io.craton.hsm.formats.file.Directories;
 import io.craton.hsm.ops.backup.BackupStore.Entry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +28,11 @@ public final class StoredBackups {
     /** The search for intact backups ends after this many that cannot be verified. */
     private static final int MAX_UNVERIFIED = 5;
 
+    /** {@link #neededKeys} reads this many headers, and then more until the time is up. */
+    private static final int MIN_HEADERS = 5;
+
+    private static final Duration HEADER_TIME = Duration.ofSeconds(1);
+
     /** @param intact the newest intact backup; empty if nothing had to be verified */
     public record Expiry(List<Entry> expired, int kept, Optional<BackupName> intact) {}
 
@@ -36,6 +45,9 @@ public final class StoredBackups {
 
     /** The listed backups whose latest verification by this object succeeded. */
     private final Set<BackupName> verified = ConcurrentHashMap.newKeySet();
+
+    /** What the headers of listed backups say. */
+    private final Map<BackupName, List<KeyId>> needed = new ConcurrentHashMap<>();
 
     /** @param scratch a directory that this object creates and deletes as needed */
     public StoredBackups(BackupStore store, String cluster, ClusterKey key, Path scratch) {
@@ -57,10 +69,53 @@ public final class StoredBackups {
     /** The newest first. */
     public List<Entry> list() throws BackupException {
         try {
-            return store.newestFirst(cluster);
+            List<Entry> all = store.newestFirst(cluster);
+            Set<BackupName> names = all.stream().map(Entry::name).collect(Collectors.toSet());
+            verified.retainAll(names);
+            needed.keySet().retainAll(names);
+            return all;
         } catch (IOException e) {
             throw BackupException.of("cannot list " + location(), e);
         }
+    }
+
+    /**
+     * The cluster keys that each of these backups needs. A backup is left out if its header is unreadable, or if there was
+     * no time for it; the next call goes on from there.
+     */
+    public Map<BackupName, List<KeyId>> neededKeys(List<Entry> entries) {
+        long deadline = System.nanoTime() + HEADER_TIME.toNanos();
+        int read = 0;
+        Map<BackupName, List<KeyId>> found = new HashMap<>();
+        for (Entry entry : entries) {
+            BackupName name = entry.name();
+            if (!needed.containsKey(name) && (read++ < MIN_HEADERS || System.nanoTime() - deadline < 0)) {
+                try {
+                    readHeader(name);
+                } catch (IOException | BackupException e) {
+                    LOG.debug("cannot read the header of {}: {}", name, e.toString());
+                }
+            }
+            Optional.ofNullable(needed.get(name)).ifPresent(keys -> found.put(name, keys));
+        }
+        return found;
+    }
+
+    private void readHeader(BackupName name) throws IOException, BackupException {
+        needed.put(name, BackupEncryption.neededKeys(store.read(name, 0, BackupEncryption.MAX_HEADER_BYTES)));
+    }
+
+    /** Those of the keys that this node does not have. */
+    public List<KeyId> missing(List<KeyId> keys) {
+        List<KeyId> own = key.ids();
+        return keys.stream().filter(id -> !own.contains(id)).toList();
+    }
+
+    /** Whether a backup may need another key than the active one. */
+    boolean mayNeedFormerKey() throws BackupException {
+        List<Entry> all = list();
+        Map<BackupName, List<KeyId>> keys = neededKeys(all);
+        return !all.stream().allMatch(entry -> List.of(key.active()).equals(keys.get(entry.name())));
     }
 
     /** Empty unless the text is the name of a backup of this cluster. */
@@ -94,6 +149,9 @@ public final class StoredBackups {
                 progress.begin("Fetching", bytes);
                 store.copy(name, copy);
                 Manifest manifest = BackupFile.unpack(copy, key, scratch.resolve("unpacked"), progress);
+                needed.put(
+                        name,
+                        BackupEncryption.neededKeys(DirectoryStore.read(copy, 0, BackupEncryption.MAX_HEADER_BYTES)));
                 verified.add(name);
                 return manifest;
             } finally {
@@ -140,9 +198,13 @@ public final class StoredBackups {
                 Optional.of(intact.getFirst().name()));
     }
 
+    private boolean isVerifiedForCurrentKeys(BackupName name) {
+        List<KeyId> keys = needed.get(name);
+        return verified.contains(name) && keys != null && missing(keys).isEmpty();
+    }
+
     /** Up to {@code count} backups, and at least one. The first is read now, the others once in the life of this object. */
     private List<Entry> newestIntact(List<Entry> newestFirst, int count) throws BackupException {
-        verified.retainAll(newestFirst.stream().map(Entry::name).collect(Collectors.toSet()));
         List<Entry> intact = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         for (Entry entry : newestFirst) {
@@ -150,7 +212,7 @@ public final class StoredBackups {
                 break;
             }
             try {
-                if (intact.isEmpty() || !verified.contains(entry.name())) {
+                if (intact.isEmpty() || !isVerifiedForCurrentKeys(entry.name())) {
                     verify(entry.name());
                 }
                 intact.add(entry);

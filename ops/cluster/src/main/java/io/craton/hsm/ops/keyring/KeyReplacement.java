@@ -96,6 +96,12 @@ public final class KeyReplacement implements AutoCloseable {
         void remember() throws IOException;
     }
 
+    /** Keeps the cluster restorable when the former keys go. */
+    public interface BackupStep {
+        /** Stores a backup that needs none of these keys, or throws. */
+        void backUpWithout(List<KeyId> former);
+    }
+
     /**
      * Does not take ownership of its arguments.
      *
@@ -309,14 +315,57 @@ public final class KeyReplacement implements AutoCloseable {
         return decision;
     }
 
-    /** Removes the former keys from every node if no data is sealed with them. Blocks for several seconds. */
-    public Decision finish() throws UnavailableException {
+    /**
+     * Removes the former keys from every node if no data is sealed with them, and only after a backup that does not need
+     * them. Blocks for as long as the backup takes.
+     */
+    public Decision finish(BackupStep backup) throws UnavailableException {
+        Decision planned = finishing().apply(agreed());
+        if (!(planned instanceof Decision.Accepted(ClusterKeyEvent.Finished finished))) {
+            return planned;
+        }
+        KeyId kept = new KeyId(finished.id());
+        if (!ring.active().equals(kept)) {
+            return new Decision.Lacking(List.of(raft.name()));
+        }
+        backup.backUpWithout(before(kept));
+        // Another rotation may have gone on meanwhile, whose key the backup does not have.
+        Decision decision = change(finishing()
+                .andThen(now -> now instanceof Decision.Accepted && !now.equals(planned)
+                        ? new Decision.Refused(ClusterKeys.Refusal.CHANGE_UNDER_WAY)
+                        : now));
+        poller.execute(this::poll);
+        return decision;
+    }
+
+    private Function<ClusterKeys, Decision> finishing() throws UnavailableException {
         List<NodeAnswer> answers = nodes.get();
         SortedSet<String> all = members(answers);
         List<String> remaining = FormerKeyRemoval.remaining(all, answers);
-        Decision decision = change(keys -> keys.finish(all, remaining));
-        poller.execute(this::poll);
-        return decision;
+        return keys -> keys.finish(all, remaining);
+    }
+
+    /** The former keys in this node's ring that no data is sealed with. Blocks during a rotation. */
+    public List<KeyId> unusedKeys() {
+        if (before(ring.active()).isEmpty()) {
+            return List.of();
+        }
+        try {
+            ClusterKeys agreed = agreed();
+            return (tryFinish(agreed) instanceof Decision.Accepted
+                            ? agreed.active().map(Added::id)
+                            : agreed.kept())
+                    .map(id -> before(new KeyId(id)))
+                    .orElse(List.of());
+        } catch (UnavailableException e) {
+            LOG.debug("without a majority, every cluster key counts as used: {}", e.getMessage());
+            return List.of();
+        }
+    }
+
+    private List<KeyId> before(KeyId id) {
+        List<KeyId> ids = ring.ids();
+        return ids.subList(0, Math.max(0, ids.indexOf(id)));
     }
 
     /** What {@link #finish} would decide now. Changes nothing; may block for a second. */

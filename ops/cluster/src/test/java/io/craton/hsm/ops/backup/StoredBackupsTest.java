@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.management.ThreadMXBean;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.KeyId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -413,5 +414,50 @@ class StoredBackupsTest {
         long half = directory.toFile().getUsableSpace() / 2;
         assertThatThrownBy(() -> DataDiskReserve.requireRoomToKeep(directory, half))
                 .hasMessageContaining("free space");
+    }
+
+    /** Adds a key to the ring, as the first step of a rotation does. */
+    private KeyId begin() throws IOException {
+        byte[] next = new byte[ClusterKey.BYTES];
+        Arrays.fill(next, (byte) 1);
+        ClusterKey.SealedKey sealed = key.seal(next);
+        key.add(sealed);
+        return sealed.id();
+    }
+
+    @Test
+    void aBackupFromDuringARotationNeedsBothKeys() throws Exception {
+        KeyId old = key.active();
+        KeyId next = begin();
+        key.activate(next);
+        BackupName during = store("prod", 1, 10);
+        assertThat(backups.mayNeedFormerKey()).isTrue();
+        key.keepOnly(List.of(next));
+        BackupName after = store("prod", 0, 10);
+
+        assertThatThrownBy(() -> backups.verify(during)).hasMessageContaining("it needs [" + old + ", " + next + "]");
+        assertThat(backups.neededKeys(backups.list()))
+                .isEqualTo(Map.of(during, List.of(old, next), after, List.of(next)));
+    }
+
+    @Test
+    void aBackupDoesNotNeedAKeyThatWasNotActiveYet() throws Exception {
+        begin();
+        BackupName name = store("prod", 0, 10);
+
+        assertThat(with(ClusterKey.of(new byte[ClusterKey.BYTES])).verify(name).cluster())
+                .isEqualTo("prod");
+    }
+
+    @Test
+    void backupsStopCountingForTheRetentionWhenTheirKeyIsDeleted() throws Exception {
+        backups.verify(store("prod", 3, 10));
+        backups.verify(store("prod", 2, 10));
+        KeyId next = begin();
+        key.activate(next);
+        key.keepOnly(List.of(next));
+        store("prod", 1, 10);
+
+        assertThat(expire(2, 0, false)).isEmpty();
     }
 }

@@ -12,6 +12,7 @@ import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.raft.GroupId;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -48,7 +49,10 @@ final class NodeBackups {
                         foundation.clusterKey(),
                         ProgramVersion.number(),
                         clock,
-                        made),
+                        made,
+                        () -> serving.get()
+                                .map(parts -> parts.services().keyReplacement().unusedKeys())
+                                .orElse(List.of())),
                 () -> serving.get()
                         .map(ServingParts::agreed)
                         .map(agreed -> new BackupScheduler.States(

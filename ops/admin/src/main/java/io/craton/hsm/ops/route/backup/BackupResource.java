@@ -4,6 +4,7 @@ import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.crypto.seal.KeyId;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.backup.BackupApi;
 import io.craton.hsm.ops.api.backup.BackupApi.Backup;
@@ -36,7 +37,9 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Creates and schedules cluster backups, and lists, downloads, verifies and expires those in this node's destination. */
 public final class BackupResource {
@@ -139,7 +142,7 @@ public final class BackupResource {
                 stored.location(),
                 schedule,
                 all.size(),
-                shown(all),
+                shown(stored, all),
                 service.backups().progress());
     }
 
@@ -152,11 +155,22 @@ public final class BackupResource {
         }
     }
 
-    private static List<StoredBackup> shown(List<BackupStore.Entry> entries) {
-        return entries.stream()
-                .limit(MAX_SHOWN)
-                .map(it -> new StoredBackup(it.name().toString(), it.name().created(), it.bytes()))
+    private static List<StoredBackup> shown(StoredBackups stored, List<BackupStore.Entry> entries) {
+        List<BackupStore.Entry> newest = entries.stream().limit(MAX_SHOWN).toList();
+        Map<BackupName, List<KeyId>> needed = stored.neededKeys(newest);
+        return newest.stream()
+                .map(it -> shown(stored, it, needed.get(it.name())))
                 .toList();
+    }
+
+    private static StoredBackup shown(StoredBackups stored, BackupStore.Entry entry, @Nullable List<KeyId> needed) {
+        return new StoredBackup(
+                entry.name().toString(),
+                entry.name().created(),
+                entry.bytes(),
+                needed == null
+                        ? null
+                        : stored.missing(needed).stream().map(KeyId::toString).toList());
     }
 
     private FilePart download(ApiCall<FilePart.From> call) {
@@ -224,7 +238,15 @@ public final class BackupResource {
             String words = (isDryRun ? "Would delete " : "Deleted ") + Wording.count(count, "backup")
                     + (isDryRun ? " and keep " : " and kept ") + expiry.kept() + "."
                     + expiry.intact().map(name -> " " + name + " is intact.").orElse("");
-            return new Expired(isDryRun, count, expiry.kept(), shown(expiry.expired()), words);
+            return new Expired(
+                    isDryRun,
+                    count,
+                    expiry.kept(),
+                    expiry.expired().stream()
+                            .limit(MAX_SHOWN)
+                            .map(it -> shown(service.backups().stored(), it, null))
+                            .toList(),
+                    words);
         });
     }
 
@@ -239,7 +261,7 @@ public final class BackupResource {
     }
 
     /** A problem with the content of a file has no cause, unlike a failure of the node or of the storage. */
-    static Refusal refused(BackupException failure) {
+    public static Refusal refused(BackupException failure) {
         String message = String.valueOf(failure.getMessage());
         return new Refusal(
                 switch (failure.getCause()) {

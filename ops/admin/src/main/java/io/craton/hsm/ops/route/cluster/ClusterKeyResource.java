@@ -9,11 +9,14 @@ import io.craton.hsm.core.keyring.ClusterKeys.Added;
 import io.craton.hsm.core.keyring.ClusterKeys.Decision;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
+import io.craton.hsm.ops.api.cluster.ClusterKeyApi.FinishRequest;
 import io.craton.hsm.ops.api.cluster.ClusterKeyApi.KeyRing;
 import io.craton.hsm.ops.api.cluster.ClusterKeyApi.RingKey;
 import io.craton.hsm.ops.api.cluster.ClusterKeyApi.SealedWithOldKey;
+import io.craton.hsm.ops.backup.BackupName;
 import io.craton.hsm.ops.keyring.FormerKeyRemoval.Remainder;
 import io.craton.hsm.ops.keyring.KeyReplacement;
+import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import java.util.ArrayList;
@@ -23,9 +26,11 @@ import org.jspecify.annotations.Nullable;
 /** Shows and replaces the cluster key. Responses contain only key IDs. */
 public final class ClusterKeyResource {
     private final NodeAccess node;
+    private final RotationBackups backups;
 
     public ClusterKeyResource(NodeAccess node) {
         this.node = node;
+        this.backups = new RotationBackups(node);
     }
 
     /** A call to {@link KeyReplacement}, which fails without a quorum. */
@@ -35,15 +40,43 @@ public final class ClusterKeyResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                Route.of(ClusterKeyApi.SHOW, _ -> ask(ClusterKeyResource::view)),
+                Route.of(ClusterKeyApi.SHOW, _ -> ask(replacement -> view(replacement, null))),
                 Route.of(ClusterKeyApi.BEGIN, _ -> ask(this::begin))
                         .describedAs(_ -> "Generate a new cluster key and send it to all nodes"),
                 Route.of(ClusterKeyApi.ACTIVATE, _ -> ask(replacement -> after(replacement.activate(), replacement)))
                         .describedAs(_ -> "Start encrypting with the new cluster key"),
-                Route.of(ClusterKeyApi.FINISH, _ -> ask(replacement -> after(replacement.finish(), replacement)))
-                        .describedAs(
-                                _ ->
-                                        "Delete the old cluster keys: older backups can then be restored only with a copy of them"));
+                Route.of(ClusterKeyApi.FINISH, call -> ask(replacement -> finish(call.request(), replacement)))
+                        .describedBy(call -> ask(replacement -> describeFinish(call.request(), replacement))));
+    }
+
+    private ChangeSummary describeFinish(FinishRequest request, KeyReplacement replacement)
+            throws UnavailableException {
+        if (replacement.agreed().active().isPresent()) {
+            requireOldKeySaved(request);
+        }
+        return ChangeSummary.of("Make a backup, and delete the old cluster keys: older backups can then be restored"
+                + " only with a copy of them");
+    }
+
+    private KeyRing finish(FinishRequest request, KeyReplacement replacement) throws UnavailableException {
+        List<BackupName> made = new ArrayList<>();
+        Decision decision = replacement.finish(former -> {
+            requireOldKeySaved(request);
+            made.add(backups.beforeDeleting(former));
+        });
+        return decision instanceof Decision.Accepted
+                ? view(
+                        replacement,
+                        backups.afterDeleting().orElseGet(made::getFirst).toString())
+                : after(decision, replacement);
+    }
+
+    private void requireOldKeySaved(FinishRequest request) {
+        if (!Boolean.TRUE.equals(request.oldKeySaved()) && backups.needOldKey()) {
+            throw Refusal.conflict("The old key was not deleted, because the backups made so far need it. Copy a node's"
+                    + " key file, which has both keys now, to a safe place. Then run 'craton-admin cluster key finish"
+                    + " --old-key-saved'.");
+        }
     }
 
     private <R> R ask(ReplacementCall<R> call) {
@@ -62,10 +95,10 @@ public final class ClusterKeyResource {
         return after(replacement.begin(), replacement);
     }
 
-    private static KeyRing after(Decision decision, KeyReplacement replacement) throws UnavailableException {
+    private KeyRing after(Decision decision, KeyReplacement replacement) throws UnavailableException {
         return switch (decision) {
-            case Decision.Accepted(ClusterKeyEvent _) -> view(replacement);
-            case Decision.Nothing() -> view(replacement);
+            case Decision.Accepted(ClusterKeyEvent _) -> view(replacement, null);
+            case Decision.Nothing() -> view(replacement, null);
             case Decision.Refused(var reason) -> throw Refusal.conflict(words(reason));
             case Decision.Lacking(List<String> nodes) ->
                 throw Refusal.conflict(
@@ -86,7 +119,7 @@ public final class ClusterKeyResource {
         };
     }
 
-    private static KeyRing view(KeyReplacement replacement) throws UnavailableException {
+    private KeyRing view(KeyReplacement replacement, @Nullable String backup) throws UnavailableException {
         ClusterKeys agreed = replacement.agreed();
         String first = replacement.first(agreed).toString();
         List<RingKey> keys = new ArrayList<>();
@@ -94,12 +127,15 @@ public final class ClusterKeyResource {
         agreed.added()
                 .forEach(key -> keys.add(
                         new RingKey(key.id().toHex(), List.copyOf(key.storedBy()), List.copyOf(key.usedBy()))));
+        Decision finish = agreed.active().isEmpty() ? new Decision.Nothing() : replacement.tryFinish(agreed);
         return new KeyRing(
                 agreed.active().map(Added::id).map(id -> id.toHex()).orElse(first),
                 agreed.coming().map(Added::id).map(id -> id.toHex()).orElse(null),
                 keys,
                 replacement.left().stream().map(ClusterKeyResource::left).toList(),
-                agreed.active().isEmpty() ? null : waitingFor(replacement.tryFinish(agreed)));
+                waitingFor(finish),
+                finish instanceof Decision.Accepted ? backups.needOldKey() : null,
+                backup);
     }
 
     private static @Nullable String waitingFor(Decision finish) {

@@ -24,7 +24,15 @@ public final class BackupApi {
     public static final Endpoint<ScheduleRequest, Schedule> SET_SCHEDULE =
             new Endpoint<>(AdminOperation.BACKUP_SCHEDULE_SET, ScheduleRequest.class, Schedule.class);
 
-    public record StoredBackup(String name, Instant created, long bytes) {}
+    /**
+     * @param missingKeys the IDs of the cluster keys that a restore needs, and that this node does not have; absent if
+     *     the node has not read this from the backup
+     */
+    public record StoredBackup(
+            String name,
+            Instant created,
+            long bytes,
+            @Nullable List<String> missingKeys) {}
 
     /**
      * @param intervalSeconds 0 if no backups are scheduled

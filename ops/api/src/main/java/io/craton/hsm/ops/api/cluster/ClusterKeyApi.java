@@ -19,8 +19,8 @@ public final class ClusterKeyApi {
             new Endpoint<>(AdminOperation.CLUSTER_KEY_BEGIN, Empty.class, KeyRing.class);
     public static final Endpoint<Empty, KeyRing> ACTIVATE =
             new Endpoint<>(AdminOperation.CLUSTER_KEY_ACTIVATE, Empty.class, KeyRing.class);
-    public static final Endpoint<Empty, KeyRing> FINISH =
-            new Endpoint<>(AdminOperation.CLUSTER_KEY_FINISH, Empty.class, KeyRing.class);
+    public static final Endpoint<FinishRequest, KeyRing> FINISH =
+            new Endpoint<>(AdminOperation.CLUSTER_KEY_FINISH, FinishRequest.class, KeyRing.class);
     public static final Endpoint<Empty, Protection> PROTECTION_SHOW =
             new Endpoint<>(AdminOperation.CLUSTER_KEY_PROTECTION_SHOW, Empty.class, Protection.class);
     public static final Endpoint<ProtectRequest, Protection> PROTECT =
@@ -41,13 +41,20 @@ public final class ClusterKeyApi {
      * @param left the data still sealed with old keys, by node and group; empty until every node uses only the active
      *     key
      * @param waitingFor why the old keys cannot be deleted yet; absent if they can, or if there are none
+     * @param backupsNeedOldKey whether deleting them needs {@code oldKeySaved}; absent until they can be deleted
+     * @param backup only after they were deleted: the name of a new backup, which needs only the active key
      */
     public record KeyRing(
             String active,
             @Nullable String coming,
             List<RingKey> keys,
             List<SealedWithOldKey> left,
-            @Nullable String waitingFor) {}
+            @Nullable String waitingFor,
+            @Nullable Boolean backupsNeedOldKey,
+            @Nullable String backup) {}
+
+    /** @param oldKeySaved confirms that a copy of the old key is kept for the earlier backups, or that none is needed */
+    public record FinishRequest(@Nullable Boolean oldKeySaved) implements AuditedRequest {}
 
     /**
      * @param storedBy the nodes that have the key in their key ring; absent for the first key, which all nodes have

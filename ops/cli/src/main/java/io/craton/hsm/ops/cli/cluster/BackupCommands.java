@@ -133,7 +133,7 @@ public final class BackupCommands {
         @Override
         public Integer call() throws CliException {
             Response<BackupList> list = client().patient().call(BackupApi.LIST);
-            show(list, it -> heading(it) + table(it.backups()));
+            show(list, it -> heading(it) + tableWithKeys(it.backups()));
             if (list.value().total() == 0) {
                 note("Other nodes may have backups in their own directories. Ask them with --endpoint.");
             }
@@ -151,7 +151,10 @@ public final class BackupCommands {
                             list.progress().isEmpty()
                                     ? ""
                                     : "In progress: " + list.progress().getFirst(),
-                            "Backups:     " + list.total())
+                            "Backups:     " + list.total()
+                                    + (list.total() > list.backups().size()
+                                            ? " (the newest " + list.backups().size() + " are shown)"
+                                            : ""))
                     .filter(line -> !line.isEmpty())
                     .map(line -> PlainText.of(line) + "\n")
                     .collect(Collectors.joining());
@@ -162,6 +165,19 @@ public final class BackupCommands {
         TextTable table = new TextTable("NAME", "CREATED", "BYTES");
         backups.forEach(it -> table.row(it.name(), it.created(), it.bytes()));
         return backups.isEmpty() ? "" : "\n" + table;
+    }
+
+    private static String tableWithKeys(List<StoredBackup> backups) {
+        TextTable table = new TextTable("NAME", "CREATED", "BYTES", "CLUSTER KEY");
+        backups.forEach(it -> table.row(it.name(), it.created(), it.bytes(), keys(it.missingKeys())));
+        return backups.isEmpty() ? "" : "\n" + table;
+    }
+
+    private static String keys(@Nullable List<String> missing) {
+        if (missing == null) {
+            return "unknown";
+        }
+        return missing.isEmpty() ? "current" : "needs " + String.join(", ", missing);
     }
 
     /** A command for one backup. */

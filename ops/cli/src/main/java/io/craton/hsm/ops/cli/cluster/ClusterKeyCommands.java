@@ -109,13 +109,19 @@ final class ClusterKeyCommands {
             name = "finish",
             description = {
                 "Delete the old cluster keys once no data needs them.",
-                "Expect about two minutes in a small cluster, or 15 more if a node has crashed."
+                "First makes and checks a backup under the new key. Expect about two minutes in a small cluster, or 15 more if a node has crashed."
             })
     static final class Finish extends AdminCommand {
         private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
         @Option(names = "--timeout", paramLabel = "SECONDS", description = "Maximum time to wait (default: 1800).")
         private int waitSeconds = 1_800;
+
+        @Option(
+                names = "--old-key-saved",
+                description = "Confirm that you have a copy of the old key for the earlier backups, or need none of"
+                        + " them. Required if the cluster has made a backup.")
+        private boolean isOldKeySaved;
 
         @Mixin
         private Confirmation confirmation = new Confirmation();
@@ -127,9 +133,12 @@ final class ClusterKeyCommands {
                     () ->
                             "This deletes the old cluster keys from all nodes. Older backups can then be restored only with a copy of the old key file.");
             awaitResealing(client);
+            progress("Making a backup under the new key...");
             return report(
-                    client.call(ClusterKeyApi.FINISH),
-                    keys -> "Key " + keys.active() + " is now the only cluster key.");
+                    client.patient()
+                            .call(ClusterKeyApi.FINISH, new ClusterKeyApi.FinishRequest(isOldKeySaved ? true : null)),
+                    keys -> "Key " + keys.active() + " is now the only cluster key."
+                            + (keys.backup() == null ? "" : " It opens the new backup " + keys.backup() + "."));
         }
 
         /** When the time is up, the refusal of the request says what is left. */

@@ -29,7 +29,7 @@ public record ClusterKeyPages(RouteCaller api, PageWriter writer) implements Are
         routes.change(change("begin", ClusterKeyApi.BEGIN, "The new key is being sent to all nodes."));
         routes.change(
                 change("activate", ClusterKeyApi.ACTIVATE, "The new key is active. Keep a copy of the new key file."));
-        routes.change(change("finish", ClusterKeyApi.FINISH, "Old keys deleted. Create a new backup now."));
+        routes.change(change("finish", ClusterKeyApi.FINISH, "Old keys deleted. A backup was made under the new key."));
     }
 
     private static Change<?, ?> change(String action, Endpoint<?, ?> endpoint, String done) {

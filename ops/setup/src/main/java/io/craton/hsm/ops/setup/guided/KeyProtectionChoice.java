@@ -135,7 +135,7 @@ final class KeyProtectionChoice {
                             ? Optional.empty()
                             : Optional.of("the node has not rewritten its key file yet"));
             progress.accept("Replacing the first cluster key, which was in a plain file...");
-            replaceKey(api, retry);
+            replaceKey(api, retry, progress);
             progress.accept(
                     "The cluster key file is protected. Keep the passphrase safe: without it, no backup can be restored.");
         }
@@ -143,7 +143,8 @@ final class KeyProtectionChoice {
     }
 
     /** A deleted file can be recovered from the disk, so the first key must not encrypt any token. Continues an earlier run. */
-    private static void replaceKey(LocalOperator api, Retry retry) throws InterruptedException {
+    private static void replaceKey(LocalOperator api, Retry retry, Consumer<String> progress)
+            throws InterruptedException {
         if (api.read(ClusterKeyApi.SHOW).keys().size() == 1) {
             api.call(ClusterKeyApi.BEGIN, new Empty());
         }
@@ -158,7 +159,13 @@ final class KeyProtectionChoice {
             }
             return Optional.of("the node does not use the new key yet");
         });
-        api.call(ClusterKeyApi.FINISH, new Empty());
+        if (Boolean.TRUE.equals(api.read(ClusterKeyApi.SHOW).backupsNeedOldKey())) {
+            progress.accept(
+                    "The first cluster key was not deleted, because backups need it. Copy the key file to a safe"
+                            + " place, and run \"craton-admin cluster key finish --old-key-saved\".");
+        } else {
+            api.call(ClusterKeyApi.FINISH, new ClusterKeyApi.FinishRequest(null));
+        }
     }
 
     private void protect(LocalOperator api, ProtectionMethod method) {
