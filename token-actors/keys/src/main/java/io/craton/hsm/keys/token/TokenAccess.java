@@ -52,7 +52,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TokenAccess {
     /** A search names a value such as a public key, which only a few objects share. */
-    private static final int MAX_FOUND = 1_000;
+    public static final int MAX_FOUND = 10_000;
+
+    private static final int FOUND_PER_PAGE = 1_000;
 
     /** Gives a refusal its message. Its reason is kept in any case. */
     public interface Explanation {
@@ -332,16 +334,24 @@ public final class TokenAccess {
         return new TokenObject(handle, inSession(session -> new HsmRequest.GetPublicAttributes(session, handle)));
     }
 
-    /** The oldest token objects that have all these attributes. */
+    /**
+     * All token objects that have all these attributes, oldest first.
+     *
+     * @throws Refusal if there are more than {@link #MAX_FOUND}
+     */
     public List<ObjectHandle> find(Attributes wanted) {
         Attributes stored = wanted.toBuilder().put(AttributeType.TOKEN, true).build();
         List<ObjectHandle> found = new ArrayList<>();
         FoundObjects page = FoundObjects.at(List.of(), false);
         do {
             ObjectHandle after = page.reached();
-            page = inSession(session -> new HsmRequest.FindObjects(session, Template.of(stored), after, MAX_FOUND));
+            page = inSession(
+                    session -> new HsmRequest.FindObjects(session, Template.of(stored), after, FOUND_PER_PAGE));
             found.addAll(page.handles());
-        } while (!page.isLast() && !page.handles().isEmpty() && found.size() < MAX_FOUND);
+            if (found.size() > MAX_FOUND) {
+                throw Refusal.conflict("More than " + MAX_FOUND + " objects of the token match. Delete some of them.");
+            }
+        } while (!page.isLast() && !page.handles().isEmpty());
         return found;
     }
 
