@@ -11,4 +11,9 @@ import java.util.Set;
 public record DeviceHealth(boolean isUp, Set<String> lostKeys) {
     /** The most lost keys of one device that nodes tell each other. The list travels in every status of a node. */
     public static final int MAX_LOST_KEYS = 1_024;
+
+    /** Whether the list is full, and ends before {@code label}. It has the lowest labels, if more keys are lost. */
+    public boolean mayOmit(String label) {
+        return lostKeys.size() >= MAX_LOST_KEYS && lostKeys.stream().allMatch(lost -> lost.compareTo(label) < 0);
+    }
 }

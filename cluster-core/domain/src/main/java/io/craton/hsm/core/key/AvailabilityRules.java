@@ -189,6 +189,7 @@ public record AvailabilityRules(
             DeviceHealth device = devices.apply(it.binding());
             stops.addIf(!device.isUp(), Obstacle.DEVICE_DOWN, ALL);
             stops.addIf(device.lostKeys().contains(it.label()), Obstacle.LOST_IN_DEVICE, ALL);
+            stops.addIf(device.mayOmit(it.label()), Obstacle.MAYBE_LOST_IN_DEVICE, ALL);
         });
         return stops;
     }

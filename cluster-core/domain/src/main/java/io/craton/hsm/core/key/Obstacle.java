@@ -36,7 +36,8 @@ public enum Obstacle {
     APPROVED_ONLY("It was created in approved mode, and this node is in standard mode."),
     TIME_UNKNOWN("It has dates, and this node does not know the cluster time."),
     DEVICE_DOWN("This node cannot reach the device that keeps it."),
-    LOST_IN_DEVICE("Its device no longer has it.");
+    LOST_IN_DEVICE("Its device no longer has it."),
+    MAYBE_LOST_IN_DEVICE("Its device has lost more keys than a node lists, and this one may be among them.");
 
     private final String text;
 

@@ -9,6 +9,7 @@ import io.craton.hsm.core.SoftHsm;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.device.Arrangement;
 import io.craton.hsm.core.device.DeviceBinding;
+import io.craton.hsm.core.device.DeviceHealth;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
@@ -29,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -113,6 +116,25 @@ class LostKeyCheckTest {
 
         KeyFixture.done(keys.call(AdminOperation.KEY_DESTROY, lost, Map.of()));
         assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void doesNotShowAKeyAsEnabledIfTheListOfLostKeysEndsBeforeIt() {
+        String key = keys.generate("ec", "web");
+
+        reportLost("!", DeviceHealth.MAX_LOST_KEYS);
+        assertThat(availability(key)).contains("\"disabled\"", "[\"maybe-lost-in-device\"]");
+        reportLost("!", DeviceHealth.MAX_LOST_KEYS - 1);
+        assertThat(availability(key)).contains("\"enabled\"");
+        reportLost("~", DeviceHealth.MAX_LOST_KEYS);
+        assertThat(availability(key)).contains("\"enabled\"");
+    }
+
+    private void reportLost(String prefix, int count) {
+        keys.token()
+                .reportLost(
+                        DEVICE,
+                        IntStream.range(0, count).mapToObj(i -> prefix + i).collect(Collectors.toSet()));
     }
 
     @Test

@@ -286,6 +286,11 @@ public final class InMemoryNode {
                         deadline()));
     }
 
+    /** As if the last survey had given this list. */
+    public void reportLost(DeviceBinding device, Set<String> labels) {
+        lostKeys.put(device, labels);
+    }
+
     public Outcome<DeviceReport> surveyDevice(DeviceBinding device) {
         return node.surveyDevice(device).map(report -> {
             lostKeys.put(device, report.lost());
