@@ -44,11 +44,9 @@ public record FaultText(String cause, String nextStep) {
                         "Find the applications that hold them with 'craton-admin session applications'.");
             case SESSION_EXISTS, SESSION_READ_ONLY_EXISTS, SESSION_READ_WRITE_SO_EXISTS ->
                 new FaultText("Applications have sessions open with this token", "Close or evict them first.");
-            case SESSION_HANDLE_INVALID,
-                    SESSION_READ_ONLY,
-                    OPERATION_ACTIVE,
-                    OPERATION_NOT_INITIALIZED,
-                    REQUEST_NUMBER_REUSED ->
+            case OPERATION_NOT_INITIALIZED ->
+                new FaultText("The operation has ended, for example because its key was changed", "Start it again.");
+            case SESSION_HANDLE_INVALID, SESSION_READ_ONLY, OPERATION_ACTIVE, REQUEST_NUMBER_REUSED ->
                 new FaultText(
                         "The session with the token has ended, or cannot be used for this",
                         "Open the token again, and repeat the request.");
