@@ -154,6 +154,11 @@ public final class JournalRouter implements Extension {
         return replica(persistenceId).store().head(persistenceId).last() > 0;
     }
 
+    /** The ids that the local replica of {@code group} stores. Blocks on disk I/O. */
+    public List<String> storedIds(GroupId group) {
+        return node().replica(group).store().ids();
+    }
+
     /**
      * Reads a persistence id from the local replica: the latest snapshot, if any, followed by the later events in
      * order, and the records of the snapshot. The result may be stale, because the leader is not contacted. The caller

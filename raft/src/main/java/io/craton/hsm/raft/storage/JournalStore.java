@@ -304,6 +304,14 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
         return JournalHead.decode(get(Keys.head(id)));
     }
 
+    /** The ids that have been written and are not forgotten. */
+    public List<String> ids() {
+        return scan(Keys.heads()).entrySet().stream()
+                .filter(head -> !JournalHead.decode(head.getValue()).forgotten())
+                .map(head -> Keys.headId(head.getKey()))
+                .toList();
+    }
+
     /** Whether the id was never written or is already forgotten. */
     public boolean hasNothingToForget(String id) {
         JournalHead head = head(id);

@@ -41,6 +41,16 @@ final class Keys {
         return prefix(HEAD, id, 0).array();
     }
 
+    /** The prefix of the heads of all ids. */
+    static byte[] heads() {
+        return new byte[] {HEAD};
+    }
+
+    /** The id in a key created by {@link #head}. */
+    static String headId(byte[] key) {
+        return new String(key, 3, key.length - 3, StandardCharsets.UTF_8);
+    }
+
     static byte[] events(String id) {
         return prefix(EVENT, id, 0).array();
     }

@@ -40,8 +40,10 @@ class ForgottenIdsTest {
             ids.forEach(id -> live(plugins, id));
             assertThat(store.scan(new byte[] {'e'})).hasSize(2 * IDS);
             assertThat(store.scan(new byte[] {'s'})).hasSize(IDS);
+            assertThat(store.ids()).containsExactlyInAnyOrderElementsOf(ids);
             forget(router, ids);
             forget(router, ids);
+            assertThat(store.ids()).isEmpty();
             Stream.of('e', 's', 'c', 'u')
                     .forEach(kind -> assertThat(store.scan(new byte[] {(byte) (char) kind}))
                             .as("of kind %s", kind)

@@ -11,6 +11,7 @@ import io.craton.hsm.raft.PersistenceIds;
 import io.craton.hsm.raft.journal.JournalRouter;
 import io.craton.hsm.raft.replica.RaftNode;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -162,6 +163,11 @@ final class RaftConsensus implements Consensus {
     @Override
     public boolean isWritten(String persistenceId) {
         return journal.isWritten(persistenceId);
+    }
+
+    @Override
+    public List<String> storedIds(int group) {
+        return journal.storedIds(new GroupId(group));
     }
 
     @Override

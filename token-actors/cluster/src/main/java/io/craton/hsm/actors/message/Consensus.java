@@ -125,6 +125,9 @@ public interface Consensus {
         return !history(persistenceId).isEmpty();
     }
 
+    /** The persistence ids that the local replica of {@code group} stores. Blocks on disk I/O. */
+    List<String> storedIds(int group);
+
     String journalPluginId();
 
     String snapshotPluginId();

@@ -5,6 +5,7 @@ import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.core.Background;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.ApplicationState;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,7 +34,7 @@ public final class EndedSessions implements AutoCloseable {
     /** Maximum concurrent deletions, so that a burst of them does not delay applications' changes. */
     static final int AT_ONCE = 256;
 
-    /** Four times the sessions of a full token. Any beyond this stay in the journal. */
+    /** Four times the sessions of a full token. Any beyond this wait for a {@link #sweep}. */
     static final int MAX_WAITING = 65_536;
 
     /** In each attempt the journal already spends seconds looking for the leader. */
@@ -119,6 +121,35 @@ public final class EndedSessions implements AutoCloseable {
                 .map(ApplicationState::sessions)
                 .<Collection<SessionHandle>>map(sessions -> sessions.keySet())
                 .orElse(List.of());
+    }
+
+    /**
+     * Deletes the ended sessions of a token that are still stored, because a leader stopped or a deletion failed.
+     *
+     * @param actor runs tasks in the token's actor, which leads in {@code term}
+     * @param committed the token's state; called in that actor
+     */
+    void sweep(SlotId slot, long term, Executor actor, Supplier<TokenState> committed) {
+        var _ = CompletableFuture.supplyAsync(() -> stored(slot), after.apply(PAUSE))
+                .thenApplyAsync(stored -> among(stored, committed.get()), actor)
+                .thenCompose(ended -> ended.isEmpty()
+                        ? CompletableFuture.<Void>completedFuture(null)
+                        // A former leader would take the sessions that its successor has opened for ended ones.
+                        : consensus
+                                .confirmLeadership(consensus.groupOf(slot), term)
+                                .thenRun(() -> forget(ended)))
+                .whenComplete((_, failure) -> {
+                    if (failure != null) {
+                        LOG.debug("leaving ended sessions to the next sweep: {}", failure.toString());
+                    }
+                });
+    }
+
+    private List<SessionHandle> stored(SlotId slot) {
+        return consensus.storedIds(consensus.groupOf(slot)).stream()
+                .flatMap(id -> SessionActor.sessionOf(id).stream())
+                .filter(session -> session.slot().equals(slot))
+                .toList();
     }
 
     /** Schedules the deletion of sessions whose end is committed. */

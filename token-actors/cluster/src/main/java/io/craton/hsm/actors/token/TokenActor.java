@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TokenActor extends AbstractBehavior<TokenMessage> {
     private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(10);
 
     private final TokenEnvironment environment;
     private final SlotId slot;
@@ -61,6 +62,9 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
 
     /** Set when the state is recovered. */
     private @Nullable MemoryAdmission memory;
+
+    /** The state after the last write; null during the recovery. */
+    private @Nullable TokenState committed;
 
     /** The requests since the last maintenance. The actor of an empty slot ends if there were none. */
     private long offered;
@@ -146,9 +150,9 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
         }
     }
 
-    private void recovered(TokenWriter.Recovered recovered) {
-        TokenState state = recovered.state();
-        environment.endedSessions().forget(recovered.ended());
+    private void recovered(TokenState state) {
+        committed = state;
+        sweep();
         // The last write of a failed predecessor may still be committed.
         if (!tenure.isRestart()) {
             environment.directory().settled(state, tenure.term());
@@ -168,6 +172,11 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
                         state.applications().size(),
                         millisSince(startedNanos),
                         millisSince(tenure.sinceNanos()));
+    }
+
+    private void sweep() {
+        environment.endedSessions().sweep(slot, tenure.term(), mailbox, () -> Objects.requireNonNull(committed));
+        mailbox.schedule(SWEEP_INTERVAL, this::sweep);
     }
 
     private static long millisSince(long nanos) {
@@ -194,6 +203,7 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
 
     private void written(List<AppliedEvent> applied) {
         TokenState now = snapshots.written(applied.getLast().after());
+        committed = now;
         List<TokenEvent> events = applied.stream().map(AppliedEvent::event).toList();
         environment.directory().settled(now, tenure.term());
         applied.forEach(

@@ -2,13 +2,11 @@ package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.message.Consensus;
-import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.leader.AppliedEvent;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -31,20 +29,16 @@ final class TokenWriter extends EventSourcedBehavior<TokenWriter.Write, TokenEve
     /** @param done runs on the writer's thread, after the commit and any snapshot */
     record Write(List<AppliedEvent> events, boolean withSnapshot, Runnable done) {}
 
-    /** @param ended the sessions that the replayed events have ended; the previous leader may not have cleaned them up */
-    record Recovered(TokenState state, List<SessionHandle> ended) {}
-
     private final Consensus consensus;
     private final SlotId slot;
     private final TokenSnapshots snapshots;
-    private final Consumer<Recovered> whenRecovered;
-    private final List<SessionHandle> ended = new ArrayList<>();
+    private final Consumer<TokenState> whenRecovered;
 
     /** The latest write; null during the recovery. */
     private @Nullable Write write;
 
     /** @param whenRecovered runs on the writer's thread */
-    TokenWriter(Consensus consensus, SlotId slot, TokenSnapshots snapshots, Consumer<Recovered> whenRecovered) {
+    TokenWriter(Consensus consensus, SlotId slot, TokenSnapshots snapshots, Consumer<TokenState> whenRecovered) {
         super(PersistenceId.ofUniqueId(persistenceId(consensus, slot)));
         this.consensus = consensus;
         this.slot = slot;
@@ -81,7 +75,6 @@ final class TokenWriter extends EventSourcedBehavior<TokenWriter.Write, TokenEve
     private TokenState replay(TokenState state, TokenEvent event) {
         TokenState after = TokenMachine.evolve(state, event);
         snapshots.replayed(state, event);
-        ended.addAll(EndedSessions.of(state, event, after));
         return after;
     }
 
@@ -108,7 +101,7 @@ final class TokenWriter extends EventSourcedBehavior<TokenWriter.Write, TokenEve
     @Override
     public SignalHandler<TokenState> signalHandler() {
         return newSignalHandlerBuilder()
-                .onSignal(RecoveryCompleted.instance(), state -> whenRecovered.accept(new Recovered(state, ended)))
+                .onSignal(RecoveryCompleted.instance(), whenRecovered::accept)
                 .onSignal(SnapshotFailed.class, (_, it) -> {
                     // It may still take effect, so only a recovery shows which records are stored.
                     throw new IllegalStateException("a snapshot of slot " + slot.value() + " failed", it.failure());

@@ -118,16 +118,23 @@ class EndedSessionTest {
         awaitForgotten(session);
     }
 
-    /** A new leader deletes the sessions that its predecessor did not get to. */
     @Test
-    void aNewLeaderDeletesEndedSessionsThatItReplays() {
-        // On the common token, other tests' writes can make a snapshot due, which leaves nothing to replay.
+    void aNewLeaderDeletesASessionWhoseEndIsOlderThanTheSnapshotAndNoOther() {
         SlotId fresh = cluster.freshSlot();
         TestApplication.initialize(cluster, fresh);
-        assertDeletedAgainBy(withAnObject(fresh), () -> {
-            cluster.leadElsewhereThan(cluster.consensus().leader());
-            application.open(fresh);
-        });
+        SessionHandle open = withAnObject(fresh);
+        SessionHandle ended = withAnObject(fresh);
+        cluster.consensus().failToForget(id(ended));
+        application.close(ended);
+        await().atMost(SOON).until(() -> cluster.consensus().failedDeletions(id(ended)) == 5);
+        cluster.consensus().forgetAgain(id(ended));
+        cluster.ask(fresh, replyTo -> new TokenMessage.Reseal(true, List.of(), replyTo));
+
+        cluster.leadElsewhereThan(cluster.consensus().leader());
+        application.open(fresh);
+
+        awaitForgotten(ended);
+        assertThat(cluster.log().hasForgotten(id(open))).isFalse();
     }
 
     @Test

@@ -297,6 +297,11 @@ public final class FakeConsensus {
         }
 
         @Override
+        public List<String> storedIds(int group) {
+            return log.ids();
+        }
+
+        @Override
         public PinnedHistory pin(String persistenceId) {
             Serialization serialization = serializationOf(node);
             Optional<MemoryLog.Saved> saved = log.saved(persistenceId);

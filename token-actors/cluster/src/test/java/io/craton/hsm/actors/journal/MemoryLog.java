@@ -234,6 +234,10 @@ public final class MemoryLog {
         return forgotten.contains(id);
     }
 
+    public synchronized List<String> ids() {
+        return histories.keySet().stream().filter(id -> last(id) > 0).toList();
+    }
+
     public synchronized long last(String id) {
         return histories.getOrDefault(id, List.of()).size();
     }

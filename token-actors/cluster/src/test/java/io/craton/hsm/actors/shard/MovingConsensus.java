@@ -138,6 +138,11 @@ final class MovingConsensus {
         }
 
         @Override
+        public List<String> storedIds(int group) {
+            return List.of();
+        }
+
+        @Override
         public String roamingId(int group, String name) {
             return name;
         }

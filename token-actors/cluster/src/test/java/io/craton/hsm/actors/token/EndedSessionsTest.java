@@ -223,6 +223,11 @@ class EndedSessionsTest {
         }
 
         @Override
+        public List<String> storedIds(int group) {
+            return List.of();
+        }
+
+        @Override
         public String roamingId(int group, String name) {
             return group + "-" + name;
         }
