@@ -190,6 +190,8 @@ final class KeyDecisionsTest {
 
         assertThat(change(copy, limit())).isEqualTo(refused(KeyRefusal.LIMIT_ON_COPY));
 
+        assertThat(change(limited, limit(3))).isEqualTo(refused(KeyRefusal.LIMIT_ON_COPY));
+
         change(limited, new KeyChange.SetLimits(new LimitChange.RemoveLimits(LimitedOperation.SIGN, true, true)));
         assertThat(token.state().lifecycles().limits().key(limited).limits()).isEqualTo(KeyLimits.NONE);
     }
@@ -209,9 +211,13 @@ final class KeyDecisionsTest {
     }
 
     private static KeyChange.SetLimits limit() {
+        return limit(2);
+    }
+
+    private static KeyChange.SetLimits limit(long uses) {
         Optional<Long> none = Optional.empty();
         return new KeyChange.SetLimits(
-                new LimitChange.SetLimits(LimitedOperation.SIGN, Optional.of(2L), none, none, none));
+                new LimitChange.SetLimits(LimitedOperation.SIGN, Optional.of(uses), none, none, none));
     }
 
     private boolean dependsOn(KeyQuestion question, ObjectHandle object) {
