@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Adapts the JVM to the service manager or container that it runs in. */
 public final class ProcessEnvironment {
     /** A pod gets a new address whenever it is created again. The JDK's defaults are 30 and 10 seconds. */
-    private static final String KNOWN_NAME_SECONDS = "5";
+    private static final String KNOWN_NAME_SECONDS = "1";
 
     private static final String UNKNOWN_NAME_SECONDS = "1";
 

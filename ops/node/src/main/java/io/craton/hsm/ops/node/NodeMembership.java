@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -51,9 +52,6 @@ final class NodeMembership implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMembership.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** A new connection to another node gets its timeouts within this time. */
-    private static final Duration SOCKET_INTERVAL = Duration.ofSeconds(5);
-
     private final RaftNode raft;
     private final GroupReports groups;
     private final MetaRoster roster;
@@ -62,12 +60,10 @@ final class NodeMembership implements AutoCloseable {
     private final MembershipReconciler reconciler;
     private final MembershipService service;
     private final RemovalMarker mark;
+    private final PeerTimeouts timeouts = new PeerTimeouts(this::memberPorts);
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-members").factory());
     private volatile boolean leaving;
-
-    /** Used only by the worker. */
-    private boolean timeoutsFailed;
 
     /**
      * @param keys started and closed with this object
@@ -105,22 +101,14 @@ final class NodeMembership implements AutoCloseable {
         keys.start();
         var _ = worker.scheduleWithFixedDelay(
                 () -> poll(host), POLL_INTERVAL.toMillis(), POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        var _ = worker.scheduleWithFixedDelay(
-                this::setPeerTimeouts, 0, SOCKET_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        timeouts.start();
     }
 
-    private void setPeerTimeouts() {
-        try {
-            PeerTimeouts.apply(raft.members(GroupId.META).stream()
-                    .flatMap(member ->
-                            Stream.of(member.peer().raftPort(), member.peer().actorPort()))
-                    .collect(Collectors.toUnmodifiableSet()));
-        } catch (IOException | RuntimeException e) {
-            if (!timeoutsFailed) {
-                timeoutsFailed = true;
-                LOG.warn("connections to a node that has moved may take minutes to fail: {}", e.toString());
-            }
-        }
+    private Set<Integer> memberPorts() {
+        return raft.members(GroupId.META).stream()
+                .flatMap(member ->
+                        Stream.of(member.peer().raftPort(), member.peer().actorPort()))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     Roster roster() {
@@ -202,6 +190,7 @@ final class NodeMembership implements AutoCloseable {
     @Override
     public void close() {
         worker.shutdownNow();
+        timeouts.close();
         keys.close();
     }
 }
