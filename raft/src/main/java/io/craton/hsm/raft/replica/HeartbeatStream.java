@@ -19,7 +19,7 @@ final class HeartbeatStream extends ClientCall.Listener<SharedHeartbeat> impleme
     static final Duration RETRY = Duration.ofSeconds(5);
 
     /** The same for a connection that has failed. */
-    private static final Duration RETRY_AFTER_FAILURE = Duration.ofSeconds(1);
+    private static final Duration RETRY_AFTER_FAILURE = Duration.ofMillis(500);
 
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatStream.class);
 

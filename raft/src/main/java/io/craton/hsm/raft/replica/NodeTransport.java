@@ -10,6 +10,9 @@ import io.craton.hsm.raft.election.SharedHeartbeat;
 import io.craton.hsm.raft.workaround.IncomingReplication;
 import io.craton.hsm.raft.workaround.LatchedSignal;
 import io.craton.hsm.raft.workaround.OutgoingSnapshots;
+import io.craton.hsm.raft.workaround.RatisChannels;
+import io.craton.hsm.raft.workaround.SnapshotWindow;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -87,11 +90,15 @@ final class NodeTransport implements RpcType {
 
     /** Returns the unwrapped gRPC services, because Ratis expects its own class. */
     private static final class Appender extends GrpcLogAppender implements HeartbeatSuppression.Replication {
+        /** As patient as Ratis is with a chunk; see {@link RatisConfiguration}. */
+        private static final SnapshotWindow WINDOW =
+                new SnapshotWindow(LogRetention.SILENCE.multipliedBy(OutgoingSnapshots.WINDOW));
+
         private final GrpcServicesImpl services;
         private final long heartbeatMillis;
         private final HeartbeatSuppression cover;
         private final LatchedSignal signal;
-        private final OutgoingSnapshots snapshots;
+        private final OutgoingSnapshots snapshots = new OutgoingSnapshots();
 
         Appender(
                 RaftServer.Division division,
@@ -107,7 +114,12 @@ final class NodeTransport implements RpcType {
                     division.getMemberId().getGroupId().getUuid(),
                     division.getInfo().getCurrentTerm());
             this.cover = node.heartbeats().cover(follower.getId().toString(), term, this);
-            this.snapshots = new OutgoingSnapshots(follower::getLastRpcResponseTime, LogRetention.SILENCE);
+        }
+
+        @Override
+        public void run() throws IOException {
+            RatisChannels.intercept(services, getFollowerId(), WINDOW);
+            super.run();
         }
 
         @Override

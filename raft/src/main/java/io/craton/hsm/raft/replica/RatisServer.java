@@ -42,6 +42,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
@@ -64,6 +65,9 @@ final class RatisServer implements AutoCloseable {
 
     /** The wait for a replica that another thread is closing. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** How often Ratis tries to connect to a member that it does not reach. */
+    private static final Duration CONNECT_INTERVAL = Duration.ofMillis(400);
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisServer.class);
 
@@ -90,6 +94,9 @@ final class RatisServer implements AutoCloseable {
     private final Set<String> senders = ConcurrentHashMap.newKeySet();
 
     private volatile boolean removed;
+
+    /** Only on the thread of the heartbeats. */
+    private long connectedNanos = System.nanoTime();
 
     private RatisServer(RaftSettings settings, DataDirectory directory, Duration settling) throws IOException {
         this.settings = settings;
@@ -297,7 +304,26 @@ final class RatisServer implements AutoCloseable {
             replicas.values().forEach(replica -> timers.stop(replica.division()));
             watch.checkSilence();
             check.run();
+            connectToMembers(System.nanoTime());
         });
+    }
+
+    private void connectToMembers(long nowNanos) {
+        if (nowNanos - connectedNanos < CONNECT_INTERVAL.toNanos()
+                || !(server.getServerRpc() instanceof VotingRpc rpc)) {
+            return;
+        }
+        connectedNanos = nowNanos;
+        Set<RaftPeerId> others = replicas.values().stream()
+                .flatMap(replica -> replica.members().current().stream())
+                .map(member -> RaftPeerId.valueOf(member.name()))
+                .filter(id -> !id.equals(server.getId()))
+                .collect(Collectors.toSet());
+        try {
+            RatisChannels.connect(rpc.services(), others);
+        } catch (IOException e) {
+            LOG.debug("cannot connect to the other members: {}", e.toString());
+        }
     }
 
     /** Ends completed recoveries. Call periodically until it returns false: no recovery begins after the start. */

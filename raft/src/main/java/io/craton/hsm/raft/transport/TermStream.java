@@ -25,8 +25,11 @@ public final class TermStream extends ClientCall.Listener<TermIndexProto> {
     /** A voter that has not answered for this long counts as silent. Only the cost of a check depends on this. */
     static final Duration LATE = Duration.ofMillis(500);
 
-    /** A connection that has not answered for this long is closed. None is replaced when it is younger than this. */
+    /** A connection that has not answered for this long is closed. */
     static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /** No connection is replaced when it is younger than this. */
+    static final Duration RETRY = Duration.ofMillis(500);
 
     private static final Logger LOG = LoggerFactory.getLogger(TermStream.class);
 
@@ -86,7 +89,7 @@ public final class TermStream extends ClientCall.Listener<TermIndexProto> {
     }
 
     public synchronized boolean isDueForReplacement(long nowNanos) {
-        return closed && nowNanos - openedNanos >= TIMEOUT.toNanos();
+        return closed && nowNanos - openedNanos >= RETRY.toNanos();
     }
 
     /** Stops waiting for late answers. Their queries stay in the queue, because answers are matched by position. */

@@ -84,8 +84,8 @@ class TermStreamTest {
     void neverWaitsForANodeThatDoesNotKnowTheCall() throws IOException {
         open(listener());
         assertThat(stream.ask(query("n2"), _ -> {}, 0)).isFalse();
-        await().atMost(PATIENCE).until(() -> stream.isDueForReplacement(TIMEOUT));
-        assertThat(stream.isDueForReplacement(TIMEOUT - 1)).isFalse();
+        await().atMost(PATIENCE).until(() -> stream.isDueForReplacement(TermStream.RETRY.toNanos()));
+        assertThat(stream.isDueForReplacement(TermStream.RETRY.toNanos() - 1)).isFalse();
         assertThat(stream.ask(query("n2"), _ -> {}, 0)).isFalse();
     }
 

@@ -2,20 +2,17 @@ package io.craton.hsm.raft.workaround;
 
 import static io.craton.hsm.raft.workaround.OutgoingSnapshots.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.util.Timestamp;
 import org.junit.jupiter.api.Test;
 
 class OutgoingSnapshotsTest {
-    private final OutgoingSnapshots snapshots = new OutgoingSnapshots(Timestamp::currentTime, Duration.ZERO);
+    private final OutgoingSnapshots snapshots = new OutgoingSnapshots();
     private final List<InstallSnapshotRequestProto> sent = new ArrayList<>();
 
     @Test
@@ -41,16 +38,6 @@ class OutgoingSnapshotsTest {
                                 it.getSnapshotChunk().getFileChunks(0).getData().toStringUtf8())
                         .distinct())
                 .hasSize(WINDOW + 1);
-    }
-
-    @Test
-    void endsATransferThatFillsTheWindowWithoutAnAnswer() {
-        Timestamp earlier = Timestamp.currentTime().addTimeMs(-1);
-        var transfer = new OutgoingSnapshots(() -> earlier, Duration.ZERO)
-                .transfer(requests(WINDOW + 1, Integer::toString).iterator());
-
-        assertThatIllegalStateException().isThrownBy(() -> transfer.forEachRemaining(sent::add));
-        assertThat(sent).hasSize(WINDOW);
     }
 
     private static List<InstallSnapshotRequestProto> requests(int count, IntFunction<String> data) {

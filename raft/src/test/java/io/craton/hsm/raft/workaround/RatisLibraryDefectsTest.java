@@ -69,9 +69,7 @@ class RatisLibraryDefectsTest {
 
         try {
             await().atMost(PATIENCE).until(() -> !sender.isAlive() || isIn(sender, "acquire"));
-            assertThat(sender.isAlive())
-                    .as(remove("OutgoingSnapshots.awaitAnswerAfter"))
-                    .isTrue();
+            assertThat(sender.isAlive()).as(remove("SnapshotWindow")).isTrue();
         } finally {
             sender.interrupt();
         }
