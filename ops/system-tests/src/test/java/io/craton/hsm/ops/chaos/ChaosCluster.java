@@ -257,6 +257,11 @@ final class ChaosCluster implements AutoCloseable {
         return process != null && process.isAlive();
     }
 
+    /** Whether the node runs, and has served since its process began. */
+    boolean hasStarted(int node) {
+        return runs(node) && !starting.containsKey(node);
+    }
+
     void kill(int node) {
         Process process = processes.get(node);
         if (process != null) {

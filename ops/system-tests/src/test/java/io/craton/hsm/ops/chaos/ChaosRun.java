@@ -28,6 +28,9 @@ final class ChaosRun {
     /** Longer than a lease, so that a delay is not attributed to the next fault. */
     private static final Duration CALM = Duration.ofSeconds(6);
 
+    /** The least time from the moment when all nodes serve again to the next fault. */
+    private static final Duration SHORTEST_GAP = Duration.ofSeconds(2);
+
     /** Self-tests and the first HSS key overload the nodes, which then wait longer before they replace a leader. */
     private static final Duration WARM_UP = Duration.ofSeconds(40);
 
@@ -62,7 +65,8 @@ final class ChaosRun {
         }
     }
 
-    private record InjectedFault(Fault fault, long start, long end) {}
+    /** @param end when all nodes served again */
+    private record InjectedFault(Fault fault, long start, long end, List<Integer> victims) {}
 
     /**
      * The run ends after {@code time} or after {@code count} faults, whichever comes first.
@@ -158,7 +162,7 @@ final class ChaosRun {
                 .filteredOn(
                         during -> during.fault().requiresSignatures() && during.start() > first && during.end() < last)
                 .filteredOn(during -> signatures.stream()
-                        .noneMatch(each -> each.start() > during.start() && each.end() < during.end() - CALM.toNanos()))
+                        .noneMatch(each -> each.start() > during.start() && each.end() < during.end()))
                 .isEmpty();
     }
 
@@ -177,6 +181,9 @@ final class ChaosRun {
             int turn = turns.merge(fault, random.nextInt(plan.targets().size()), (last, _) -> last + 1);
             inject(fault, plan.targets().get(turn % plan.targets().size()), random);
         }
+        if (probes != null) {
+            probes.endMovingClients();
+        }
         return recoveries;
     }
 
@@ -185,25 +192,46 @@ final class ChaosRun {
         return probes == null ? CALM : WARM_UP;
     }
 
+    /**
+     * Every second fault begins a few seconds after the previous one was repaired, and on another node. It finds what
+     * that one has left behind. The others wait until no alert is left.
+     */
     private void inject(Fault fault, Injection.Target target, Random random) {
+        Duration gap = Duration.ofMillis(random.nextLong(SHORTEST_GAP.toMillis(), CALM.toMillis()));
+        boolean followsClosely = injected.size() % 2 == 1;
         if (probes != null) {
-            Symptoms.awaitNone(probes, cluster.all());
-            probes.startMovingClients();
+            prepare(probes, followsClosely);
         }
         String name = (injected.size() + 1) + ". " + fault.option();
-        System.out.printf("%s (%s), aimed at %s%n", name, fault.words(), target);
-        Injection injection = new Injection(cluster, random, target, probes);
+        List<Integer> spared = followsClosely ? injected.getLast().victims() : List.of();
+        System.out.printf(
+                "%s (%s), aimed at %s%s%n",
+                name, fault.words(), target, followsClosely ? ", soon after the last one and not at " + spared : "");
+        Injection injection = new Injection(cluster, random, target, spared, probes);
         List<Process> before = cluster.processes();
         long start = System.nanoTime();
         fault.inject(injection);
         cluster.awaitServing();
-        ChaosCluster.sleep(Collections.disjoint(before, cluster.processes()) ? warmUp() : CALM);
-        // The first scrub of a node may have found damage meanwhile.
+        injected.add(new InjectedFault(fault, start, System.nanoTime(), injection.lastVictims()));
+        if (Collections.disjoint(before, cluster.processes())) {
+            ChaosCluster.sleep(warmUp());
+        } else {
+            // The first scrub of a node that has started may find damage meanwhile.
+            ChaosCluster.sleep(followsClosely || !before.equals(cluster.processes()) ? CALM : gap);
+        }
         cluster.awaitServing();
-        injected.add(new InjectedFault(fault, start, System.nanoTime()));
         if (probes != null) {
             recoveries.add(name, fault, injection, probes);
-            probes.endMovingClients();
+        }
+    }
+
+    private void prepare(Probes running, boolean followsClosely) {
+        if (followsClosely) {
+            Symptoms.awaitRebuilt(running, cluster.leader());
+        } else {
+            running.endMovingClients();
+            Symptoms.awaitNone(running, cluster.all());
+            running.startMovingClients();
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -89,7 +90,7 @@ enum Fault {
         int leader = run.leader();
         int any = run.victim();
         List<Integer> others = cluster.allExcept(leader);
-        int other = others.get(random.nextInt(others.size()));
+        int other = run.anyOf(others);
         Duration time = Duration.ofMillis(1_000 + random.nextInt(8_000));
         switch (this) {
             case KILL_LEADER -> run.on(leader, () -> killAndStart(cluster, leader, time));
@@ -152,6 +153,7 @@ enum Fault {
         ChaosCluster cluster = run.cluster();
         // The number of flaps differs between runs, and must not change the later faults of a seed.
         Random random = new Random(run.random().nextLong());
+        AtomicLong repaired = new AtomicLong();
         run.whileSick(
                 node,
                 () -> run.outage(cluster.allExcept(node), Injection.RECOVERY_AFTER_CUT, () -> {
@@ -159,8 +161,10 @@ enum Fault {
                             cluster,
                             Duration.ofMillis(random.nextInt(400, 2_500)),
                             () -> cluster.network().isolate(node));
+                    repaired.set(System.nanoTime());
                     ChaosCluster.sleep(Duration.ofMillis(random.nextInt(300, 1_000)));
                 }));
+        run.awaitLinks(repaired.get());
     }
 
     private static void cutTwice(Injection run, int first) {
@@ -179,6 +183,7 @@ enum Fault {
             meanwhile.run();
             cluster.network().heal();
         });
+        run.awaitLinks(System.nanoTime());
     }
 
     private static void breakLink(Injection run, int one, int other) {

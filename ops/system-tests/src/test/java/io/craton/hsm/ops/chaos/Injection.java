@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One occurrence of a fault. The fault tells it which nodes are sick and when, and what the cluster must say. */
@@ -17,6 +18,9 @@ final class Injection {
 
     /** The same for each flap of a link, and for each of two cuts. */
     static final Duration RECOVERY_AFTER_CUT = Duration.ofSeconds(2);
+
+    /** Added to the limit for links: a reset, the handshakes of TCP and TLS, and the first message. */
+    private static final int LINK_ROUND_TRIPS = 4;
 
     /** Leaves time to see that the healthy nodes keep serving. */
     private static final Duration SHORTEST_SICKNESS = Duration.ofSeconds(10);
@@ -46,15 +50,21 @@ final class Injection {
     private final ChaosCluster cluster;
     private final Random random;
     private final Target target;
+    private final List<Integer> spared;
     private final @Nullable Probes probes;
     private final List<Outage> outages = new ArrayList<>();
     private final List<String> misses = new ArrayList<>();
+    private final List<Links.Recovery> repairs = new ArrayList<>();
 
-    /** @param probes null if the run checks only safety */
-    Injection(ChaosCluster cluster, Random random, Target target, @Nullable Probes probes) {
+    /**
+     * @param spared the nodes that the fault avoids if it can, because the previous one has just hit them
+     * @param probes null if the run checks only safety
+     */
+    Injection(ChaosCluster cluster, Random random, Target target, List<Integer> spared, @Nullable Probes probes) {
         this.cluster = cluster;
         this.random = random;
         this.target = target;
+        this.spared = spared;
         this.probes = probes;
     }
 
@@ -68,12 +78,42 @@ final class Injection {
 
     /** The node that the fault is aimed at, as of now. */
     int victim() {
-        return target.in(cluster);
+        return orAnother(target.in(cluster));
     }
 
     /** The same for a fault that needs a leader. */
     int leader() {
-        return target == Target.FOLLOWER ? cluster.leader() : victim();
+        return target == Target.FOLLOWER ? orAnother(cluster.leader()) : victim();
+    }
+
+    /** One of these nodes, at random. */
+    int anyOf(List<Integer> nodes) {
+        int drawn = nodes.get(random.nextInt(nodes.size()));
+        return firstNotSpared(drawn, nodes);
+    }
+
+    private int orAnother(int node) {
+        return firstNotSpared(node, spared.contains(node) ? leaderFirst() : List.of());
+    }
+
+    private List<Integer> leaderFirst() {
+        return Stream.concat(Stream.of(cluster.leader()), cluster.all().stream())
+                .toList();
+    }
+
+    private int firstNotSpared(int preferred, List<Integer> others) {
+        return Stream.concat(Stream.of(preferred), others.stream())
+                .filter(node -> !spared.contains(node))
+                .findFirst()
+                .orElse(preferred);
+    }
+
+    /** The nodes that were sick last; empty if that was true of all or none. */
+    List<Integer> lastVictims() {
+        List<Integer> healthy = outages.getLast().healthy();
+        return cluster.all().stream()
+                .filter(node -> !healthy.isEmpty() && !healthy.contains(node))
+                .toList();
     }
 
     /** Runs a fault of one node, during which the others must serve until this one does again. */
@@ -88,8 +128,30 @@ final class Injection {
     void during(List<Integer> healthy, Runnable fault) {
         outage(healthy, RECOVERY, () -> {
             fault.run();
+            awaitLinks(System.nanoTime());
             cluster.awaitServing();
         });
+    }
+
+    /** Measures how soon the links work again after a repair, which was at this value of {@link System#nanoTime}. */
+    void awaitLinks(long repaired) {
+        if (probes != null) {
+            Links.Recovery links = Links.awaitWorking(cluster, repaired);
+            repairs.add(links);
+            if (!links.late().isEmpty() && links.time().compareTo(linkLimit()) > 0) {
+                misses.add("the links took %d ms after the repair: %s"
+                        .formatted(links.time().toMillis(), String.join("; ", links.late())));
+            }
+        }
+    }
+
+    private Duration linkLimit() {
+        return Links.LIMIT.plus(cluster.roundTrip().multipliedBy(LINK_ROUND_TRIPS));
+    }
+
+    /** How long the links took after each repair. */
+    List<Duration> linkRecoveries() {
+        return repairs.stream().map(Links.Recovery::time).toList();
     }
 
     void outage(List<Integer> healthy, Duration limit, Runnable fault) {
@@ -155,7 +217,7 @@ final class Injection {
         return List.copyOf(outages);
     }
 
-    /** The health checks and alerts that did not show the fault. */
+    /** The health checks and alerts that did not show the fault, and the links that came back late. */
     List<String> misses() {
         return List.copyOf(misses);
     }

@@ -159,6 +159,11 @@ final class Namespaces implements AutoCloseable {
         Shell.run(command(node, command).toArray(String[]::new));
     }
 
+    /** The node's TCP connections, as {@code ss} lists them, one on each line. */
+    String sockets(int node) {
+        return Shell.run(command(node, "ss", "-tinoHO").toArray(String[]::new));
+    }
+
     /** Drops the packets that {@code from} sends to {@code to}. */
     void cut(int from, int to) {
         drop(to, "-s " + address(from));

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.chaos;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Map;
 final class Recoveries {
     private static final class Row {
         private final List<Duration> times = new ArrayList<>();
+        private final List<Duration> links = new ArrayList<>();
         private int faults;
         private int missed;
         private String limit = "none";
@@ -35,7 +37,11 @@ final class Recoveries {
         }
         found.addAll(probes.takeRejections());
         row.faults++;
-        System.out.println("  recovery in ms: " + millis);
+        row.links.addAll(injection.linkRecoveries());
+        System.out.printf(
+                "  recovery in ms: %s; of the links: %s%n",
+                millis,
+                injection.linkRecoveries().stream().map(Duration::toMillis).toList());
         found.forEach(miss -> System.out.println("  MISSED: " + miss));
         if (!found.isEmpty()) {
             row.missed++;
@@ -49,14 +55,21 @@ final class Recoveries {
     }
 
     void print() {
-        System.out.println("| fault | times | recovery, median ms | longest ms | limit ms | missed |");
-        System.out.println("|---|---|---|---|---|---|");
+        System.out.println(
+                "| fault | times | recovery, median ms | longest ms | limit ms | links, longest ms | missed |");
+        System.out.println("|---|---|---|---|---|---|---|");
         rows.forEach((fault, row) -> {
             List<Long> sorted =
                     row.times.stream().map(Duration::toMillis).sorted().toList();
             System.out.printf(
-                    "| %s | %d | %d | %d | %s | %d |%n",
-                    fault.option(), row.faults, sorted.get(sorted.size() / 2), sorted.getLast(), row.limit, row.missed);
+                    "| %s | %d | %d | %d | %s | %d | %d |%n",
+                    fault.option(),
+                    row.faults,
+                    sorted.get(sorted.size() / 2),
+                    sorted.getLast(),
+                    row.limit,
+                    Collections.max(row.links).toMillis(),
+                    row.missed);
         });
     }
 }

@@ -54,6 +54,26 @@ final class Symptoms implements AutoCloseable {
         }
     }
 
+    /** Waits until no node rebuilds a replica. Until then, the loss of a disk is not repaired. */
+    static void awaitRebuilt(Probes probes, int asked) {
+        ChaosCluster.await(CLEARING, () -> isRebuilt(probes, asked), "a node does not rebuild its replicas");
+    }
+
+    private static boolean isRebuilt(Probes probes, int asked) {
+        try {
+            JsonNode cluster =
+                    probes.admin(asked).get("/api/v1/cluster").requireSuccess().json();
+            return cluster.required("nodes")
+                    .valueStream()
+                    .noneMatch(node -> node.required("recovering").asBoolean());
+        } catch (IOException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError("interrupted", e);
+        }
+    }
+
     private static List<String> remaining(Probes probes, int node) {
         try {
             return isHealthy(probes, node)
