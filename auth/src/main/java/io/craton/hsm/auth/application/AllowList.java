@@ -38,9 +38,6 @@ public final class AllowList {
         }
     }
 
-    /** @param isBlocked whether the application no longer has the credential */
-    private record Entry(Credential credential, RegisteredApplication application, boolean isBlocked) {}
-
     /** The name under which refused clients are counted if they belong to no application. Not a valid name. */
     public static final String UNKNOWN_APPLICATION = "(unknown)";
 
@@ -49,28 +46,22 @@ public final class AllowList {
 
     private static final Set<Credential> ROOT = Set.of(new Credential.UnixUser("root"), new Credential.UnixUser("0"));
 
-    private final Map<Credential, Entry> entries = new HashMap<>();
+    private final Map<Credential, CredentialEntry> entries = new HashMap<>();
 
     /** The entries of Unix users and groups, in the order in which they are tried. */
-    private final List<Entry> local = new ArrayList<>();
+    private final List<CredentialEntry> local = new ArrayList<>();
 
     private final BearerCredentials bearers;
     private final SignInEnds signIns;
 
     public AllowList(ApplicationRegistry registry) {
-        bearers = new BearerCredentials(registry.applications(), registry.issuers());
+        List<CredentialEntry> all = CredentialEntry.allOf(registry);
+        bearers = new BearerCredentials(all, registry.issuers());
         signIns = registry.signIns();
-        List<Entry> all = new ArrayList<>();
-        for (RegisteredApplication application : registry.applications()) {
-            application.credentials().forEach(it -> all.add(new Entry(it, application, false)));
-            application.blocked().forEach(it -> all.add(new Entry(it, application, true)));
-        }
         all.forEach(entry -> entries.put(entry.credential(), entry));
         all.stream()
-                .filter(it -> it.credential() instanceof Credential.UnixUser)
-                .forEach(local::add);
-        all.stream()
-                .filter(it -> it.credential() instanceof Credential.UnixGroup)
+                .filter(it -> it.credential() instanceof Credential.UnixUser
+                        || it.credential() instanceof Credential.UnixGroup)
                 .forEach(local::add);
     }
 
@@ -118,7 +109,7 @@ public final class AllowList {
     private Optional<RegisteredApplication> holderOf(String fingerprint) {
         return entriesOf(new Credential.Enrolled(fingerprint))
                 .filter(it -> !it.isBlocked())
-                .map(Entry::application)
+                .map(CredentialEntry::application)
                 .findFirst();
     }
 
@@ -134,28 +125,20 @@ public final class AllowList {
         };
     }
 
-    private Stream<Entry> entriesOf(Credential... credentials) {
+    private Stream<CredentialEntry> entriesOf(Credential... credentials) {
         return Stream.of(credentials).flatMap(credential -> Stream.ofNullable(entries.get(credential)));
     }
 
-    /**
-     * The first match decides, also if its application is revoked. A credential that was only removed from its
-     * application gives way to a later match.
-     */
-    private static Verdict decide(Stream<Entry> matches, String origin, ApplicationInterface used) {
-        Verdict verdict = UNKNOWN;
-        for (Entry entry : (Iterable<Entry>) matches::iterator) {
-            RegisteredApplication application = entry.application();
-            if (application.revoked()) {
-                return Rejection.of(application, "the application " + application.name() + " is revoked");
+    /** The first match decides on the application. If it is blocked, only another credential of that one can admit. */
+    private static Verdict decide(Stream<CredentialEntry> matches, String origin, ApplicationInterface used) {
+        CredentialEntry first = null;
+        for (CredentialEntry entry : (Iterable<CredentialEntry>) matches::iterator) {
+            first = first == null ? entry : first;
+            if (!entry.isBlocked() && !first.bars(entry)) {
+                return admit(entry.application(), entry.credential(), origin, used);
             }
-            if (!entry.isBlocked()) {
-                return admit(application, entry.credential(), origin, used);
-            }
-            verdict =
-                    Rejection.of(application, "its credential was removed from the application " + application.name());
         }
-        return verdict;
+        return first == null ? UNKNOWN : Rejection.of(first.application(), first.whyBlocked());
     }
 
     /** The last step for every kind of credential on every interface. */

@@ -10,6 +10,7 @@ import io.craton.hsm.core.application.SecretKind;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,28 +34,32 @@ final class BearerCredentials {
     private final Map<String, List<Held>> generatedById = new HashMap<>();
     private final Map<Octets, Held> byBinding = new HashMap<>();
 
-    /** By the name of the issuer. Includes those of revoked applications, which must not fall back to a wider match. */
-    private final Map<String, List<Held>> jwts = new HashMap<>();
+    /** By the name of the issuer, with the blocked ones. */
+    private final Map<String, List<CredentialEntry>> jwts = new HashMap<>();
+
+    private final Map<Credential, Held> heldJwts = new HashMap<>();
 
     /** Only a node in development mode has such tokens. Other nodes need not hash what they are shown. */
     private final boolean hasChosenTokens;
 
-    BearerCredentials(List<RegisteredApplication> applications, List<JwtIssuer> issuers) {
+    BearerCredentials(List<CredentialEntry> entries, List<JwtIssuer> issuers) {
         this.issuers = issuers;
         Map<String, Long> generations = new HashMap<>();
         issuers.forEach(issuer -> generations.put(issuer.name(), issuer.generation()));
-        for (RegisteredApplication application : applications) {
-            for (Credential credential : application.revoked() ? application.blocked() : application.credentials()) {
-                if (credential instanceof Credential.Generated it) {
-                    generatedById.put(
-                            it.id(),
-                            it.secrets().stream()
-                                    .map(each -> hold(
-                                            each, application, each.verifier().toHex()))
-                                    .toList());
-                } else if (credential instanceof Credential.Jwt jwt && generations.containsKey(jwt.issuer())) {
+        for (CredentialEntry entry : entries) {
+            RegisteredApplication application = entry.application();
+            if (entry.credential() instanceof Credential.Generated it) {
+                generatedById.put(
+                        it.id(),
+                        it.secrets().stream()
+                                .map(each ->
+                                        hold(each, application, each.verifier().toHex()))
+                                .toList());
+            } else if (entry.credential() instanceof Credential.Jwt jwt && generations.containsKey(jwt.issuer())) {
+                jwts.computeIfAbsent(jwt.issuer(), _ -> new ArrayList<>()).add(entry);
+                if (!entry.isBlocked()) {
                     String basis = generations.get(jwt.issuer()) + "\n" + application.unblockings();
-                    jwts.computeIfAbsent(jwt.issuer(), _ -> new ArrayList<>()).add(hold(jwt, application, basis));
+                    heldJwts.put(jwt, hold(jwt, application, basis));
                 }
             }
         }
@@ -66,9 +71,7 @@ final class BearerCredentials {
                 credential,
                 application,
                 digest(application.generation() + "\n" + application.name() + "\n" + credential.text() + "\n" + basis));
-        if (!application.revoked()) {
-            byBinding.put(held.binding(), held);
-        }
+        byBinding.put(held.binding(), held);
         return held;
     }
 
@@ -116,26 +119,34 @@ final class BearerCredentials {
         throw failure == null ? new InvalidProof("the " + kind.noun() + " is unknown or revoked") : failure;
     }
 
-    /** The only application that the claims match. */
+    /** The credential that the claims match, and that no other match {@linkplain CredentialEntry#bars bars}. */
     Held ofJwt(VerifiedJwt jwt) throws InvalidProof {
-        List<Held> matches = jwt.issuers().stream()
+        List<CredentialEntry> matches = jwt.issuers().stream()
                 .flatMap(issuer -> jwts.getOrDefault(issuer, List.of()).stream())
-                .filter(held -> held.credential() instanceof Credential.Jwt rule && jwt.matches(rule))
+                .filter(entry -> entry.credential() instanceof Credential.Jwt rule && jwt.matches(rule))
                 .toList();
+        return matches.stream()
+                .filter(entry -> !entry.isBlocked() && matches.stream().noneMatch(other -> other.bars(entry)))
+                .findFirst()
+                .map(entry -> heldJwts.get(entry.credential()))
+                .orElseThrow(() -> refusal(jwt, matches));
+    }
+
+    private static InvalidProof refusal(VerifiedJwt jwt, List<CredentialEntry> matches) {
         List<String> names = matches.stream()
-                .map(held -> held.application().name())
+                .filter(entry -> !entry.isBlocked() || entry.application().revoked())
+                .map(entry -> entry.application().name())
                 .distinct()
                 .toList();
-        if (names.isEmpty()) {
-            throw new InvalidProof("no application matches the JWT of " + Printable.shortened(jwt.subject()));
-        }
         if (names.size() > 1) {
-            throw new InvalidProof("the JWT matches several applications: " + String.join(", ", names));
+            return new InvalidProof("the JWT matches several applications: " + String.join(", ", names));
         }
-        if (matches.getFirst().application().revoked()) {
-            throw new InvalidProof(names.getFirst(), "the application " + names.getFirst() + " is revoked");
-        }
-        return matches.getFirst();
+        return matches.stream()
+                .filter(CredentialEntry::isBlocked)
+                .max(Comparator.comparing(entry -> entry.application().revoked()))
+                .map(entry -> new InvalidProof(entry.application().name(), entry.whyBlocked()))
+                .orElseGet(() ->
+                        new InvalidProof("no application matches the JWT of " + Printable.shortened(jwt.subject())));
     }
 
     /** Empty if the credential is no longer valid. */

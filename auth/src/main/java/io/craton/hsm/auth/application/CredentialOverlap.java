@@ -16,6 +16,16 @@ public final class CredentialOverlap {
         return includes(one, other, issuers) || includes(other, one, issuers);
     }
 
+    /** Whether every JWT that matches {@code narrow} also matches {@code wide}, and they are not the same. */
+    static boolean isNarrower(Credential.Jwt narrow, Credential.Jwt wide) {
+        return !narrow.equals(wide)
+                && narrow.issuer().equals(wide.issuer())
+                && wide.claims().entrySet().stream().allMatch(claim -> {
+                    String value = narrow.claims().get(claim.getKey());
+                    return value != null && (value.equals(claim.getValue()) || isPrefix(claim.getValue(), value));
+                });
+    }
+
     private static boolean includes(Credential wide, Credential other, List<JwtIssuer> issuers) {
         return switch (wide) {
             case Credential.CommonName(String name)

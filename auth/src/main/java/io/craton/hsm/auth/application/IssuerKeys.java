@@ -8,6 +8,7 @@ import com.nimbusds.jose.jwk.JWKMatcher;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.OctetKeyPair;
 import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.craton.hsm.auth.oidc.OidcSettings;
 import io.craton.hsm.auth.oidc.ProviderHttp;
@@ -15,11 +16,13 @@ import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.application.JwtIssuer;
 import io.craton.hsm.core.tls.CertificatesPem;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +88,23 @@ public final class IssuerKeys {
                     "keys are fetched only over https; give a JWKS URL with https, or the keys themselves");
         }
         CertificatesPem.requireValid(issuer.authorities());
+    }
+
+    /** Whether no key can sign for both. That is known only of stored keys. */
+    static boolean areDisjoint(JwtIssuer one, JwtIssuer other) {
+        return !one.jwks().isEmpty() && !other.jwks().isEmpty() && Collections.disjoint(values(one), values(other));
+    }
+
+    /** The modulus or the first coordinate of each key, as a number, which has only one form. */
+    private static List<BigInteger> values(JwtIssuer issuer) {
+        return parse(issuer.jwks()).stream()
+                .map(key -> switch (key) {
+                    case RSAKey rsa -> rsa.getModulus();
+                    case OctetKeyPair edwards -> edwards.getX();
+                    default -> key.toECKey().getX();
+                })
+                .map(Base64URL::decodeToBigInteger)
+                .toList();
     }
 
     private static void requireUsableKeys(String jwks) {

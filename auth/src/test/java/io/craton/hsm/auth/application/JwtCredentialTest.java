@@ -31,8 +31,10 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.craton.hsm.auth.TestPki;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
+import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.JwtIssuer;
+import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.fault.ProblemKind;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -366,7 +368,7 @@ class JwtCredentialTest {
         assertThat(registry.nameOf(signIn)).isEqualTo("web");
 
         registry.remove("web", WEB);
-        registry.assertRefused(signed(claims()), "no application matches");
+        registry.assertRefused(signed(claims()), "removed from the application web");
         registry.add("web", WEB);
 
         registry.assertRefused(signIn, "removed");
@@ -478,5 +480,40 @@ class JwtCredentialTest {
             String late = signed(claims(), other);
             assertFails(() -> registry.nameOf(late), ProblemKind.UNAVAILABLE);
         }
+    }
+
+    @Test
+    void aRemovedCredentialKeepsItsJwtsOutOfAWiderApplication() throws JOSEException {
+        registry.create("wide", "jwt:ci,sub=w*");
+
+        registry.remove("web", "jwt:ci,sub=web");
+        registry.assertRefused(signed(claims()), "removed from the application web");
+
+        registry.add("wide", "jwt:ci,sub=web");
+        assertThat(registry.nameOf(signed(claims()))).isEqualTo("wide");
+    }
+
+    @Test
+    void aRemovedPatternCanBeSplitIntoNarrowerOnes() throws JOSEException {
+        registry.create("wide", "jwt:ci,sub=w*");
+
+        registry.remove("wide", "jwt:ci,sub=w*");
+
+        assertThat(registry.nameOf(signed(claims()))).isEqualTo("web");
+    }
+
+    @Test
+    void removingAnIssuerOpensNothingToAnotherWithOtherKeys() throws JOSEException {
+        trust("staging", other);
+        trust("twin", key);
+        for (String name : List.of("staging", "twin")) {
+            registry.create(name, "jwt:" + name + ",sub=web");
+            registry.change(new ApplicationCommand.AddGrant(name, Grant.parse("slot=0 keys=all")));
+        }
+
+        assertThat(OpenedApplications.by(new ApplicationCommand.RemoveIssuer("ci"), registry.current())
+                        .applications())
+                .extracting(RegisteredApplication::name)
+                .containsExactly("twin");
     }
 }

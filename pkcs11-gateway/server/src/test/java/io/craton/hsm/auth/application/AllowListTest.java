@@ -64,12 +64,12 @@ class AllowListTest {
     }
 
     @Test
-    void aRemovedCredentialGivesWayToAnotherMatch() {
+    void aRemovedCredentialKeepsItsClientOutOfWiderApplications() {
         Registered shop = Registered.NOBODY.create("shop", "cn:new", "cn:web", "user:alice");
         assertThat(name(shop.remove("shop", "cn:web"), WEB)).isEqualTo(REFUSED);
         assertThat(name(shop.remove("shop", "user:alice"), ALICE)).isEqualTo(REFUSED);
         assertThat(name(shop.remove("shop", "user:alice").create("team", "group:staff"), ALICE))
-                .isEqualTo("team");
+                .isEqualTo(REFUSED);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route.application;
 
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.application.CredentialOverlap;
+import io.craton.hsm.auth.application.OpenedApplications;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.application.ApplicationCommand;
@@ -31,6 +32,15 @@ record ApplicationAuthority(Operator operator, AdminOperation operation) {
 
     /** What a command can cause. For an application that is not the operator's, this exceeds their roles. */
     Impact impact(ApplicationRegistry registry, ApplicationCommand command) {
+        Impact own = onItsSubject(registry, command);
+        SlotSet opened = OpenedApplications.by(command, registry).tokens();
+        return opened.isEmpty()
+                ? own
+                : Impact.of(operation, own.tokens().or(opened)).only(Effect.ACCESS);
+    }
+
+    /** What a command does to the application or issuer that it names. */
+    private Impact onItsSubject(ApplicationRegistry registry, ApplicationCommand command) {
         return switch (command) {
             case ApplicationCommand.Create(String name, Settings settings) -> {
                 if (registry.find(name).filter(it -> !covers(it)).isPresent()) {
@@ -53,28 +63,13 @@ record ApplicationAuthority(Operator operator, AdminOperation operation) {
             case ApplicationCommand.RemoveGrant(String name, var grant) ->
                 in(registry, name, Optional.of(grant.slots()));
             case ApplicationCommand.Revoke(String name) -> in(registry, name, Optional.empty());
-            case ApplicationCommand.Delete(String name) -> {
-                SlotSet opened = openedByDeleting(registry, name);
-                Impact impact = in(registry, name, Optional.of(opened));
-                yield opened.isEmpty() ? impact.only(Effect.STOP) : impact;
-            }
+            case ApplicationCommand.Delete(String name) ->
+                in(registry, name, Optional.of(SlotSet.NONE)).only(Effect.STOP);
             case ApplicationCommand.SetIssuer _,
                     ApplicationCommand.RemoveIssuer _,
                     ApplicationCommand.WithdrawSlot _,
                     ApplicationCommand.Own _ -> Impact.of(operation);
         };
-    }
-
-    /** The tokens of the other applications that could admit a client which this one still blocks. */
-    private static SlotSet openedByDeleting(ApplicationRegistry registry, String name) {
-        List<Credential> blocked =
-                registry.find(name).map(RegisteredApplication::blocked).orElse(List.of());
-        return registry.applications().stream()
-                .filter(other -> other.credentials().stream()
-                        .anyMatch(admitted -> blocked.stream()
-                                .anyMatch(it -> CredentialOverlap.isPossible(it, admitted, registry.issuers()))))
-                .map(other -> other.policy().slots())
-                .reduce(SlotSet.NONE, SlotSet::or);
     }
 
     /** Refuses a credential that could take clients away from an application that is not the operator's. */

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route.application;
 
 import static io.craton.hsm.core.Wording.quote;
 
+import io.craton.hsm.auth.application.OpenedApplications;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationCommand;
@@ -29,10 +30,31 @@ import org.jspecify.annotations.Nullable;
  * what: it does not apply to a later application of the same name, or to a later token in the same slot.
  */
 final class RegistryWording {
+    /** Longer lists are only counted, because the text of a request is limited. */
+    private static final int MAX_NAMED = 3;
+
     private RegistryWording() {}
 
     /** @param command one that {@code registry} accepts */
     static ChangeSummary of(
+            NodeAccess node, ApplicationRegistry registry, ApplicationCommand command, long deadlineNanos) {
+        ChangeSummary own = ofItsSubject(node, registry, command, deadlineNanos);
+        List<RegisteredApplication> opened =
+                OpenedApplications.by(command, registry).applications();
+        if (opened.isEmpty()) {
+            return own;
+        }
+        String names = opened.size() <= MAX_NAMED
+                ? opened.stream().map(it -> "application " + quote(it.name())).collect(Collectors.joining(", "))
+                : Wording.count(opened.size(), "application");
+        return new ChangeSummary(own.words() + "; this can let new clients use the keys of " + names, own.basis())
+                .basedOn(opened.stream()
+                        .map(it -> it.generation() + " "
+                                + it.policy().grants().stream().map(Grant::text).toList())
+                        .toList());
+    }
+
+    private static ChangeSummary ofItsSubject(
             NodeAccess node, ApplicationRegistry registry, ApplicationCommand command, long deadlineNanos) {
         return switch (command) {
             case ApplicationCommand.Create(String name, Settings settings) ->
@@ -135,7 +157,7 @@ final class RegistryWording {
 
     private static String holders(RegisteredApplication application) {
         List<Credential> all = application.credentials();
-        return !all.isEmpty() && all.size() <= 3
+        return !all.isEmpty() && all.size() <= MAX_NAMED
                 ? all.stream().map(Credential::describe).collect(Collectors.joining(", "))
                 : Wording.count(all.size(), "credential");
     }
