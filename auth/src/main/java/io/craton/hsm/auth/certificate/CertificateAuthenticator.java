@@ -104,7 +104,7 @@ public final class CertificateAuthenticator implements Authenticator<Credentials
         Optional<EnrolledCertificate> enrolled = current.find(chain.getFirst());
         if (enrolled.isPresent()) {
             chain.getFirst().checkValidity(Date.from(clock.instant()));
-            Optional<EnrolledCertificate.Origin> origin = enrolled.get().origin();
+            Optional<EnrolledCertificate.Origin> origin = enrolled.get().authorityOrigin();
             return enrolled.get().revoked()
                     || (origin.isPresent() && files.get().hasWithdrawn(origin.get()));
         }

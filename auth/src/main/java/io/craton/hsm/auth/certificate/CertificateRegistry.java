@@ -5,6 +5,8 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The operator certificates that the cluster has enrolled or revoked. Immutable.
@@ -58,11 +60,15 @@ public record CertificateRegistry(
         return enrolled.stream().filter(it -> it.isValid(atMillis)).count() < MAX_ENROLLED;
     }
 
-    /** A single enrolled certificate can always be revoked. */
+    /** An enrolled certificate and its renewals can always be revoked, because their entries record it. */
     public boolean hasRoomFor(CertificateRevocation revocation) {
         return revocations.size() < MAX_REVOCATIONS
                 || revocations.stream().anyMatch(revocation::replaces)
-                || enrolled.stream().anyMatch(it -> it.serial().equals(revocation.serial()) && revocation.covers(it));
+                || enrolled.stream()
+                        .filter(revocation::covers)
+                        .anyMatch(it -> it.serial().equals(revocation.serial())
+                                || (it.authorityOrigin().isEmpty()
+                                        && it.firstSerial().equals(revocation.serial())));
     }
 
     /** The registry after an event for which it has room. */
@@ -74,12 +80,22 @@ public record CertificateRegistry(
         };
     }
 
-    /** Forgetting a revoked or expired certificate is safe: without its entry, nothing trusts it. */
+    /**
+     * Forgetting a revoked or expired certificate is safe: without its entry, nothing trusts it. While there is room,
+     * an expired renewal stays as long as its holder has a valid certificate, so that its serial number finds its line.
+     */
     private CertificateRegistry with(EnrolledCertificate added) {
         List<EnrolledCertificate> kept = new ArrayList<>(enrolled);
         boolean isFull = kept.size() >= MAX_ENROLLED;
-        kept.removeIf(it -> it.notAfterMillis() < added.createdMillis() || (isFull && it.revoked()));
         kept.add(added);
+        long now = added.createdMillis();
+        Set<String> holders = kept.stream()
+                .filter(it -> it.isValid(now))
+                .map(EnrolledCertificate::name)
+                .collect(Collectors.toSet());
+        kept.removeIf(it -> isFull
+                ? !it.isValid(now)
+                : it.notAfterMillis() < now && (it.revoked() || !it.isRenewal() || !holders.contains(it.name())));
         return new CertificateRegistry(revision + 1, kept, revocations);
     }
 

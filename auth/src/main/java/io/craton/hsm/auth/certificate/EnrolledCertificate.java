@@ -20,7 +20,7 @@ import java.util.Set;
  * @param fingerprint the SHA-256 of its encoding
  * @param serial in lower-case hexadecimal, without leading zeros
  * @param groups as for a certificate of a CA; sorted
- * @param origin the certificate of a CA from which the holder has renewed this one, directly or in several steps
+ * @param origin the first certificate from which the holder has renewed this one, directly or in several steps
  */
 public record EnrolledCertificate(
         Octets fingerprint,
@@ -35,7 +35,11 @@ public record EnrolledCertificate(
     public static final Duration MAX_LIFETIME = Duration.ofDays(825);
     static final int MAX_SUBJECT_BYTES = 256;
 
-    /** A renewed certificate is revoked together with its origin, and ends when the CA is no longer trusted. */
+    /**
+     * A renewed certificate is revoked together with its origin, and ends when the CA is no longer trusted.
+     *
+     * @param issuer the CA; empty if the origin was enrolled
+     */
     public record Origin(String issuer, String serial) {}
 
     public EnrolledCertificate {
@@ -103,6 +107,21 @@ public record EnrolledCertificate(
         return !revoked && atMillis <= notAfterMillis;
     }
 
+    /** Under their own name, operators can only renew. */
+    boolean isRenewal() {
+        return origin.isPresent() || createdBy.equals(holder());
+    }
+
+    /** Its origin, if a CA has issued that. */
+    public Optional<Origin> authorityOrigin() {
+        return origin.filter(it -> !it.issuer().isEmpty());
+    }
+
+    /** The serial number of its origin, or else its own. */
+    String firstSerial() {
+        return origin.map(Origin::serial).orElse(serial);
+    }
+
     /** Whether the other certificate has the same subject, and therefore the same name and groups. */
     public boolean hasSubjectOf(X509Certificate other) {
         try {
@@ -115,7 +134,7 @@ public record EnrolledCertificate(
     /** This certificate as the renewal of one that the holder has signed in with. */
     public EnrolledCertificate renewing(X509Certificate current, CertificateRegistry registry) {
         Optional<Origin> from = registry.find(current)
-                .map(EnrolledCertificate::origin)
+                .map(it -> it.isRenewal() ? it.origin : Optional.of(new Origin("", it.serial)))
                 .orElseGet(() -> Optional.of(new Origin(
                         current.getIssuerX500Principal().getName(),
                         current.getSerialNumber().toString(16))));

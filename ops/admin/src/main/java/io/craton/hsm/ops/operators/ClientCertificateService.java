@@ -196,13 +196,13 @@ public final class ClientCertificateService {
     /** Whether it was revoked itself, or together with the certificate of a CA from which it was renewed. */
     public boolean isRevoked(EnrolledCertificate enrolled) {
         if (enrolled.revoked()
-                || enrolled.origin().isEmpty()
+                || enrolled.authorityOrigin().isEmpty()
                 || configuration.admin().isEmpty()) {
             return enrolled.revoked();
         }
         try {
             return CertificateProvider.settings(configuration.admin().get())
-                    .hasWithdrawn(enrolled.origin().get());
+                    .hasWithdrawn(enrolled.authorityOrigin().get());
         } catch (GeneralSecurityException | IOException | TlsFilesException | IllegalArgumentException e) {
             LOG.debug("cannot read the files of the operators' CA: {}", e.toString());
             return false;

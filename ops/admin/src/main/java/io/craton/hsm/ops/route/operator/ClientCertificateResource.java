@@ -88,8 +88,8 @@ public final class ClientCertificateResource {
         if (!hasRoom(duties, certificate)) {
             throw new Refusal(
                     ProblemKind.FULL,
-                    "This certificate is already enrolled, or there are too many valid ones. Ask a security"
-                            + " officer to revoke one that is not needed, by its serial number.");
+                    "This certificate is already enrolled, or there are too many valid ones. Wait until one"
+                            + " expires, or ask a security officer to revoke them and to enrol a new one.");
         }
         return certificate.renewing(current, duties.registry());
     }

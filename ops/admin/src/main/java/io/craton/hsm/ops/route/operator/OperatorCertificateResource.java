@@ -9,6 +9,7 @@ import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.certificate.CertificateRegistry;
 import io.craton.hsm.auth.certificate.CertificateRevocation;
 import io.craton.hsm.auth.certificate.EnrolledCertificate;
+import io.craton.hsm.auth.certificate.RenewalLine;
 import io.craton.hsm.auth.signin.OperatorAdministration;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
@@ -42,6 +43,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -257,16 +259,16 @@ public final class OperatorCertificateResource {
     }
 
     private static String subject(CertificateRevocation revocation) {
-        return (revocation.serial().isEmpty()
-                        ? "all certificates"
-                        : "the certificate with serial number " + revocation.serial())
-                + " of operator " + quote(revocation.name());
+        return revocation.serial().isEmpty()
+                ? "all certificates of operator " + quote(revocation.name())
+                : "the certificate with serial number " + revocation.serial() + " of operator "
+                        + quote(revocation.name()) + ", with its renewals and predecessors";
     }
 
-    /** A thief may have renewed the certificate that is revoked. */
-    private static String remaining(CertificateRegistry registry, CertificateRevocation revocation) {
-        long valid = registry.enrolled().stream()
-                .filter(it -> revocation.isOf(it.name()) && it.isValid(revocation.atMillis()) && !revocation.covers(it))
+    /** These were enrolled separately, or renewed from another certificate. */
+    private static String remaining(CertificateRegistry revoked, CertificateRevocation revocation) {
+        long valid = revoked.enrolled().stream()
+                .filter(it -> revocation.isOf(it.name()) && it.isValid(revocation.atMillis()))
                 .count();
         return valid == 0
                 ? ""
@@ -274,30 +276,38 @@ public final class OperatorCertificateResource {
                         + ". If a key was stolen, revoke again without a serial number.";
     }
 
+    private static Change<CertificateEvent, CertificatesChanged> revoking(
+            CertificateRevocation asked, CertificateRegistry registry) {
+        List<CertificateRevocation> line = RenewalLine.revoking(asked, registry);
+        List<CertificateEvent> events = new ArrayList<>();
+        CertificateRegistry revoked = registry;
+        for (CertificateRevocation revocation : line) {
+            if (!revoked.hasRoomFor(revocation)) {
+                throw new Refusal(
+                        ProblemKind.FULL,
+                        "The cluster can store " + CertificateRegistry.MAX_REVOCATIONS
+                                + " revocations. Revoke an enrolled certificate by its serial number. Revoke the"
+                                + " certificate of a CA, and with it its renewals, in the list of that CA.");
+            }
+            events.add(new CertificateEvent.Revoked(revocation));
+            revoked = revoked.after(events.getLast());
+        }
+        long covered = registry.enrolled().stream()
+                .filter(it -> line.stream().anyMatch(revocation -> revocation.covers(it)))
+                .count();
+        return new Change<>(
+                events,
+                new CertificatesChanged(
+                        asked.name(),
+                        asked.serial(),
+                        line.stream().skip(1).map(CertificateRevocation::serial).toList(),
+                        "Revoked " + subject(asked) + ". This covers " + Wording.count(covered, "enrolled certificate")
+                                + " and any matching certificate of a CA." + remaining(revoked, asked)));
+    }
+
     private CertificatesChanged revoke(CertificateRevocation revocation) {
-        CertificatesChanged revoked = withSettings(
-                node,
-                service -> change(service, registry -> {
-                    if (!registry.hasRoomFor(revocation)) {
-                        throw new Refusal(
-                                ProblemKind.FULL,
-                                "The cluster can store " + CertificateRegistry.MAX_REVOCATIONS
-                                        + " revocations. Revoke an enrolled certificate by its serial number, and"
-                                        + " others in the list of their CA.");
-                    }
-                    long covered = registry.enrolled().stream()
-                            .filter(revocation::covers)
-                            .count();
-                    return new Change<>(
-                            List.of(new CertificateEvent.Revoked(revocation)),
-                            new CertificatesChanged(
-                                    revocation.name(),
-                                    revocation.serial(),
-                                    "Revoked " + subject(revocation) + ". This covers "
-                                            + Wording.count(covered, "enrolled certificate")
-                                            + " and any matching certificate of a CA."
-                                            + remaining(registry, revocation)));
-                }));
+        CertificatesChanged revoked =
+                withSettings(node, service -> change(service, registry -> revoking(revocation, registry)));
         OperatorId holder = new OperatorId(OperatorId.CERTIFICATE, revocation.name());
         var _ = Refusals.ofApprovals(node, it -> it.denyAll(request -> request.isApprovedBy(holder), revocation.by()));
         try {

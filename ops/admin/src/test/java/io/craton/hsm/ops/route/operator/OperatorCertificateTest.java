@@ -38,6 +38,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +51,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** Enrolling and revoking through the API. The tests share one registry, so each uses its own names. */
@@ -310,6 +313,34 @@ class OperatorCertificateTest {
         assertThat(isAccepted(renewed)).isFalse();
         assertThat(isAccepted(enrolled)).isTrue();
         assertThat(reply.toString()).contains("still has 1 valid enrolled certificate");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,0", "false,1", "false,2", "true,0", "true,1", "true,2"})
+    void anySerialNumberEndsTheCertificatesBeforeAndAfterIt(boolean isFromCa, int named) throws Exception {
+        String name = "line-" + isFromCa + named;
+        Caller first = isFromCa ? node.holder(name, "viewers") : enrolled(name, "/OU=viewers");
+        List<X509Certificate> line = new ArrayList<>(List.of(first.chain().getFirst()));
+        X509Certificate separate = enrolled(name, "/OU=viewers").chain().getFirst();
+        while (line.size() < 3) {
+            Path renewed = selfSigned(isFromCa ? "/OU=viewers/CN=" + name : "/CN=" + name + "/OU=viewers");
+            assertStatus(200, renew(node.holder(List.of(line.getLast())), name, renewed));
+            line.add(parse(renewed));
+        }
+        assertThat(isAccepted(line.getLast())).isTrue();
+
+        Reply reply = node.post(
+                olga(),
+                OPERATOR_CERTIFICATE_REVOKE,
+                Map.of("name", name, "serial", line.get(named).getSerialNumber().toString(16)));
+
+        for (X509Certificate certificate : line) {
+            assertThat(isAccepted(certificate)).isFalse();
+        }
+        assertThat(isAccepted(separate)).isTrue();
+        assertThat(reply.toString())
+                .as("a restore needs the first serial number")
+                .contains(line.getFirst().getSerialNumber().toString(16));
     }
 
     private Reply renew(Caller caller, String name, Path certificate) throws Exception {

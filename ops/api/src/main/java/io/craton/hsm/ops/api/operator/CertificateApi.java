@@ -32,7 +32,10 @@ public final class CertificateApi {
     public record CertificateEnrolment(
             String name, @ShownAsDigest String certificate) implements AuditedRequest {}
 
-    /** @param serial in hexadecimal; without it, all certificates that the operator has now are revoked */
+    /**
+     * @param serial in hexadecimal. The certificate is revoked with its renewals and predecessors. Without it, all
+     *     certificates that the operator has now are revoked.
+     */
     public record RevocationRequest(String name, @Nullable String serial) implements AuditedRequest {}
 
     /**
@@ -55,9 +58,17 @@ public final class CertificateApi {
     /** The certificates of the configured CAs are not known to the cluster, and are not listed. */
     public record OperatorCertificates(List<EnrolledEntry> certificates, List<RevocationEntry> revocations) {}
 
-    /** @param serial in hexadecimal; empty if all certificates of the operator were revoked */
-    public record CertificatesChanged(String name, String serial, String words)
-            implements AuditedResponse, HasMessage {}
+    /**
+     * @param serial in hexadecimal; empty if all certificates of the operator were revoked
+     * @param relatedSerials of a revocation: other certificates that it has revoked, each with its renewals
+     */
+    public record CertificatesChanged(
+            String name, String serial, @Nullable List<String> relatedSerials, String words)
+            implements AuditedResponse, HasMessage {
+        public CertificatesChanged(String name, String serial, String words) {
+            this(name, serial, null, words);
+        }
+    }
 
     public enum CertificateState implements ApiEnum {
         VALID,

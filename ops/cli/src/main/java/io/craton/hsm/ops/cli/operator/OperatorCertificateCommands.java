@@ -180,7 +180,7 @@ final class OperatorCertificateCommands {
         @Option(
                 names = "--serial",
                 paramLabel = "SERIAL",
-                description = "Revoke only this serial number (hexadecimal).")
+                description = "Revoke only this certificate (hexadecimal), with its renewals and predecessors.")
         private @Nullable String serial;
 
         @Mixin
@@ -189,7 +189,10 @@ final class OperatorCertificateCommands {
         @Override
         public Integer call() throws CliException {
             confirmation.require(() -> "This permanently revokes "
-                    + (serial == null ? "all certificates" : "a certificate") + " of " + name + ".");
+                    + (serial == null
+                            ? "all certificates of " + name
+                            : "a certificate of " + name + ", with its renewals and predecessors")
+                    + ".");
             return report(
                     client().call(CertificateApi.REVOKE, new RevocationRequest(name, serial)),
                     CertificatesChanged::words);

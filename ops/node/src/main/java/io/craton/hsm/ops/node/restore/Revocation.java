@@ -132,10 +132,7 @@ sealed interface Revocation {
             case APPLICATION_DELETE -> List.of(new OfApplication(name, true));
             case APPLICATION_UNGRANT ->
                 List.of(new OfGrant(name, details.path("grant").asText()));
-            case OPERATOR_CERTIFICATE_REVOKE ->
-                List.of(new OfCertificate(
-                        name,
-                        CertificateRevocation.serialOf(details.path("serial").asText())));
+            case OPERATOR_CERTIFICATE_REVOKE -> certificates(details);
             case APPLICATION_SET ->
                 Stream.of(
                                 credentials(details, "removeCredentials").stream(),
@@ -329,6 +326,18 @@ sealed interface Revocation {
         } catch (IllegalArgumentException e) {
             return Stream.empty();
         }
+    }
+
+    /** The backup may lack the renewal that was named, and have only its predecessors. */
+    private static List<Revocation> certificates(JsonNode details) {
+        return Stream.concat(
+                        Stream.of(CertificateRevocation.serialOf(
+                                details.path("serial").asText())),
+                        Stream.of(details.path("relatedSerials").asText().split("[\\[\\], ]+"))
+                                .filter(CertificateRevocation::isSerial))
+                .<Revocation>map(
+                        serial -> new OfCertificate(details.path("name").asText(), serial))
+                .toList();
     }
 
     private static List<Revocation> signIns(JsonNode details, boolean withSecondFactor) {

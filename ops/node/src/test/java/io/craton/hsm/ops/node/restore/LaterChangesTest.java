@@ -73,7 +73,12 @@ class LaterChangesTest {
         done(6, "application.create", detail("name", "stolen"));
         record(7, "APPROVAL_PENDING", "application.revoke", detail("name", "spared"));
         done(8, "role.revoke", detail("provider", "ldap"), detail("name", "eve"), detail("roles", List.of("auditor")));
-        done(9, "operator-certificate.revoke", detail("name", "eve"), detail("serial", "0A:FF"));
+        done(
+                9,
+                "operator-certificate.revoke",
+                detail("name", "eve"),
+                detail("serial", "0A:FF"),
+                detail("relatedSerials", List.of("b1", "c2")));
         record(9, AuditEntry.UNKNOWN, "key.deactivate", detail("slot", "2"), detail("key", "12"));
         done(10, "SetPIN", detail("slot", 1));
         done(11, "Sign", detail("slot", 1));
@@ -88,6 +93,8 @@ class LaterChangesTest {
                         new Revocation.OfApplication("stolen", true),
                         new Revocation.OfRole("ldap", "", "eve", Role.AUDITOR),
                         new Revocation.OfCertificate("eve", "aff"),
+                        new Revocation.OfCertificate("eve", "b1"),
+                        new Revocation.OfCertificate("eve", "c2"),
                         new Revocation.OfKey(2, new ObjectHandle(12), KeyState.DEACTIVATED));
         assertThat(String.join("\n", changes.report()))
                 .contains("* 2026-03-20T12:01:00Z key.compromise", "  2026-03-20T12:10:00Z SetPIN")
