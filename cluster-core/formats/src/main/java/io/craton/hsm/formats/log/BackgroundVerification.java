@@ -24,7 +24,7 @@ public final class BackgroundVerification {
         RUNNING,
         PASSED,
         FAILED,
-        /** The files could not be read, or have no signed checkpoint, without which anyone can rewrite them. */
+        /** The files could not be read, or no signature covers their records, so that anyone can rewrite them. */
         INCOMPLETE
     }
 
@@ -57,7 +57,7 @@ public final class BackgroundVerification {
         try {
             Verification.Result result = check(keys);
             report(
-                    !result.isWhole() ? State.FAILED : result.head().isPresent() ? State.PASSED : State.INCOMPLETE,
+                    !result.isWhole() ? State.FAILED : result.isVerified(keys) ? State.PASSED : State.INCOMPLETE,
                     result.verdict(keys)
                             + result.logs().stream()
                                     .limit(MAX_FINDINGS)

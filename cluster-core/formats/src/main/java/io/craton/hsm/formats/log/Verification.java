@@ -1,6 +1,7 @@
 package io.craton.hsm.formats.log;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.audit.Anchor;
 import io.craton.hsm.core.audit.AnchorCheck;
 import io.craton.hsm.core.audit.ChainCheck;
@@ -45,6 +46,11 @@ public final class Verification {
             long anchored,
             Optional<Anchor> signed,
             Instant omittedUntil) {
+        /** How many of its newest records no anchor covers. Anyone could have written them. */
+        public long unanchored() {
+            return Math.min(records, last - anchored);
+        }
+
         private boolean isSigned() {
             return signed.filter(anchor -> first <= anchor.last() && anchor.last() <= anchored)
                     .isPresent();
@@ -63,19 +69,45 @@ public final class Verification {
             return found == 0 && others.isEmpty() && !logs.isEmpty();
         }
 
-        /** Claims only what was checked: anyone can compute a hash chain, or a tree without signatures. */
+        /** Whether signatures of these keys protect every log, up to its newest anchor. */
+        public boolean isVerified(List<NoteKey> keys) {
+            return isWhole() && missing(keys).isEmpty();
+        }
+
+        /** What is lacking to check signatures: anyone can compute a hash chain, or a tree without signatures. */
+        private Optional<String> missing(List<NoteKey> keys) {
+            if (keys.isEmpty()) {
+                return Optional.of("The public keys of the nodes are missing.");
+            }
+            if (head.isEmpty()) {
+                return Optional.of("The files contain no signed audit tree.");
+            }
+            return logs.stream()
+                    .filter(log -> log.anchored() == 0)
+                    .findFirst()
+                    .map(log -> "The audit tree in these files covers no record of " + log.node() + ".");
+        }
+
+        public long unanchored() {
+            return logs.stream().mapToLong(Log::unanchored).sum();
+        }
+
+        /** Claims only what was checked. */
         public String verdict(List<NoteKey> keys) {
             if (!isWhole()) {
                 return "VERIFICATION FAILED.";
             }
-            String records = logs.stream().mapToLong(Log::records).sum() + " records of "
-                    + logs.stream().map(Log::node).collect(Collectors.joining(", "));
-            if (keys.isEmpty() || head.isEmpty()) {
-                return "Consistent, but not verified against signatures: " + records + " match their hash chains."
-                        + (keys.isEmpty() ? "" : " The files contain no signed audit tree.");
-            }
-            return "Verified: " + records + " match their hash chains and, as far as they are anchored, the audit tree,"
-                    + " which " + head.get().signers(keys).size() + " of " + keys.size() + " nodes have signed.";
+            long records = logs.stream().mapToLong(Log::records).sum();
+            String nodes = logs.stream().map(Log::node).collect(Collectors.joining(", "));
+            return missing(keys)
+                    .map(why -> "NOT VERIFIED: " + records + " records of " + nodes
+                            + " match their hash chains, which anyone can compute. " + why)
+                    .orElseGet(() -> "Verified: " + (records - unanchored()) + " records of " + nodes
+                            + " match their hash chains and the audit tree, which "
+                            + head.orElseThrow().signers(keys).size() + " of " + keys.size() + " nodes have signed."
+                            + (unanchored() == 0
+                                    ? ""
+                                    : " No signature covers " + Wording.count(unanchored(), "newer record") + " yet."));
         }
     }
 

@@ -9,6 +9,7 @@ import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.Anchor;
 import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.audit.NoteKey;
 import io.craton.hsm.formats.query.CopiedLogs;
@@ -284,5 +285,41 @@ class VerifiedUsageTest {
     void detectsLogsAndATreeThatEndLongBeforeThePeriodDoes() throws IOException {
         cluster.pass(Duration.ofHours(1));
         assertThat(check().unsigned()).hasSize(2).allMatch(it -> it.contains("only until"));
+    }
+
+    @Test
+    void nothingIsVerifiedWithoutKeys() throws IOException {
+        Verification.Result result = new Verification(List.of(), _ -> {}).check(List.of(cluster.directory("n1")));
+
+        assertThat(result.isWhole()).isTrue();
+        assertThat(result.isVerified(List.of())).isFalse();
+        assertThat(result.verdict(List.of())).startsWith("NOT VERIFIED").endsWith("keys of the nodes are missing.");
+    }
+
+    @Test
+    void aMadeUpLogDoesNotPassNextToASignedOne(@TempDir Path forged) throws IOException {
+        AuditEntry entry = new AuditEntry(start, new Actor.Person("local:olga", ""), AuditAction.of("Sign"), "", "");
+        Files.writeString(
+                forged.resolve("%018d.jsonl".formatted(1)),
+                new String(ChainHead.before("n4").add(entry).line(), StandardCharsets.UTF_8) + "\n");
+
+        Verification.Result result =
+                new Verification(cluster.keys(), _ -> {}).check(List.of(cluster.directory("n1"), forged));
+
+        assertThat(result.isVerified(cluster.keys())).isFalse();
+        assertThat(result.verdict(cluster.keys())).startsWith("NOT VERIFIED").endsWith("covers no record of n4.");
+    }
+
+    @Test
+    void recordsAfterTheLastAnchorAreNotCalledVerified() throws IOException {
+        long anchored = cluster.node("n1").log().head().sequence();
+        sign("n1");
+
+        Verification.Result result = new Verification(cluster.keys(), _ -> {}).check(List.of(cluster.directory("n1")));
+
+        assertThat(result.isVerified(cluster.keys())).isTrue();
+        assertThat(result.verdict(cluster.keys()))
+                .startsWith("Verified: " + anchored + " records")
+                .endsWith("No signature covers 1 newer record yet.");
     }
 }

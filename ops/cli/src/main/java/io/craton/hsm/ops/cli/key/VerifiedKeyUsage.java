@@ -62,7 +62,7 @@ final class VerifiedKeyUsage {
     /** @param kept where the copies stay; null to delete them */
     Result run(@Nullable Path keyFile, @Nullable Path kept) throws CliException {
         try {
-            List<NoteKey> keys = keyFile == null ? keysOfCluster() : NodeKeys.read(keyFile);
+            List<NoteKey> keys = keyFile == null ? NodeKeys.ofCluster(client) : NodeKeys.read(keyFile);
             Path directory = kept == null ? Files.createTempDirectory("craton-audit") : kept;
             try {
                 return document(checkWhenSigned(directory, keys), keys);
@@ -110,16 +110,6 @@ final class VerifiedKeyUsage {
         SortedSet<String> nodes = new TreeSet<>();
         keys.forEach(key -> nodes.add(key.name().substring(key.name().lastIndexOf('/') + 1)));
         return nodes;
-    }
-
-    private List<NoteKey> keysOfCluster() throws CliException {
-        List<NoteKey> keys = client.call(AuditApi.STATUS).value().logs().stream()
-                .flatMap(log -> NoteKey.parse(log.key()).stream())
-                .toList();
-        if (keys.isEmpty()) {
-            throw new CliException(ExitCode.UNAVAILABLE, "the cluster has no audit tree yet");
-        }
-        return keys;
     }
 
     private CopiedLogs.Checked checkWhenSigned(Path directory, List<NoteKey> keys)
