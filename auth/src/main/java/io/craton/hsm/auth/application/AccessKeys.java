@@ -1,8 +1,10 @@
 package io.craton.hsm.auth.application;
 
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
+import io.craton.hsm.auth.totp.Base32;
 import io.craton.hsm.core.FifoCache;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.PastedSecrets;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.SecretKind;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +20,7 @@ import java.util.stream.IntStream;
 
 /**
  * Issues access keys, and verifies the requests that are signed with them. The ID is {@code CRAT} and 16 characters of
- * Base32, and the secret has 256 random bits in hexadecimal. AWS accepts both for an external key store. Thread-safe.
+ * Base32, and the secret has a prefix and 256 random bits in Base32. AWS accepts both for an external key store. Thread-safe.
  */
 public final class AccessKeys {
     /** Only keys that have verified a request are kept. */
@@ -51,8 +53,27 @@ public final class AccessKeys {
     }
 
     public IssuedSecret issue(SecureRandom random, Instant expires) {
-        String secret = IssuedSecret.hex(random, IssuedSecret.RANDOM_BYTES);
+        byte[] bits = new byte[IssuedSecret.RANDOM_BYTES];
+        random.nextBytes(bits);
+        String secret = secretOf(bits);
         return new IssuedSecret(secret, stored(id(random.ints(0, BASE32.length())), secret, expires));
+    }
+
+    /** Wipes the bits. */
+    static String secretOf(byte[] bits) {
+        String secret = PastedSecrets.ACCESS_KEY_PREFIX + Base32.encode(bits);
+        Arrays.fill(bits, (byte) 0);
+        return secret;
+    }
+
+    /** For the holder of the secret that this one has replaced. */
+    String secretIn(Credential.Generated key) throws InvalidProof {
+        byte[] secret = opened(key);
+        try {
+            return new String(secret, StandardCharsets.US_ASCII);
+        } finally {
+            Arrays.fill(secret, (byte) 0);
+        }
     }
 
     /** The credential for an ID and a secret in ASCII that a person has chosen. Only for development mode. */

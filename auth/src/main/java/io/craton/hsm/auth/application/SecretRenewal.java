@@ -77,7 +77,7 @@ final class SecretRenewal {
         }
     }
 
-    private Renewed answer(Held held, String address) {
+    private Renewed answer(Held held, String address) throws InvalidProof {
         RegisteredApplication application = held.application();
         Credential.Generated present = application.generated(kind).stream()
                 .filter(it -> it.id().equals(id))
@@ -85,7 +85,7 @@ final class SecretRenewal {
                 .orElseThrow();
         Credential.Generated.Replaced replaced = present.equals(held.credential()) ? null : present.replaced();
         return new Renewed(
-                replaced == null ? secret : successor(replaced.salt()),
+                replaced == null ? secret : secretOf(present, replaced),
                 new Authenticated(
                         new Peer.Named(application.name(), address, application.generation()),
                         application.policy(),
@@ -97,9 +97,14 @@ final class SecretRenewal {
                 replaced != null);
     }
 
+    private String secretOf(Credential.Generated present, Credential.Generated.Replaced replaced) throws InvalidProof {
+        return kind == SecretKind.API_TOKEN ? successor(replaced.salt()) : accessKeys.secretIn(present);
+    }
+
     private String successor(Octets salt) {
-        String next = BearerCredentials.digest("renewal\n" + salt.toHex() + "\n" + secret)
-                .toHex();
-        return kind == SecretKind.API_TOKEN ? ApiTokens.text(id, next) : next;
+        Octets next = BearerCredentials.digest("renewal\n" + salt.toHex() + "\n" + secret);
+        return kind == SecretKind.API_TOKEN
+                ? ApiTokens.text(id, next.toHex())
+                : AccessKeys.secretOf(next.toByteArray());
     }
 }

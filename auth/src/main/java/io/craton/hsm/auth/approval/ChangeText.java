@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.approval;
 
+import io.craton.hsm.core.PastedSecrets;
 import io.craton.hsm.core.id.SlotSet;
 import java.math.BigInteger;
 
@@ -18,6 +19,8 @@ public record ChangeText(String request, String description, String basis, SlotS
         if ((request + description).contains("\n")) {
             throw new IllegalArgumentException("line breaks must be escaped");
         }
+        request = PastedSecrets.masked(request);
+        description = PastedSecrets.masked(description);
     }
 
     /** @throws IllegalArgumentException unless the text is {@link #joined} */

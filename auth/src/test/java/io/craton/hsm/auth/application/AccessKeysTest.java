@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof.SignedRequest;
+import io.craton.hsm.core.PastedSecrets;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.fault.ProblemKind;
 import java.time.Duration;
@@ -46,8 +47,23 @@ class AccessKeysTest {
 
         assertThat(key.credential().id()).matches("[A-Z2-7]{20,30}");
         assertThat(key.secret()).matches("[A-Za-z0-9+/=]{43,64}");
+        assertThat(PastedSecrets.masked(key.secret())).isEqualTo("cratonsk(secret)");
         assertThat(List.of(key, key.credential(), request).toString())
                 .doesNotContain(key.secret(), request.signature());
+    }
+
+    @Test
+    void everySecretThatAnApplicationGetsIsRecognised() {
+        String token = registry.apiToken("web", DAY).secret();
+        String signIn = registry.signIn(signed(key, SCOPE));
+        registry.pass(Duration.ofHours(13));
+        String shown = key.credential().id() + ":" + key.secret();
+        String renewed =
+                registry.authenticator.renew(shown, TestRegistry.ADDRESS).secret();
+
+        assertThat(renewed).isNotEqualTo(key.secret()).matches("[A-Za-z0-9+/=]{43,64}");
+        assertThat(List.of(token, signIn, renewed))
+                .allSatisfy(secret -> assertThat(PastedSecrets.masked(secret)).endsWith(PastedSecrets.MASK));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.access;
 
+import io.craton.hsm.core.PastedSecrets;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -20,9 +21,13 @@ public record AccessRequest(
      */
     public record Origin(String operator, String interfaceName, String credential, String source) {
         public Origin {
-            credential = Printable.shortened(credential);
+            credential = Printable.shortened(PastedSecrets.masked(credential));
             source = Printable.shortened(source);
         }
+    }
+
+    public AccessRequest {
+        keyName = PastedSecrets.masked(keyName);
     }
 
     /** Whether both are for the same application and key. */

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.access;
 
+import io.craton.hsm.core.PastedSecrets;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -54,6 +55,7 @@ public record AccessTerms(
         require(
                 reason.length() <= MAX_REASON_CHARS && Printable.of(reason).equals(reason),
                 "The reason must be one line of at most " + MAX_REASON_CHARS + " characters.");
+        reason = PastedSecrets.masked(reason);
         rights = Collections.unmodifiableSet(EnumSet.copyOf(rights));
         digests = digests.stream().distinct().sorted().toList();
     }

@@ -1,11 +1,12 @@
 package io.craton.hsm.core.audit;
 
+import io.craton.hsm.core.PastedSecrets;
 import io.craton.hsm.core.Printable;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Writes one JSON object without whitespace, with members in insertion order. Not thread-safe. */
+/** Writes one JSON object without whitespace, with members in insertion order, and secrets masked. Not thread-safe. */
 final class JsonText {
     /**
      * Maximum length of an escaped value; enough for the names of all attributes in a template. Longer values are
@@ -24,7 +25,7 @@ final class JsonText {
 
     JsonText put(String name, String value) {
         name(name);
-        appendString(text, value);
+        appendString(text, PastedSecrets.masked(value));
         return this;
     }
 

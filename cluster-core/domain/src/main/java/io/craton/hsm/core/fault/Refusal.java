@@ -1,5 +1,6 @@
 package io.craton.hsm.core.fault;
 
+import io.craton.hsm.core.PastedSecrets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +28,11 @@ public final class Refusal extends RuntimeException {
     }
 
     private Refusal(ProblemKind kind, @Nullable Fault fault, @Nullable Reason reason, @Nullable String detail) {
-        super(detail == null ? String.valueOf(fault) : detail, null, false, false);
+        super(detail == null ? String.valueOf(fault) : PastedSecrets.masked(detail), null, false, false);
         this.kind = kind;
         this.fault = fault;
         this.reason = reason;
-        this.detail = detail;
+        this.detail = detail == null ? null : getMessage();
     }
 
     /** A token's fault, which each protocol explains in its own words. */

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route;
 
 import io.craton.hsm.audit.OperatorTrail;
+import io.craton.hsm.core.PastedSecrets;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditAction;
@@ -88,10 +89,10 @@ public final class RouteAudit {
             return notWritable("Use another node.");
         }
         AuditAction act = withToken(act(route, call), call);
-        Optional<String> tooLong = tooLong(act);
-        if (tooLong.isPresent()) {
+        Optional<String> flaw = tooLong(act).or(() -> pastedSecret(route, call));
+        if (flaw.isPresent()) {
             trail.refused(person, act, ProblemKind.MALFORMED_REQUEST.name(), call.requestId());
-            return new RouteResult.Refused<>(Problem.of(ProblemKind.MALFORMED_REQUEST, tooLong.get()));
+            return new RouteResult.Refused<>(Problem.of(ProblemKind.MALFORMED_REQUEST, flaw.get()));
         }
         UnknownOutcome unknown = new UnknownOutcome();
         RouteResult<R> answer;
@@ -124,6 +125,20 @@ public final class RouteAudit {
                 .findFirst()
                 .map(detail -> "The field " + detail.name()
                         + " is too long for the audit log. Shorten it, or split the change into several.");
+    }
+
+    /** A change would store the secret as a name or description, which others can read. */
+    private static Optional<String> pastedSecret(Route<?, ?> route, ApiCall<? extends Record> call) {
+        if (!route.method().changes() || !(call.request() instanceof AuditedRequest)) {
+            return Optional.empty();
+        }
+        return details(withoutSecrets(call.request())).stream()
+                .flatMap(field -> PastedSecrets.kindIn(field.value().toString())
+                        .map(
+                                kind -> "The field " + field.name() + " contains " + kind + ", so nothing was changed."
+                                        + " Leave it out. To name a credential, use its ID from 'craton-admin application credential list'.")
+                        .stream())
+                .findFirst();
     }
 
     /** Records a request of a known operator that is refused before it reaches its route's handler. */

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.api;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.craton.hsm.core.PastedSecrets;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Reason;
 import java.util.Locale;
@@ -42,6 +43,10 @@ public record Problem(
     }
 
     public static final String CONTENT_TYPE = "application/problem+json";
+
+    public Problem {
+        detail = PastedSecrets.masked(detail);
+    }
 
     /** @param detail one sentence for people; must not contain secrets */
     public static Problem of(ProblemKind kind, String detail) {

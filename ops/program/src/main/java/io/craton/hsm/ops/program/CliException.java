@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.program;
 
+import io.craton.hsm.core.PastedSecrets;
 import io.craton.hsm.core.fault.Fault;
 import java.util.Optional;
 
@@ -24,7 +25,7 @@ public final class CliException extends Exception {
 
     /** @param fault the token's return value in the problem; empty if it has none */
     public CliException(int exitCode, String message, String kind, String fault) {
-        super(message);
+        super(PastedSecrets.masked(message));
         this.fault = fault;
         this.exitCode = exitCode;
         this.kind = kind;

@@ -1,5 +1,7 @@
 package io.craton.hsm.kmip.ttlv;
 
+import io.craton.hsm.core.PastedSecrets;
+
 /** A failure with a KMIP result reason. Like a refusal, it is expected, and has no stack trace. */
 public final class KmipError extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -8,9 +10,9 @@ public final class KmipError extends RuntimeException {
     private final String text;
 
     KmipError(ResultReason reason, String text) {
-        super(text, null, false, false);
+        super(PastedSecrets.masked(text), null, false, false);
         this.reason = reason;
-        this.text = text;
+        this.text = PastedSecrets.masked(text);
     }
 
     public ResultReason reason() {

@@ -1,5 +1,6 @@
 package io.craton.hsm.kms.aws;
 
+import io.craton.hsm.core.PastedSecrets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -73,9 +74,9 @@ enum AwsError {
         final String text;
 
         private Raised(AwsError error, String text) {
-            super(text, null, false, false);
+            super(PastedSecrets.masked(text), null, false, false);
             this.error = error;
-            this.text = text;
+            this.text = PastedSecrets.masked(text);
         }
     }
 

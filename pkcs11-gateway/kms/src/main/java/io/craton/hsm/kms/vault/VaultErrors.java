@@ -1,6 +1,7 @@
 package io.craton.hsm.kms.vault;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.PastedSecrets;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.keys.FaultText;
@@ -47,7 +48,7 @@ public final class VaultErrors {
 
     public static KmsResponse response(int status, String message) {
         ObjectNode body = Reply.object();
-        body.putArray("errors").add(message);
+        body.putArray("errors").add(PastedSecrets.masked(message));
         return KmsResponse.json(status, Json.write(body));
     }
 }

@@ -173,6 +173,32 @@ class RegistryResourceTest {
     }
 
     @Test
+    void refusesToStoreAPastedSecret() throws UnavailableException {
+        JsonCaller api = new JsonCaller(routes, new MemoryTrail().operators());
+        Operator sam = new Operator(
+                new OperatorId("certificate", "sam"), Set.of(Role.SECURITY_OFFICER), SecondFactorUse.NOT_REQUIRED);
+        String token = "craton_api_0123456789abcdef_" + "5e".repeat(32);
+        ApplicationRegistry before = first.read();
+
+        for (String body : List.of(
+                "{\"removeCredentials\":[\"token:" + token + "\"]}",
+                "{\"addCredentials\":[\"cn:" + token + "\"]}",
+                "{\"description\":\"uses " + token + "\"}")) {
+            JsonCaller.Reply reply = api.ask(
+                    new RouteCaller.Caller(sam, "192.0.2.1"),
+                    AdminOperation.APPLICATION_SET,
+                    Map.of("name", "listed"),
+                    Map.of(),
+                    body.getBytes(StandardCharsets.UTF_8));
+
+            assertThat(KeyFixture.refusal(reply))
+                    .contains("contains an API token")
+                    .doesNotContain("5e5e");
+        }
+        assertThat(first.read()).isEqualTo(before);
+    }
+
+    @Test
     void acceptsAGrantThatMatchesNoKeyWithAHint() {
         SlotId slot = new SlotId(1);
         fixture.node.initialize(slot, "payments");

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.PastedSecrets;
 import io.craton.hsm.ops.config.LogFormat;
 import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.NotLeaderException;
@@ -70,9 +71,10 @@ public final class LogLayout extends LayoutBase<ILoggingEvent> {
         }
         IThrowableProxy failure = event.getThrowableProxy();
         boolean isOwnError = event.getLevel().equals(Level.ERROR) && isOwn(event) && !isOutage(failure);
-        String trace = failure != null && (debugging || isOwnError) ? ThrowableProxyUtil.asString(failure) : "";
-        String message = event.getFormattedMessage()
-                + causes(failure)
+        String trace = failure != null && (debugging || isOwnError)
+                ? PastedSecrets.masked(ThrowableProxyUtil.asString(failure))
+                : "";
+        String message = PastedSecrets.masked(event.getFormattedMessage() + causes(failure))
                 + (omitted.getAsInt() == 0 ? "" : " (" + omitted.getAsInt() + " similar messages were omitted)");
         return switch (style.format()) {
             case JSON -> json(event, style.node(), message, trace);

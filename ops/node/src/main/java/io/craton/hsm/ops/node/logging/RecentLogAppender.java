@@ -3,6 +3,7 @@ package io.craton.hsm.ops.node.logging;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import io.craton.hsm.core.PastedSecrets;
 import io.craton.hsm.ops.admin.RecentLog;
 import java.time.Instant;
 import java.util.Arrays;
@@ -28,7 +29,8 @@ public final class RecentLogAppender extends UnsynchronizedAppenderBase<ILogging
     static String format(ILoggingEvent event) {
         String logger = event.getLoggerName();
         String message = SHOWN_LOGGERS.stream().anyMatch(logger::startsWith)
-                ? String.valueOf(event.getFormattedMessage()).replaceAll("\\p{Cntrl}+", " | ")
+                ? PastedSecrets.masked(String.valueOf(event.getFormattedMessage()))
+                        .replaceAll("\\p{Cntrl}+", " | ")
                 : "(message omitted)";
         StringBuilder entry = new StringBuilder(Instant.ofEpochMilli(event.getTimeStamp()) + " " + event.getLevel()
                 + " " + logger + " [" + event.getThreadName() + "] " + message);

@@ -13,6 +13,7 @@ import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.NotLeaderException;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,18 @@ class LogLayoutTest {
                 .isEqualTo("1970-01-01T00:00:00.000Z INFO  i.c.h.g.GatewayServer [main] a | b | \n");
         assertThat(layout.format(event, new Style(LogFormat.TEXT, "n1", true), false))
                 .startsWith("<6>i.c.h.g.GatewayServer [main] a");
+    }
+
+    @Test
+    void masksSecretsInMessagesAndExceptions() {
+        String token = "craton_api_0123456789abcdef_" + "5e".repeat(32);
+        LoggingEvent event = event(OWN, Level.ERROR, "no key " + token, new IOException(token));
+
+        assertThat(List.of(
+                        layout.format(event, TEXT, false),
+                        layout.format(event, new Style(LogFormat.JSON, "n1", false), true),
+                        RecentLogAppender.format(event)))
+                .allSatisfy(line -> assertThat(line).contains("abcdef_(secret)").doesNotContain("5e5e"));
     }
 
     @Test
