@@ -193,7 +193,8 @@ final class KeyImportCommand extends AdminCommand {
             }
             return Arrays.copyOf(bytes, length);
         } catch (IOException e) {
-            throw new CliException(ExitCode.USAGE, "cannot read " + file + ": " + FileErrors.reason(e));
+            throw new CliException(
+                    ExitCode.USAGE, "cannot read " + FileErrors.describeSecret("the argument FILE", Path.of(file), e));
         } finally {
             Arrays.fill(bytes, (byte) 0);
         }
