@@ -2,7 +2,6 @@ package io.craton.hsm.ops.cluster.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.feature.BuildLevel;
 import io.craton.hsm.ops.cluster.ApiClient;
@@ -23,8 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A rolling upgrade from this build to the {@link NextRelease}, a rollback and a second upgrade, while applications
- * sign and generate keys. Once the level is raised, the next release counts the objects that a token creates. This
- * build refuses a record with that field, so it could not lead the token if the field were written too early.
+ * sign and generate keys. Once the level is raised, the next release counts the objects that a token creates, and
+ * sends the count as a new component of each key. This build refuses a stored record or a message with the count, so it
+ * would fail if that were written too early.
  */
 @Tag("long")
 @Tag("own-cluster")
@@ -131,7 +131,16 @@ class UpgradeIT {
 
     private void assertLeadsWithoutTheField(String node) {
         leadUnderLoad(node);
-        assertThat(countedObjects(node)).as("objects counted by %s", node).isZero();
+        assertEveryNodeShows(0, node);
+    }
+
+    /** The other nodes get the key from the leader in a message. */
+    private void assertEveryNodeShows(long counted, String leader) {
+        for (String node : NODES) {
+            assertThat(countedObjects(node))
+                    .as("objects counted by %s, as %s shows them", leader, node)
+                    .isEqualTo(counted);
+        }
     }
 
     private void leadUnderLoad(String node) {
@@ -160,7 +169,7 @@ class UpgradeIT {
         keys.add("signing");
         for (String node : NODES) {
             cluster.lead(node);
-            assertThat(countedObjects(node)).as("objects counted by %s", node).isEqualTo(counted);
+            assertEveryNodeShows(counted, node);
             assertThat(cluster.keysOn(node)).isEqualTo(keys.stream().sorted().toList());
         }
     }
@@ -169,19 +178,15 @@ class UpgradeIT {
         return generated.stream().map(Operation::name).toList();
     }
 
-    /** The new field, which the patch shows as a row of the usage report; 0 if there is none. */
+    /** The new component of a key, which the patch shows as its origin; 0 if it is empty. */
     private long countedObjects(String node) {
-        ApiClient.Reply usage = Awaitility.await()
+        String key = Operation.parse(signer.linesSoFar().getFirst()).detail();
+        String origin = Awaitility.await()
                 .atMost(PATIENCE)
-                .until(
-                        () -> get(node, "/api/v1/usage"),
-                        it -> it.status() == 200 && it.at("/unavailableSlots").isEmpty());
-        return usage.at("/applications")
-                .valueStream()
-                .filter(user -> user.required("name").asText().equals("created objects"))
-                .map(user -> user.required("uses"))
-                .mapToLong(JsonNode::asLong)
-                .sum();
+                .until(() -> get(node, "/api/v1/tokens/slot:0/keys/" + key), it -> it.status() == 200)
+                .at("/origin")
+                .asText();
+        return origin.matches("[0-9]+") ? Long.parseLong(origin) : 0;
     }
 
     private void assertRaisingIsRefused() {
