@@ -27,7 +27,8 @@ import javax.net.ssl.SSLSocket;
  * 7.5), which proves possession of the key and cannot be replayed.
  */
 final class JoinCodec {
-    static final String PROTOCOL = "craton-hsm join 1";
+    /** Its number changes when nodes can no longer work together, so that a join fails before it uses its token. */
+    static final String PROTOCOL = "craton-hsm join 2";
 
     /** The longest field of a request is a host name. */
     static final int MAX_FIELD_BYTES = 256;

@@ -135,6 +135,22 @@ class JoinListenerTest {
     }
 
     @Test
+    void refusesAMachineWithVersionOneBeforeItShowsItsToken() throws IOException {
+        String protocol = "craton-hsm join 1";
+        try (Socket socket = new Socket();
+                SSLSocket secure = new JoinClient(cluster.address(), token).connect(socket)) {
+            DataOutputStream out = new DataOutputStream(secure.getOutputStream());
+            out.writeInt(protocol.length());
+            out.writeBytes(protocol);
+
+            assertThat(new JoinCodec(secure).readReply())
+                    .isInstanceOfSatisfying(
+                            JoinReply.Refused.class,
+                            refused -> assertThat(refused.reason()).contains("same version"));
+        }
+    }
+
+    @Test
     void refusesOversizedFieldsWithoutReadingThem() throws IOException {
         for (int length : List.of(JoinCodec.MAX_FIELD_BYTES + 1, Integer.MAX_VALUE, -1)) {
             try (Socket socket = new Socket();
