@@ -170,6 +170,21 @@ class ConversionTest {
     }
 
     @Test
+    void waitsWhileNoBackupCanBeWritten() throws Exception {
+        Files.createSymbolicLink(upgrade, home.resolve("unmounted"));
+
+        assertThatThrownBy(this::convert)
+                .isInstanceOfSatisfying(
+                        ConversionException.class,
+                        refusal -> assertThat(refusal.isTemporary()).isTrue());
+        assertThat(Conversion.isDue(raft.root())).isTrue();
+
+        Files.delete(upgrade);
+        convert();
+        assertConverted();
+    }
+
+    @Test
     void refusesTheDataOfAnotherNodeAndLeavesItAsItIs() throws IOException {
         Map<String, String> before = BackupFile.digests(home.resolve("data"));
 
