@@ -1,4 +1,0 @@
-@NullMarked
-package io.craton.hsm.ops.conversion;
-
-import org.jspecify.annotations.NullMarked;
