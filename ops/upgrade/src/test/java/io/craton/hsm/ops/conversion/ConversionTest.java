@@ -206,7 +206,15 @@ class ConversionTest {
 
     private RaftSettings settings(String node) {
         return new RaftSettings(
-                "sample", node, List.of(new RaftPeer(node, "127.0.0.1", 6101, 6102)), 3, raft.root(), null);
+                "sample",
+                node,
+                List.of(new RaftPeer(node, "127.0.0.1", 6101, 6102)),
+                3,
+                raft.root(),
+                null,
+                RaftSettings.DEFAULT_ELECTION_TIMEOUT_MIN,
+                RaftSettings.DEFAULT_ELECTION_TIMEOUT_MAX,
+                RaftSettings.DEFAULT_SNAPSHOT_THRESHOLD);
     }
 
     private Manifest unpack(Path file) throws IOException, BackupException {
