@@ -35,8 +35,7 @@ final class IncomingSnapshot {
         if (chunk.getRequestIndex() > 0 && !name.equals(current)) {
             throw new IOException("another snapshot is being received");
         }
-        InstallSnapshotReplyProto reply =
-                appends.whenAnswered(() -> replica.getRaftServer().installSnapshot(request));
+        InstallSnapshotReplyProto reply = appends.whenAnswered(() -> SnapshotInstallation.pass(replica, request));
         if (reply.getResult() != InstallSnapshotResult.SUCCESS
                 && reply.getResult() != InstallSnapshotResult.ALREADY_INSTALLED) {
             return reply;

@@ -15,6 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -92,6 +93,111 @@ class IncomingReplicationTest {
         deliver(corrected, first.append(1, 1, 0));
 
         assertThat(appended).isNotDone();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void answersAllAcceptedEntriesBeforeItInstallsASnapshot(Ratis ratis) throws Exception {
+        RaftServer server = server(ratis);
+        server.installSnapshot(first.chunk(at(1, 9), false).build());
+        var appended = acceptTwoEntriesAndWriteOne(server);
+
+        var wasAnswered = beginBeforeTheDiskReturns(() -> {
+            server.installSnapshot(first.chunk(at(1, 9), true).build());
+            return appended.isDone();
+        });
+
+        assertCorrect(ratis, result(wasAnswered));
+        if (ratis == Ratis.CORRECTED) {
+            assertThat(isSuccess(appended)).isTrue();
+            deliver(server, first.append(1, 10, 10).setLeaderCommit(10));
+            awaitApplied(at(1, 10));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void writesItsOwnEntriesBeforeItInstallsASnapshot(Ratis ratis) throws Exception {
+        RaftServer server = server(ratis);
+        CompletableFuture<Void> stalled = stallDisk();
+        // As a leader does, before it is deposed.
+        var _ = log.appendEntry(first.append(0, 0, 0).getEntries(0));
+        assertThat(stalled).succeedsWithin(PATIENCE);
+        var queued = log.appendEntry(first.append(1, 1, 1).getEntries(0));
+        server.installSnapshot(second.chunk(at(2, 9), false).build());
+
+        var installed = beginBeforeTheDiskReturns(
+                () -> server.installSnapshot(second.chunk(at(2, 9), true).build()));
+
+        assertThat(result(installed).getResult()).isEqualTo(InstallSnapshotResult.SUCCESS);
+        deliver(server, second.append(2, 10, 10));
+        assertCorrect(ratis, queued.isDone());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void continuesALogThatGoesBeyondTheSnapshot(Ratis ratis) throws Exception {
+        RaftServer server = server(ratis);
+        deliver(server, first.append(0, 0, 5));
+
+        install(server, first, at(1, 3));
+
+        assertThat(log.getLastCommittedIndex()).isEqualTo(3);
+        assertCorrect(ratis, log.getFlushIndex() == 5); // otherwise the next write stops the replica
+        if (ratis == Ratis.CORRECTED) {
+            deliver(server, first.append(1, 6, 6).setLeaderCommit(6));
+            awaitApplied(at(1, 6));
+        }
+    }
+
+    /** As a leader, the replica would send the old entries to others in place of the committed ones. */
+    @ParameterizedTest
+    @EnumSource
+    void discardsALogThatContradictsTheSnapshot(Ratis ratis) throws Exception {
+        RaftServer server = server(ratis);
+        deliver(server, first.append(0, 0, 5));
+
+        install(server, second, at(2, 3));
+        deliver(server, second.append(2, 4, 4).setLeaderCommit(4));
+
+        awaitApplied(at(2, 4));
+        assertCorrect(ratis, !log.contains(at(1, 3)));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void keepsItsMembersWhenTheChunkOfADeposedLeaderArrives(Ratis ratis) throws Exception {
+        RaftServer server = server(ratis);
+        deliver(server, second.append(0, 0, 0).addEntries(second.members(1, List.of(self, second.sender()))));
+
+        var late = first.chunk(at(1, 0), false).setLastRaftConfigurationLogEntryProto(first.members(0, peers));
+        assertThat(server.installSnapshot(late.build()).getResult()).isEqualTo(InstallSnapshotResult.NOT_LEADER);
+
+        assertCorrect(ratis, replica.getRaftConf().getCurrentPeers().size() == 2);
+    }
+
+    @Test
+    void takesItsMembersFromASnapshotThatItInstalls() throws Exception {
+        var members = first.members(2, List.of(self, first.sender()));
+
+        for (boolean isLast : List.of(false, true)) {
+            corrected.installSnapshot(first.chunk(at(1, 3), isLast)
+                    .setLastRaftConfigurationLogEntryProto(members)
+                    .build());
+        }
+
+        awaitApplied(at(1, 3));
+        assertThat(replica.getRaftConf().getCurrentPeers()).containsExactlyInAnyOrder(self, first.sender());
+    }
+
+    private static void install(RaftServer server, PeerRequests leader, TermIndex end) throws IOException {
+        server.installSnapshot(leader.chunk(end, false).build());
+        assertThat(server.installSnapshot(leader.chunk(end, true).build()).getResult())
+                .isIn(InstallSnapshotResult.SUCCESS, InstallSnapshotResult.ALREADY_INSTALLED);
+    }
+
+    private void awaitApplied(TermIndex entry) {
+        await().atMost(PATIENCE).until(() -> entry.equals(machine.getLastAppliedTermIndex()));
     }
 
     private RaftServer server(Ratis ratis) {

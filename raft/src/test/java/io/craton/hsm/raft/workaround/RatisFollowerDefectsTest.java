@@ -7,6 +7,7 @@ import static io.craton.hsm.raft.workaround.PlainRatis.millis;
 import static io.craton.hsm.raft.workaround.PlainRatis.peer;
 import static io.craton.hsm.raft.workaround.PlainRatis.remove;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.awaitility.Awaitility.await;
 
 import java.io.File;
@@ -88,7 +89,7 @@ class RatisFollowerDefectsTest {
 
         long acknowledged = assertThat(longer).succeedsWithin(PATIENCE).actual().getMatchIndex();
         assertThat(acknowledged)
-                .as(remove("IncomingReplication.Writes.append"))
+                .as(remove("UnansweredAppends.append"))
                 .isGreaterThan(follower.getRaftLog().getLastEntryTermIndex().getIndex());
     }
 
@@ -103,7 +104,7 @@ class RatisFollowerDefectsTest {
 
         RaftLog log = follower.getRaftLog();
         assertThat(log.getTermIndex(log.getLastCommittedIndex()))
-                .as(remove("IncomingReplication.Writes.heartbeat"))
+                .as(remove("UnansweredAppends.heartbeat"))
                 .isEqualTo(TermIndex.valueOf(1, 1));
     }
 
@@ -212,7 +213,7 @@ class RatisFollowerDefectsTest {
         File file = new File(((RaftStorage) storage).getStorageDir().getCurrentDir(), "raft-meta.conf");
         assertThat(file).isNotEmpty();
 
-        storage.writeRaftConfiguration(null);
+        assertThatNullPointerException().isThrownBy(() -> storage.writeRaftConfiguration(null));
 
         assertThat(file)
                 .as(remove("RatisLog.Votes, and the copy of the members in VoteFiles"))
