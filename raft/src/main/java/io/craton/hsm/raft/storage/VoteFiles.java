@@ -15,12 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A group's metadata files. Ratis 3.3.0 gives them no checksum, and replaces them with empty files if the disk is full.
+ * A group's metadata files. Ratis 3.3.1 gives them no checksum, and replaces them with empty files if the disk is full.
  *
  * <ul>
  * <li>{@code raft-meta} has the term and the vote. This class writes it in place of Ratis.
  * <li>{@code raft-meta.conf} has the members. Only Ratis can write it while it runs, so this class keeps a copy in
  * {@code members}, and restores it from there at the start.
+ * <li>{@code raft-meta.bootstrap} repeats the members that the node gave Ratis at its last start. Ratis would refuse to
+ * start if it is empty or the members have been corrected, so this class deletes it.
  * </ul>
  *
  * <p>Each method takes the group's {@code current} directory, which need not exist for reading.
@@ -28,6 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class VoteFiles {
     private static final String VOTE = "raft-meta";
     private static final String RATIS_MEMBERS = "raft-meta.conf";
+    private static final String RATIS_FIRST_MEMBERS = "raft-meta.bootstrap";
     private static final String MEMBERS = "members";
 
     private static final Logger LOG = LoggerFactory.getLogger(VoteFiles.class);
@@ -56,6 +59,7 @@ public final class VoteFiles {
      */
     public static void prepare(Path directory) throws IOException {
         check(directory);
+        Files.deleteIfExists(directory.resolve(RATIS_FIRST_MEMBERS));
         Path file = directory.resolve(RATIS_MEMBERS);
         Optional<byte[]> members = recordedMembers(directory);
         if (members.isEmpty()) {

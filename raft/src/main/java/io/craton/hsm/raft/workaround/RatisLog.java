@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -13,7 +14,7 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 import org.apache.ratis.util.AwaitToRun;
 
-/** Corrects how the log of Ratis 3.3.0 behaves on a failing disk. */
+/** Corrects how the log of Ratis 3.3.1 stores votes, and how it closes. */
 public final class RatisLog {
     private RatisLog() {}
 
@@ -28,7 +29,7 @@ public final class RatisLog {
     public static void open(
             RaftServer.Division division, RaftStorage storage, Consumer<Duration> stored, Consumer<IOException> failed)
             throws IOException {
-        Votes votes = new Votes(storage, stored, failed);
+        Votes votes = new Votes(division, storage, stored, failed);
         votes.write(storage.getMetadataFile().getMetadata());
         Object log = ((Supplier<?>) PrivateMember.STATE_LOG.get(PrivateMember.SERVER_STATE.get(division))).get();
         PrivateMember.LOG_STORAGE.set(log, votes);
@@ -56,12 +57,18 @@ public final class RatisLog {
     }
 
     private static final class Votes implements RaftStorage, RaftStorageMetadataFile {
+        private final RaftServer.Division division;
         private final RaftStorage storage;
         private final Consumer<Duration> timed;
         private final Consumer<IOException> failed;
         private RaftStorageMetadata stored = RaftStorageMetadata.getDefault(); // guarded by this
 
-        Votes(RaftStorage storage, Consumer<Duration> timed, Consumer<IOException> failed) {
+        Votes(
+                RaftServer.Division division,
+                RaftStorage storage,
+                Consumer<Duration> timed,
+                Consumer<IOException> failed) {
+            this.division = division;
             this.timed = timed;
             this.storage = storage;
             this.failed = failed;
@@ -77,8 +84,21 @@ public final class RatisLog {
             timed.accept(Duration.ofNanos(System.nanoTime() - startNanos));
         }
 
+        /**
+         * Stores the replica's present term and vote in place of the given ones. A candidate reads those without the
+         * replica's lock ({@code LeaderElection.askForVotes}, 3.3.1), and could overwrite a vote that the replica has
+         * granted since. After a restart, it could then vote twice in that term.
+         */
         @Override
-        public synchronized void persist(RaftStorageMetadata vote) throws IOException {
+        public void persist(RaftStorageMetadata possiblyOutdated) throws IOException {
+            synchronized (division) {
+                Object state = PrivateMember.SERVER_STATE.get(division);
+                store(RaftStorageMetadata.valueOf(division.getInfo().getCurrentTerm(), (RaftPeerId)
+                        PrivateMember.STATE_VOTED_FOR.getOrNull(state)));
+            }
+        }
+
+        private synchronized void store(RaftStorageMetadata vote) throws IOException {
             try {
                 if (!vote.equals(stored)) {
                     write(vote);
