@@ -15,6 +15,7 @@ import io.craton.hsm.raft.membership.MembersListener;
 import io.craton.hsm.raft.membership.MembersTracker;
 import io.craton.hsm.raft.membership.MembershipChange;
 import io.craton.hsm.raft.storage.ForcedNewCluster;
+import io.craton.hsm.raft.workaround.FailedUpdater;
 import io.craton.hsm.raft.workaround.RatisStaging;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -117,6 +118,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** Catches the changes that Ratis does not report. */
     private void checkChanges() {
+        replicas.values().forEach(replica -> FailedUpdater.stop(replica.division()));
         replicas.values().forEach(replica -> replica.tracker().checkIfChanged());
         membersTracker.scheduleCheck();
     }
