@@ -53,7 +53,7 @@ public final class IncomingReplication implements InvocationHandler {
             }
             case RequestVoteRequestProto request
             when !request.getPreVote() ->
-                replica(request.getServerRequest()).appends().whenAnswered(() -> server.requestVote(request));
+                replica(request.getServerRequest()).appends().vote(request);
             case StartLeaderElectionRequestProto request ->
                 replica(request.getServerRequest()).appends().whenAnswered(() -> server.startLeaderElection(request));
             case InstallSnapshotRequestProto request ->

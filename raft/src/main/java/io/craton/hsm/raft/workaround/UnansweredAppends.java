@@ -3,7 +3,9 @@ package io.craton.hsm.raft.workaround;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -11,6 +13,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.function.CheckedSupplier;
@@ -24,8 +28,13 @@ final class UnansweredAppends {
     /** The longest wait for the disk. The sender repeats a request that fails after this time. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+    private record Ballot(long term, CompletableFuture<Void> decided) {}
+
     private final RaftServer server;
     private final Lock lock = new ReentrantLock();
+
+    /** The requests for a vote that Ratis is handling. They are added only under the lock. */
+    private final Queue<Ballot> ballots = new ConcurrentLinkedQueue<>();
 
     // Guarded by the lock. All unanswered requests are of this term, and none goes beyond this index.
     private CompletableFuture<?> answered = CompletableFuture.completedFuture(null);
@@ -63,6 +72,11 @@ final class UnansweredAppends {
     CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         acquire();
         try {
+            for (Ballot ballot : ballots) {
+                if (request.getLeaderTerm() <= ballot.term()) {
+                    await(ballot.decided());
+                }
+            }
             if (request.getLeaderTerm() != term || request.getEntries(0).getIndex() <= lastIndex) {
                 await(answered);
             }
@@ -74,6 +88,21 @@ final class UnansweredAppends {
             return reply;
         } finally {
             lock.unlock();
+        }
+    }
+
+    /**
+     * Votes when all accepted entries are in the log. Until the answer, only the entries of later terms are accepted.
+     * Those, and other votes, must not wait: a former candidate answers only when its own election has ended.
+     */
+    RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+        Ballot ballot = new Ballot(request.getCandidateTerm(), new CompletableFuture<>());
+        var _ = whenAnswered(() -> ballots.add(ballot));
+        try {
+            return server.requestVote(request);
+        } finally {
+            ballots.remove(ballot);
+            ballot.decided().complete(null);
         }
     }
 

@@ -1,12 +1,16 @@
 package io.craton.hsm.raft.workaround;
 
 import static io.craton.hsm.raft.workaround.PlainRatis.PATIENCE;
+import static io.craton.hsm.raft.workaround.PlainRatis.isIn;
+import static io.craton.hsm.raft.workaround.PlainRatis.millis;
 import static io.craton.hsm.raft.workaround.PlainRatis.peer;
 import static io.craton.hsm.raft.workaround.PlainRatis.remove;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -18,8 +22,10 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.NetUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +52,11 @@ class IncomingReplicationTest {
 
     IncomingReplicationTest(@TempDir Path directory) throws IOException {
         this.servers = new PlainRatis(directory);
-        this.replica = servers.start(self, peers, machine, _ -> {});
+        this.replica = servers.start(
+                self,
+                peers,
+                machine,
+                properties -> RaftServerConfigKeys.Rpc.setRequestTimeout(properties, millis(PATIENCE.toMillis())));
         this.corrected = IncomingReplication.of(replica.getRaftServer());
         this.log = replica.getRaftLog();
     }
@@ -83,6 +93,54 @@ class IncomingReplicationTest {
 
         assertCorrect(ratis, result(lastEntry).equals(at(1, 1)));
         assertThat(replica.getInfo().getCurrentTerm()).isGreaterThan(1);
+    }
+
+    @Test
+    void acceptsNoEntryOfTheOldLeaderWhileItVotes() throws Exception {
+        deliver(corrected, first.append(0, 0, 0));
+        var vote = new FutureTask<>(
+                () -> corrected.requestVote(second.vote(at(1, 0)).build()));
+        var appended = new FutureTask<>(
+                () -> corrected.appendEntriesAsync(first.append(1, 1, 1).build()));
+
+        synchronized (replica) {
+            Thread voting = Thread.ofPlatform().daemon().start(vote);
+            await().atMost(PATIENCE).until(() -> isIn(voting, "requestVote"));
+            Thread appending = Thread.ofPlatform().daemon().start(appended);
+            await().atMost(PATIENCE).until(() -> isIn(appending, "await"));
+        }
+
+        assertThat(result(vote).getServerReply().getSuccess()).isTrue();
+        assertThat(isSuccess(result(appended))).isFalse();
+    }
+
+    @Test
+    void servesALaterTermWhileAVoteWaitsForItsOwnElectionToEnd() throws Exception {
+        try (ServerSocket silent = listenAs(first.sender());
+                ServerSocket _ = listenAs(second.sender())) {
+            synchronized (replica) {
+                RatisElections.startPreVote(replica);
+            }
+            try (Socket _ = silent.accept()) {
+                var earlier = new FutureTask<>(
+                        () -> corrected.requestVote(first.vote(at(1, 0)).build()));
+                Thread voting = Thread.ofPlatform().daemon().start(earlier);
+                await().atMost(PATIENCE).until(() -> isIn(voting, "join"));
+
+                var later = corrected.requestVote(second.vote(at(1, 0)).build());
+                deliver(corrected, second.append(0, 0, 0));
+
+                assertThat(later.getServerReply().getSuccess()).isTrue();
+                assertThat(earlier).isNotDone();
+            }
+        }
+    }
+
+    private static ServerSocket listenAs(RaftPeer peer) throws IOException {
+        ServerSocket socket = new ServerSocket();
+        socket.setSoTimeout((int) PATIENCE.toMillis());
+        socket.bind(NetUtils.createSocketAddr(peer.getAddress()));
+        return socket;
     }
 
     @Test
