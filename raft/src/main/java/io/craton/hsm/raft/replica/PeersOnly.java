@@ -11,6 +11,8 @@ import io.craton.hsm.raft.transport.ReadableEntries;
 import io.craton.hsm.raft.transport.RecoveringCalls;
 import io.craton.hsm.raft.transport.RefusableCall;
 import io.craton.hsm.raft.transport.TermService;
+import io.craton.hsm.raft.workaround.LateSnapshotAnswers;
+import io.craton.hsm.raft.workaround.PeerExceptions;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -68,12 +70,14 @@ record PeersOnly(
 
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
+        PeerExceptions.refuseSerializedObjects();
         // Interceptors run in reverse order.
         return PeerAdmission.secure(builder, tls)
                 .addService(terms.definition())
                 .addService(heartbeats.definition())
                 .addService(HistoryCalls.service(guard::answer))
                 .callExecutor(this)
+                .intercept(new LateSnapshotAnswers())
                 .intercept(leaders)
                 .intercept(watch)
                 .intercept(new ReadableEntries())

@@ -38,6 +38,8 @@ import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -62,6 +64,7 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.ProtoUtils;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
@@ -117,6 +120,78 @@ class PeerCallsTest {
                 assertDenied(() -> append(settings, other, 9, RaftLog.INVALID_LOG_INDEX));
             }
             assertThat(node.status(G1).term()).isLessThan(9);
+        }
+    }
+
+    /** An earlier answer can reach the leader before it has noted that it expects one. */
+    @Test
+    void answersAChunkOfASnapshotOnlyWhenTheLeaderHasGoneOn() {
+        TestCluster.found(directory.resolve("chunks"));
+        RaftSettings settings = settings("chunks");
+        try (RaftNode node = start(settings)) {
+            List<Integer> answered = call(settings, candidate, stub -> {
+                var answers = new ChunkAnswers(new CopyOnWriteArrayList<>(), new CompletableFuture<>());
+                var stream =
+                        RaftServerProtocolServiceGrpc.newStub(stub.getChannel()).installSnapshot(answers);
+                stream.onNext(chunk(0));
+                await().atMost(TestCluster.PATIENCE).until(() -> node.status(G1).term() == 9);
+                await().during(Duration.ofSeconds(1)).until(answers.indices()::isEmpty);
+
+                stream.onNext(chunk(1));
+                await().atMost(TestCluster.PATIENCE)
+                        .until(() -> answers.indices().equals(List.of(0)));
+
+                stream.onCompleted();
+                assertThat(answers.ended()).succeedsWithin(TestCluster.PATIENCE);
+                return answers.indices();
+            });
+
+            assertThat(answered).containsExactly(0, 1);
+        }
+    }
+
+    private static InstallSnapshotRequestProto chunk(int index) {
+        return InstallSnapshotRequestProto.newBuilder()
+                .setServerRequest(request())
+                .setLeaderTerm(9)
+                .setSnapshotChunk(InstallSnapshotRequestProto.SnapshotChunkProto.newBuilder()
+                        .setRequestId("transfer")
+                        .setRequestIndex(index)
+                        .setTermIndex(TermIndex.valueOf(9, 5).toProto()))
+                .build();
+    }
+
+    private record ChunkAnswers(List<Integer> indices, CompletableFuture<Void> ended)
+            implements StreamObserver<InstallSnapshotReplyProto> {
+        @Override
+        public void onNext(InstallSnapshotReplyProto answer) {
+            indices.add(answer.getRequestIndex());
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            ended.completeExceptionally(failure);
+        }
+
+        @Override
+        public void onCompleted() {
+            ended.complete(null);
+        }
+    }
+
+    @Test
+    void takesOnlyTheTypeAndTheMessageFromTheErrorOfAPeer() {
+        TestCluster.found(directory.resolve("errors"));
+        try (RaftNode _ = start(settings("errors"))) {
+            IOException sent = new IOException("the disk is full");
+            sent.addSuppressed(new IllegalStateException("an object that the peer has chosen"));
+
+            IOException received = GrpcUtil.unwrapException(GrpcUtil.wrapException(sent));
+
+            assertThat(received).hasMessage("the disk is full").hasNoSuppressedExceptions();
+            assertThat(IOUtils.bytes2Object(IOUtils.object2Bytes(sent), IOException.class))
+                    .as("serialization outside the Raft port")
+                    .hasSuppressedException(sent.getSuppressed()[0]);
         }
     }
 
