@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.RaftGroup;
@@ -62,6 +63,16 @@ final class PlainRatis implements AutoCloseable {
     RaftServer.Division start(
             RaftPeer self, List<RaftPeer> peers, StateMachine machine, Consumer<RaftProperties> settings)
             throws IOException {
+        return start(self, peers, machine, settings, new Parameters());
+    }
+
+    RaftServer.Division start(
+            RaftPeer self,
+            List<RaftPeer> peers,
+            StateMachine machine,
+            Consumer<RaftProperties> settings,
+            Parameters parameters)
+            throws IOException {
         RaftProperties properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(properties, List.of(directoryOf(self)));
         GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
@@ -78,6 +89,7 @@ final class PlainRatis implements AutoCloseable {
                 .setStateMachine(machine)
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(properties)
+                .setParameters(parameters)
                 .build();
         servers.add(server);
         server.start();
