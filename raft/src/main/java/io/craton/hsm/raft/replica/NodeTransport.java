@@ -7,6 +7,7 @@ import io.craton.hsm.raft.election.LeaderHeartbeats;
 import io.craton.hsm.raft.election.LeaderWatch;
 import io.craton.hsm.raft.election.Recoveries;
 import io.craton.hsm.raft.election.SharedHeartbeat;
+import io.craton.hsm.raft.workaround.ConsistentAppender;
 import io.craton.hsm.raft.workaround.IncomingReplication;
 import io.craton.hsm.raft.workaround.LatchedSignal;
 import io.craton.hsm.raft.workaround.OutgoingSnapshots;
@@ -18,7 +19,6 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -89,7 +89,7 @@ final class NodeTransport implements RpcType {
     }
 
     /** Returns the unwrapped gRPC services, because Ratis expects its own class. */
-    private static final class Appender extends GrpcLogAppender implements HeartbeatSuppression.Replication {
+    private static final class Appender extends ConsistentAppender implements HeartbeatSuppression.Replication {
         /** As patient as Ratis is with a chunk; see {@link RatisConfiguration}. */
         private static final SnapshotWindow WINDOW =
                 new SnapshotWindow(LogRetention.SILENCE.multipliedBy(OutgoingSnapshots.WINDOW));
