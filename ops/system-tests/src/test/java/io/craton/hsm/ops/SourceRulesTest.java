@@ -75,6 +75,55 @@ class SourceRulesTest {
         assertThat(matching(accepting, _ -> true)).isEmpty();
     }
 
+    /** Other readers would keep a byte order mark, or replace invalid bytes. */
+    @Test
+    void readsTheTextOfUsersOnlyWithTextInput() throws IOException {
+        Pattern readsText = Pattern.compile("Files(\\.|::)(readString|readAllLines|lines|newBufferedReader)\\b"
+                + "|new (InputStreamReader|FileReader|Scanner|UnicodeReader)\\(|ConfigFactory\\.parse(File|URL)"
+                + "|System\\.in\\.read");
+        Pattern decodesBytesOfAFile = Pattern.compile("(?s)\\A(?=.*(Files(\\.|::)(readAllBytes|newInputStream)"
+                + "|new FileInputStream|SafeFiles\\.read\\(|System\\.in\\b))"
+                + ".*(new String\\(|\\.read(Tree|Value)\\(|\\.createParser\\(|\\.newDecoder\\(|UTF_8\\.decode\\()");
+        Pattern readsOnlyItsOwnFiles = Pattern.compile("/hsm/(raft|audit|formats/log|ops/(upgrade|conversion))/");
+        Predicate<Path> isCovered =
+                file -> !readsOnlyItsOwnFiles.matcher(file.toString()).find();
+
+        assertThat(matching(readsText, isCovered))
+                .isSubsetOf(
+                        "TextInput.java",
+                        // They read the kernel's files, or what Craton HSM or its build has written.
+                        "BuildRecord.java",
+                        "ClusterHome.java",
+                        "CommandReference.java",
+                        "ComponentList.java",
+                        "DeviceHost.java",
+                        "ExitReason.java",
+                        "FileIntegrity.java",
+                        "PendingRevocations.java",
+                        "ProcessInfo.java",
+                        "SecretFile.java",
+                        "TrafficFile.java",
+                        "TrainingServer.java");
+        assertThat(matching(decodesBytesOfAFile, isCovered))
+                .isSubsetOf(
+                        "TextInput.java",
+                        // It needs the digest of the bytes, which it passes to TextInput.
+                        "CeremonyPlan.java",
+                        // It streams test vectors, which can be compressed and larger than the memory.
+                        "VectorFile.java",
+                        // They decode only what Craton HSM has written.
+                        "TokenBackupKey.java",
+                        "TokenStore.java");
+    }
+
+    /** By default, picocli puts the content of a file in place of {@code @FILE}, and prints it in its errors. */
+    @Test
+    void takesArgumentsThatBeginWithAnAtSignLiterally() throws IOException {
+        Pattern expanding = Pattern.compile(
+                "(?s)\\A(?!.*(ProgramArguments\\.guarded\\(|setExpandAtFiles\\(false\\)))" + ".*new CommandLine\\(");
+        assertThat(matching(expanding, _ -> true)).isEmpty();
+    }
+
     @Test
     void movesFilesAtomicallyInOneClass() throws IOException {
         assertThat(matching(Pattern.compile("ATOMIC_MOVE"), _ -> true)).containsExactly("AtomicFiles.java");

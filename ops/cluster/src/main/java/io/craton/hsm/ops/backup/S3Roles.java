@@ -5,16 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.davidmoten.aws.lw.client.Credentials;
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.core.outbound.BoundedHttp;
 import io.craton.hsm.ops.config.BackupSettings;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -186,12 +185,8 @@ final class S3Roles {
 
     /** The platform replaces the file from time to time, and decides on its mode. */
     private static String token(String file) throws IOException {
-        try (InputStream in = Files.newInputStream(Path.of(file))) {
-            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-            if (bytes.length > MAX_BYTES) {
-                throw new IOException(file + " must not be larger than " + MAX_BYTES + " bytes");
-            }
-            return new String(bytes, UTF_8).strip();
+        try {
+            return TextInput.read(Path.of(file), MAX_BYTES).strip();
         } catch (NoSuchFileException e) {
             // Callers take this type to mean that a backup does not exist.
             throw new IOException("there is no token file " + file, e);
