@@ -102,6 +102,7 @@ class SourceRulesTest {
                         "PendingRevocations.java",
                         "ProcessInfo.java",
                         "SecretFile.java",
+                        "TcpSocket.java",
                         "TrafficFile.java",
                         "TrainingServer.java");
         assertThat(matching(decodesBytesOfAFile, isCovered))
