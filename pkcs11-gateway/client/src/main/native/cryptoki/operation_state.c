@@ -52,7 +52,7 @@ static CK_RV write_state(const struct ch_session *session, struct ch_writer *out
         if (!operation->active) {
             continue;
         }
-        if (operation->replay_dropped || operation->holds) {
+        if (operation->replay_dropped || operation->kept.size > session->transport->config.replay_limit_bytes || operation->holds) {
             return CKR_STATE_UNSAVEABLE; /* too much input, or output that the application has yet to fetch */
         }
         put_operation(out, operation);

@@ -4,6 +4,9 @@
 
 #include "library.h"
 
+/* The most by which a ciphertext is longer than its plaintext: a tag, or padding. */
+#define MAX_EXPANSION_BYTES 16U
+
 /* The CKF_ flag that the mechanism and the key need for each kind of operation. */
 static const CK_FLAGS usages[CH_OPERATION_KINDS] = {
     [CH_OPERATION_ENCRYPT] = CKF_ENCRYPT,
@@ -213,7 +216,8 @@ bool ch_is_buffered(const struct ch_operation *operation) {
 }
 
 bool ch_fits_one_shot(const struct ch_operation *operation, uint64_t size) {
-    return size + operation->parameters.size <= CH_MAX_DATA_BYTES;
+    uint32_t expansion = operation->kind == CH_OPERATION_DECRYPT ? MAX_EXPANSION_BYTES : 0;
+    return size + operation->parameters.size <= CH_MAX_DATA_BYTES + expansion;
 }
 
 bool ch_is_slow(const struct ch_operation *operation) {

@@ -78,6 +78,12 @@ struct ch_digested_key {
     uint64_t key;
 };
 
+/* The random number from which a session counts its IVs. */
+struct ch_first_iv {
+    uint64_t low;
+    uint64_t high;
+};
+
 /* State of the counter IV generators. IVs are unique within one message-based process. */
 struct ch_iv_counter {
     bool begun;
@@ -143,7 +149,7 @@ bool ch_is_buffered(const struct ch_operation *operation);
 
 /* The small signatures of SLH-DSA take seconds, and so may the first signature of a stateful key on a node. */
 bool ch_is_slow(const struct ch_operation *operation);
-/* Whether this much input fits in one request. */
+/* Whether this much input fits in one request. The ciphertext of a plaintext that fits does so too. */
 bool ch_fits_one_shot(const struct ch_operation *operation, uint64_t size);
 /* Begins a call with the whole operation. */
 void ch_put_one_shot(struct ch_call *call, const struct ch_session *session, const struct ch_operation *operation, struct ch_bytes data);
@@ -163,7 +169,7 @@ CK_RV ch_stream_feed_key(struct ch_session *session, struct ch_operation *operat
  * Finishes the operation at the gateway. data is the last input to ch_stream_feed if that was not kept, otherwise NULL.
  */
 CK_RV ch_stream_finish(struct ch_session *session, struct ch_operation *operation, const uint8_t *data, size_t size, struct ch_bytes signature, struct ch_buffer *output);
-/* Keeps sent input for replay, up to replay_limit_bytes. */
+/* Keeps sent input for replay, up to replay_limit_bytes, and all the input of an AES-GCM decryption. */
 CK_RV ch_stream_keep(struct ch_session *session, struct ch_operation *operation, const uint8_t *data, size_t size);
 
 #endif

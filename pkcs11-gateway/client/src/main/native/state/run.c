@@ -112,6 +112,9 @@ static CK_RV run(struct ch_session *session, struct ch_operation *operation, CK_
     }
     uint64_t length = 0;
     enum ch_length known = ch_output_length(operation, size, &length);
+    if (length > CH_MAX_INPUT) {
+        return CKR_DATA_LEN_RANGE; /* C_Decrypt would not take this ciphertext */
+    }
     if (out == NULL && known != CH_LENGTH_UNKNOWN) {
         *out_size = length;
         return CKR_OK;

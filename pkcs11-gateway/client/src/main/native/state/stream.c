@@ -1,6 +1,9 @@
 /*
  * Multi-part operations at a gateway. An operation lives on one node. If that node fails, the kept input is replayed on
  * another, and output that the application already has is skipped.
+ *
+ * An AES-GCM decryption has no output before its end, so its input stays here until then. If the plaintext does not fit
+ * one reply, the input is sent twice: for the node to check the tag, and then to decrypt.
  */
 #include <string.h>
 
@@ -16,7 +19,12 @@ struct step {
     struct ch_bytes data; /* follows the kept input */
     struct ch_buffer *output;
     uint64_t deadline;
+    uint64_t pass_bytes; /* the length of the whole input if it is sent twice, otherwise 0 */
 };
+
+static bool sends_at_the_end(const struct ch_operation *operation) {
+    return operation->kind == CH_OPERATION_DECRYPT && operation->mechanism == CKM_AES_GCM;
+}
 
 static struct step step_of(struct ch_session *session, struct ch_operation *operation, const uint8_t *data, size_t size, struct ch_buffer *output) {
     return (struct step){
@@ -40,6 +48,7 @@ static CK_RV begin(struct step *step) {
         .mechanism = {operation->mechanism, ch_bytes_of(operation->parameters.data, operation->parameters.size)},
         .key = operation->key,
         .use = operation->use,
+        .pass_bytes = step->pass_bytes,
     };
     ch_call_begin(&call, &library->transport, CH_TYPE_OPERATION_BEGIN);
     ch_put_operation_begin_request(&call.out, &request);
@@ -116,19 +125,21 @@ static CK_RV feed_key(struct step *step, uint64_t key) {
     return rv;
 }
 
-/* The next chunk of the kept input followed by data, up to the next key. Empty at the end. */
+/* The next chunk of the kept input followed by data, up to the next key or the end of the pass. Empty at the end. */
 static struct ch_bytes next_chunk(const struct step *step) {
     const struct ch_operation *operation = step->operation;
     struct ch_digested_key key;
     uint64_t most = next_key(operation, &key) && key.at - operation->fed < CHUNK ? key.at - operation->fed : CHUNK;
-    struct ch_bytes source = {operation->kept.data, (uint32_t)operation->kept.size};
-    uint64_t at = operation->fed;
-    if (at >= source.size) {
-        at -= source.size;
-        source = step->data;
+    const uint8_t *source = operation->kept.data;
+    uint64_t size = operation->kept.size;
+    uint64_t at = operation->fed < step->pass_bytes ? operation->fed : operation->fed - step->pass_bytes;
+    if (at >= size) {
+        at -= size;
+        source = step->data.data;
+        size = step->data.size;
     }
-    uint64_t left = source.size - at;
-    return (struct ch_bytes){left == 0 ? NULL : source.data + at, (uint32_t)(left > most ? most : left)};
+    uint64_t left = size - at;
+    return (struct ch_bytes){left == 0 ? NULL : source + at, (uint32_t)(left > most ? most : left)};
 }
 
 static CK_RV feed_all(struct step *step) {
@@ -194,6 +205,13 @@ static bool should_restart(struct step *step, CK_RV *rv) {
 }
 
 CK_RV ch_stream_feed(struct ch_session *session, struct ch_operation *operation, const uint8_t *data, size_t size, struct ch_buffer *output) {
+    if (sends_at_the_end(operation)) {
+        return CKR_OK;
+    }
+    /* Decryption returns the whole plaintext of AES-GCM with one call, and so with a length of type CK_ULONG. */
+    if (operation->mechanism == CKM_AES_GCM && operation->total_in + size > (CK_ULONG)-1) {
+        return CKR_DATA_LEN_RANGE;
+    }
     struct step step = step_of(session, operation, data, size, output);
     CK_RV rv;
     do {
@@ -215,6 +233,10 @@ CK_RV ch_stream_feed_key(struct ch_session *session, struct ch_operation *operat
 
 CK_RV ch_stream_finish(struct ch_session *session, struct ch_operation *operation, const uint8_t *data, size_t size, struct ch_bytes signature, struct ch_buffer *output) {
     struct step step = step_of(session, operation, data, size, output);
+    uint64_t input = (uint64_t)operation->kept.size + size;
+    if (sends_at_the_end(operation) && input > (uint64_t)CH_MAX_OUTPUT_BYTES + operation->tag_bytes) {
+        step.pass_bytes = input;
+    }
     CK_RV rv;
     do {
         rv = feed_all(&step);
@@ -226,7 +248,8 @@ CK_RV ch_stream_finish(struct ch_session *session, struct ch_operation *operatio
 }
 
 CK_RV ch_stream_keep(struct ch_session *session, struct ch_operation *operation, const uint8_t *data, size_t size) {
-    if (!operation->replay_dropped && operation->kept.size + size <= session->transport->config.replay_limit_bytes) {
+    bool fits = operation->kept.size + size <= session->transport->config.replay_limit_bytes;
+    if (sends_at_the_end(operation) || (fits && !operation->replay_dropped)) {
         return ch_buffer_append(&operation->kept, data, size) ? CKR_OK : CKR_HOST_MEMORY;
     }
     ch_buffer_free(&operation->kept);

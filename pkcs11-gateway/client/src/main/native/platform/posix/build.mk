@@ -77,7 +77,7 @@ LIBRARY_TESTS := library_test life_test process_test operation_test function_tes
 FUZZ := fuzz_library inner_gateway $(LIBRARY)
 
 PROGRAMS := library_test library_test_sanitized library_test_races libcraton_hsm_sanitized.so libcraton_hsm_races.so \
-    libcraton_hsm.so libcraton_hsm_narrow.so narrow_test codec_test fake_gateway tls_front one_life replay_library
+    libcraton_hsm.so libcraton_hsm_narrow.so narrow_test codec_test fake_gateway tls_front one_life largest_messages replay_library
 .PHONY: $(PROGRAMS) fuzz_library
 $(PROGRAMS): %: $(OUT)/test/%
 fuzz_library: $(if $(and $(CLANG),$(FUZZER)),$(OUT)/test/fuzz_library)
@@ -112,6 +112,9 @@ $(OUT)/test/certificates/stranger.pem: $(TESTS)/certificates.sh
 	$< $(@D)
 
 $(OUT)/test/one_life: $(call objects,one_life,plain)
+	$(plain) -o $@ $^ -ldl
+
+$(OUT)/test/largest_messages: $(call objects,largest_messages,plain)
 	$(plain) -o $@ $^ -ldl
 
 # The library and the fake gateway in one process, with inputs from files (replay) or from libFuzzer (fuzz).

@@ -512,6 +512,16 @@ public final class CryptoModule implements AutoCloseable {
                         .map(begun -> new GatedOperation(gate, begun)));
     }
 
+    /** Starts an AES-GCM decryption that takes its input of {@code passBytes} twice, and holds none of it. */
+    public Outcome<PartialOperation> beginTwoPasses(
+            Mechanism mechanism, MechanismParameters parameters, UsableKey key, long passBytes) {
+        return tested(
+                mechanism,
+                () -> operations
+                        .beginTwoPasses(mechanism, parameters, key, passBytes)
+                        .map(begun -> new GatedOperation(gate, begun)));
+    }
+
     /**
      * Closes all open keys. The process-wide secret memory stays open, because other components may hold secrets in it.
      */

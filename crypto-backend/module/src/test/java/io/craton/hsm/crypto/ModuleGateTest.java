@@ -79,6 +79,7 @@ class ModuleGateTest {
                 Map.entry(AttributeType.class, AttributeType.VALUE),
                 Map.entry(byte[].class, new byte[16]),
                 Map.entry(int.class, 16),
+                Map.entry(long.class, 16L),
                 Map.entry(Map.class, Map.of()),
                 Map.entry(List.class, List.of()),
                 Map.entry(Optional.class, Optional.of(secret)),

@@ -200,7 +200,7 @@ class KmipPortTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {KmsRequest.MAX_BODY_BYTES - 7, Integer.MAX_VALUE, -1})
+    @ValueSource(ints = {KmsRequest.MAX_REVERSING_BODY_BYTES - 7, Integer.MAX_VALUE, -1})
     void refusesALongerMessageWithoutReadingIt(int length) throws IOException {
         assertRefusedAtItsStart(length);
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -98,18 +99,21 @@ final class HttpExchange extends KmsExchange {
     /**
      * The whole body. It is wiped by {@link #close}.
      *
+     * @param limit in bytes; asked only if the body may be longer than usual
      * @throws Refusal if it is too long, if it needs a credential, or if there is no memory for it
      */
-    byte[] body() throws IOException {
-        requireAtMostLimit(request.getLength());
-        for (byte[] part = next(); part != null; part = next()) {
+    byte[] body(IntSupplier limit) throws IOException {
+        boolean isUsual = request.getLength() >= 0 && request.getLength() <= KmsRequest.MAX_BODY_BYTES;
+        int maxBytes = isUsual ? KmsRequest.MAX_BODY_BYTES : limit.getAsInt();
+        KmsRequest.requireAtMost(maxBytes, request.getLength());
+        for (byte[] part = next(maxBytes); part != null; part = next(maxBytes)) {
             int before = receivedBytes - part.length;
             if (before == 0) {
                 body = part;
                 continue;
             }
             if (receivedBytes > body.length) {
-                resizeBody(Math.max(receivedBytes, 2 * body.length));
+                resizeBody(Math.clamp(2L * body.length, receivedBytes, maxBytes));
             }
             System.arraycopy(part, 0, body, before, part.length);
             Arrays.fill(part, (byte) 0);
@@ -131,7 +135,7 @@ final class HttpExchange extends KmsExchange {
      *
      * @throws Refusal as {@link #body}
      */
-    byte @Nullable [] next() throws IOException {
+    byte @Nullable [] next(int maxBytes) throws IOException {
         if (isComplete) {
             return null;
         }
@@ -140,7 +144,7 @@ final class HttpExchange extends KmsExchange {
         Content.Chunk chunk = read();
         try {
             receivedBytes += chunk.remaining();
-            requireAtMostLimit(receivedBytes);
+            KmsRequest.requireAtMost(maxBytes, receivedBytes);
             requireCredentialIfLong();
             reserve(receivedBytes);
             byte[] part = new byte[chunk.remaining()];

@@ -43,7 +43,7 @@ final class KmipExchange extends KmsExchange {
         long length = HEADER_BYTES + Integer.toUnsignedLong(header.getInt());
         KmsRequest head = request("POST", "/kmip", "", HEADERS, readUpTo((int) Math.min(length, START_BYTES)));
         KmsResponse answer = handler.answer(this, head, adapter -> {
-            requireAtMostLimit(length);
+            KmsRequest.requireAtMost(adapter.maxBodyBytes(head), length);
             reserve(length);
             return adapter.handle(head.withBody(readUpTo((int) length)));
         });

@@ -27,6 +27,11 @@ public interface KmsAdapter {
         return head.bearerToken();
     }
 
+    /** The longest body that the listener reads for this request; at least {@link KmsRequest#MAX_BODY_BYTES}. */
+    default int maxBodyBytes(KmsRequest head) {
+        return KmsRequest.MAX_BODY_BYTES;
+    }
+
     /** @throws Refusal if the request is not carried out; {@link #refused} then makes the response */
     KmsResponse handle(KmsRequest request);
 

@@ -132,15 +132,6 @@ abstract class KmsExchange implements AutoCloseable {
         return reportedStatus;
     }
 
-    static void requireAtMostLimit(long bytes) {
-        if (bytes > KmsRequest.MAX_BODY_BYTES) {
-            throw new Refusal(
-                    ProblemKind.TOO_LARGE,
-                    "The request is longer than " + (KmsRequest.MAX_BODY_BYTES >> 20)
-                            + " MiB. Encrypt long data with a data key, and sign its digest.");
-        }
-    }
-
     /** @throws Refusal if there is no memory for a body or a result of this length */
     void reserve(long length) {
         if (!tryHold(HEAP_BYTES_PER_BYTE * length, MemoryBudget.Share.USUAL)) {

@@ -59,7 +59,7 @@ final class KmsHandler extends Handler.Abstract {
                 Optional<Conversation> conversation = adapter.conversation(head);
                 return conversation.isPresent()
                         ? converse(exchange, conversation.get())
-                        : adapter.handle(head.withBody(exchange.body()));
+                        : adapter.handle(head.withBody(exchange.body(() -> adapter.maxBodyBytes(head))));
             });
             exchange.begin(answer);
             exchange.end(answer);
@@ -127,7 +127,8 @@ final class KmsHandler extends Handler.Abstract {
     private static KmsResponse converse(HttpExchange exchange, Conversation conversation) throws IOException {
         KmsResponse opening = conversation.opening();
         exchange.begin(opening);
-        for (byte[] part = exchange.next(); part != null; part = exchange.next()) {
+        int maxBytes = KmsRequest.MAX_BODY_BYTES;
+        for (byte[] part = exchange.next(maxBytes); part != null; part = exchange.next(maxBytes)) {
             exchange.send(exchange.admitted(conversation.received(part)));
         }
         return opening;

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param path as it was sent, with percent-encoding
  * @param query as it was sent, without the question mark; empty if there is none
  * @param headers by name in lower case
- * @param body at most {@link #MAX_BODY_BYTES}; the listener wipes it after the response
+ * @param body at most {@link KmsAdapter#maxBodyBytes}; the listener wipes it after the response
  * @param address the client's IP address
  * @param certificates the client's verified chain; empty if it presented none
  * @param deadlineNanos in terms of {@link System#nanoTime}
@@ -35,6 +35,12 @@ public record KmsRequest(
     /** Room for the longest plaintext and its associated data in Base64. */
     public static final int MAX_BODY_BYTES = 2 << 20;
 
+    /**
+     * The limit of a request that only decrypts or verifies. It has room for a body of {@link #MAX_BODY_BYTES} together
+     * with the results of that batch, and still fits the memory budget of the smallest node.
+     */
+    public static final int MAX_REVERSING_BODY_BYTES = 5 << 20;
+
     /** What a page of keys reserves, because its length is not known in advance. */
     public static final int PAGE_BYTES = 256 << 10;
 
@@ -50,6 +56,16 @@ public record KmsRequest(
     public static void reserveResult(long bytes) {
         if (KmsExchange.CURRENT.isBound()) {
             KmsExchange.CURRENT.get().reserve(bytes);
+        }
+    }
+
+    /** @throws Refusal TOO_LARGE if a body of this length exceeds the limit, which is a whole number of MiB */
+    public static void requireAtMost(int maxBytes, long bodyBytes) {
+        if (bodyBytes > maxBytes) {
+            throw new Refusal(
+                    ProblemKind.TOO_LARGE,
+                    "The request is longer than " + (maxBytes >> 20)
+                            + " MiB. Send smaller batches, encrypt long data with a data key, and sign its digest.");
         }
     }
 

@@ -339,6 +339,7 @@ public class KmsFixture {
                 adapters.stream().filter(it -> it.serves(request)).findFirst().orElseThrow();
         IndicatorMark mark = new IndicatorMark();
         try {
+            KmsRequest.requireAtMost(adapter.maxBodyBytes(request), request.body().length);
             return access.answer(adapter, () -> mark.collect(() -> adapter.handle(request)))
                     .indicating(mark);
         } catch (Refusal refusal) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.memory.MemoryBudget;
@@ -162,6 +163,22 @@ class KmsListenerTest {
                 .containsExactly("/echo/a%2Fb", "c=%20", "127.0.0.1");
         assertThat(seen.certificates()).isNotEmpty();
         await().untilAsserted(() -> assertThat(seen.body()).isEqualTo(new byte[body.length]));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
+    void theSmallestNodeReadsTheLongestDecryptionAndNoMore(HttpClient.Version version) throws Exception {
+        MEMORY_BYTES.set(NodeMemory.Budget.REQUESTS.bytesAt(490 << 20));
+        int limit = KmsRequest.MAX_REVERSING_BODY_BYTES;
+        HttpRequest.Builder decrypt = to("/v1/transit/decrypt/key").header("x-vault-token", KmsFixture.OWNER);
+        try (HttpClient own = HttpClient.newBuilder()
+                .sslContext(withoutCertificate)
+                .version(version)
+                .build()) {
+            assertThat(post(own, decrypt, limit).body()).contains("must be one JSON object");
+            await().pollDelay(Duration.ZERO).until(() -> MEMORY.use().usedBytes() == 0);
+            assertThat(post(own, decrypt, limit + 1).body()).contains("longer than 5 MiB");
+        }
     }
 
     @Test

@@ -27,6 +27,9 @@ final class KmsPlugin extends KeyManagementServiceGrpc.KeyManagementServiceImplB
     /** Keeps the socket from decrypting other ciphertexts of the key. Stored data depends on this text. */
     private static final ByteString PURPOSE = ByteString.copyFromUtf8("kubernetes-kms-v2");
 
+    /** Less than a request can hold, because the request to decrypt is longer. A seed has 32 bytes. */
+    static final int MAX_PLAINTEXT_BYTES = 128 * 1024;
+
     private static final int FINGERPRINT_BYTES = 12;
 
     /** A ciphertext that is to be decrypted at {@code dueNanos}. */
@@ -55,7 +58,12 @@ final class KmsPlugin extends KeyManagementServiceGrpc.KeyManagementServiceImplB
 
     @Override
     public void encrypt(Seed seed, StreamObserver<EncryptedSeed> caller) {
-        Replies.send("Encrypt", caller, () -> encrypted(seed.getPlaintext()));
+        Replies.send("Encrypt", caller, () -> {
+            if (seed.getPlaintext().size() > MAX_PLAINTEXT_BYTES) {
+                throw Replies.invalid("A plaintext must not exceed " + MAX_PLAINTEXT_BYTES + " bytes.");
+            }
+            return encrypted(seed.getPlaintext());
+        });
     }
 
     /** The ciphertext names its version, so the stored key ID is not needed. */

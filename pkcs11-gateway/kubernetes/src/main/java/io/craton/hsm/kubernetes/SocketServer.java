@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Serves gRPC on a Unix socket that only its owner and root can use. */
 final class SocketServer implements AutoCloseable {
-    static final int MAX_REQUEST_BYTES = 128 * 1024;
+    static final int MAX_REQUEST_BYTES = KmsPlugin.MAX_PLAINTEXT_BYTES + 64 * 1024;
 
     /** Calls that are carried out at the same time. The others wait. */
     private static final int THREADS = 16;

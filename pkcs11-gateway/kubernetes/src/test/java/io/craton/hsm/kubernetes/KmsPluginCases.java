@@ -54,6 +54,24 @@ abstract class KmsPluginCases {
     }
 
     @Test
+    void theCiphertextOfTheLongestPlaintextFitsARequest() {
+        token.generate("long", "aes-256");
+        KmsPlugin plugin = plugin("long");
+        Seed longest = Seed.newBuilder()
+                .setPlaintext(ByteString.copyFrom(new byte[KmsPlugin.MAX_PLAINTEXT_BYTES]))
+                .build();
+        Seed longer = Seed.newBuilder()
+                .setPlaintext(longest.getPlaintext().concat(ByteString.copyFromUtf8("x")))
+                .build();
+
+        EncryptedSeed encrypted = ask(plugin::encrypt, longest);
+
+        assertThat(encrypted.getSerializedSize()).isLessThan(SocketServer.MAX_REQUEST_BYTES);
+        assertThat(decrypt(plugin, encrypted.getCiphertext())).isEqualTo(longest);
+        assertThatThrownBy(() -> ask(plugin::encrypt, longer)).hasMessageStartingWith("INVALID_ARGUMENT");
+    }
+
+    @Test
     void changesItsKeyIdWhenANumberComesAgain() {
         Key key = token.generate("replaced", "aes-256");
         KmsPlugin plugin = plugin("replaced");

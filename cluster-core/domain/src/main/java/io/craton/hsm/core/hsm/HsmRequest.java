@@ -459,8 +459,17 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
      * Starts a multi-part operation under a number that the client chose. The operation exists only on this node and
      * ends with the session.
      */
-    record BeginOperation(SessionHandle session, long operationNumber, Operation operation, OperationSpec use)
-            implements HsmRequest<Unit>, WithKey {}
+    record BeginOperation(
+            SessionHandle session,
+            long operationNumber,
+            Operation operation,
+            OperationSpec use,
+            CipherExchange exchange)
+            implements HsmRequest<Unit>, WithKey {
+        public BeginOperation(SessionHandle session, long operationNumber, Operation operation, OperationSpec use) {
+            this(session, operationNumber, operation, use, CipherExchange.UNBOUNDED);
+        }
+    }
 
     record UpdateOperation(SessionHandle session, long operationNumber, Slice data)
             implements HsmRequest<byte[]>, Continuing {}

@@ -47,6 +47,14 @@ public interface OpenKey extends AutoCloseable {
     /** Starts a multi-part operation. Returns FUNCTION_NOT_SUPPORTED if the mechanism is single-part. */
     Outcome<PartialOperation> begin(Operation operation, Mechanism mechanism, MechanismParameters parameters);
 
+    /**
+     * Starts an AES-GCM decryption in constant memory. Its input is the ciphertext with its tag, twice, and no part may
+     * span both. It returns plaintext during the second pass, after the first has shown that the tag is right.
+     *
+     * @param passBytes the length of the ciphertext with its tag
+     */
+    Outcome<PartialOperation> beginTwoPasses(Mechanism mechanism, MechanismParameters parameters, long passBytes);
+
     /** Wraps another key: the raw bytes of a secret key, or the PKCS#8 encoding of a private key. */
     Outcome<byte[]> wrap(Mechanism mechanism, MechanismParameters parameters, KeyMaterial other);
 

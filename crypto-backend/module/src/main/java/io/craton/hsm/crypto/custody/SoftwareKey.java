@@ -81,6 +81,12 @@ class SoftwareKey implements OpenKey {
     }
 
     @Override
+    public Outcome<PartialOperation> beginTwoPasses(
+            Mechanism mechanism, MechanismParameters parameters, long passBytes) {
+        return module.beginTwoPasses(mechanism, parameters, key, passBytes);
+    }
+
+    @Override
     public Outcome<byte[]> wrap(Mechanism mechanism, MechanismParameters parameters, KeyMaterial other) {
         return module.wrap(key, mechanism, parameters, other.content());
     }

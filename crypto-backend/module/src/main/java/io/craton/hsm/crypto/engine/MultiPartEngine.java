@@ -12,7 +12,7 @@ import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
 
 /** The engine of a multi-part operation. {@link GuardedOperation} enforces the call order. */
-sealed interface MultiPartEngine {
+interface MultiPartEngine {
     byte[] NOTHING = {};
 
     Outcome<byte[]> update(byte[] data, int offset, int length) throws GeneralSecurityException;

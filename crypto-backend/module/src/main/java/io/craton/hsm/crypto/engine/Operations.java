@@ -245,6 +245,28 @@ public final class Operations {
         }
     }
 
+    /** See {@link TwoPassGcm}. A key in a device cannot do this, and encrypts nothing that would need it. */
+    public Outcome<PartialOperation> beginTwoPasses(
+            Mechanism mechanism, MechanismParameters parameters, UsableKey key, long passBytes) {
+        Fault refusal = mechanism == Mechanism.AES_GCM
+                ? refusal(key, mechanism, Operation.DECRYPT, parameters)
+                : Fault.MECHANISM_INVALID;
+        if (refusal != null) {
+            return Outcome.refused(refusal);
+        }
+        if (!(parameters instanceof MechanismParameters.Gcm gcm)) {
+            return Outcome.refused(Fault.MECHANISM_PARAM_INVALID);
+        }
+        if (key.isExternal() || passBytes < gcm.tagBits() / Byte.SIZE) {
+            return Outcome.refused(Fault.ENCRYPTED_DATA_LEN_RANGE);
+        }
+        try {
+            return Outcome.done(new GuardedOperation(mechanism, key, new TwoPassGcm(key, gcm, passBytes)));
+        } catch (GeneralSecurityException | ProviderException | InvalidParameterException | AssertionError e) {
+            return Failures.refusal(mechanism, key, e);
+        }
+    }
+
     private MultiPartEngine stream(
             Operation operation, Mechanism mechanism, MechanismParameters parameters, UsableKey key)
             throws GeneralSecurityException {

@@ -66,6 +66,13 @@ final class Batch {
         }
     }
 
+    boolean onlyReverses() {
+        return items.stream()
+                .map(it -> it.get(Tag.OPERATION))
+                .allMatch(it ->
+                        it.is(Operation.DECRYPT) || it.is(Operation.SIGNATURE_VERIFY) || it.is(Operation.MAC_VERIFY));
+    }
+
     /** Answers a request of which nothing was carried out. */
     void refuse(RuntimeException failure) {
         items.forEach(it -> response.fail(it, failure));

@@ -50,6 +50,12 @@ public final class KmipAdapter implements KmsAdapter {
         return request.path().equals(PATH) || request.path().startsWith(PATH + "/");
     }
 
+    /** A longer message than usual is refused later, unless it only decrypts and verifies. */
+    @Override
+    public int maxBodyBytes(KmsRequest head) {
+        return KmsRequest.MAX_REVERSING_BODY_BYTES;
+    }
+
     @Override
     public KmsResponse handle(KmsRequest request) {
         if (!request.method().equals("POST")) {
@@ -78,6 +84,9 @@ public final class KmipAdapter implements KmsAdapter {
         Batch batch = new Batch(message, response);
         try {
             batch.checkOptions();
+            if (!batch.onlyReverses()) {
+                KmsRequest.requireAtMost(KmsRequest.MAX_BODY_BYTES, request.body().length);
+            }
             Authenticated application = access.authenticate(served(), request, request.bearerToken());
             KmipCall call = new KmipCall(
                     response.version(),

@@ -3,6 +3,7 @@ package io.craton.hsm.kmip.server;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.keys.explicit.OperationStreams;
 import io.craton.hsm.kmip.ttlv.ItemType;
 import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.ProtocolVersion;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
 
 /** A response message while it grows. Closing wipes its secrets. Not thread-safe. */
 final class Response implements AutoCloseable {
+    /** The longest result of a cipher, and room for the other fields. */
+    private static final int MAX_BYTES = OperationStreams.MAX_AUTHENTICATED_BYTES + (4 << 10);
+
     /** Stands for the batch item of a request that could not be read. */
     static final Ttlv NO_ITEM = Tag.BATCH_ITEM.of();
 
@@ -28,7 +32,7 @@ final class Response implements AutoCloseable {
     private final List<Ttlv> items = new ArrayList<>();
     private final List<Ttlv> correlation = new ArrayList<>();
     private final List<Ttlv> toWipe = new ArrayList<>();
-    private int maxBytes = KmsRequest.MAX_BODY_BYTES;
+    private int maxBytes = MAX_BYTES;
     private int itemBytes;
 
     Response(ProtocolVersion version) {

@@ -66,9 +66,9 @@ class OperationStreamsTest {
         IntConsumer send = bytes ->
                 streams.next(keys, part.key().selected(), Operation.DECRYPT, id, new byte[bytes], Octets.EMPTY, false);
         send.accept(1 << 20);
-        send.accept(1 << 20);
+        send.accept((1 << 20) + GCM.tagBytes());
 
-        assertThatThrownBy(() -> send.accept(1)).hasMessageContaining("with the last part");
+        assertThatThrownBy(() -> send.accept(1)).hasMessageContaining("into one response");
     }
 
     private Octets begin() {

@@ -30,6 +30,11 @@ final class Batches {
                 .collect(Collectors.toUnmodifiableMap(it -> it.descriptor().getInputType(), it -> it));
     }
 
+    /** No other method can return more than a request of the usual length could decrypt or verify. */
+    static boolean isBatch(RpcMethod method) {
+        return method.descriptor().getInputType().equals(BatchRequest.getDescriptor());
+    }
+
     RpcMethod method() {
         return RpcMethod.of(BatchRequest.getDefaultInstance(), this::run);
     }
@@ -37,6 +42,9 @@ final class Batches {
     private BatchResponse run(RpcCall call, BatchRequest batch) {
         if (batch.getItemsCount() > MAX_ITEMS) {
             throw new Refusal(ProblemKind.TOO_LARGE, "A batch must not have more than " + MAX_ITEMS + " items.");
+        }
+        if (!batch.getItemsList().stream().allMatch(it -> it.hasDecrypt() || it.hasVerify() || it.hasVerifyMac())) {
+            KmsRequest.requireAtMost(KmsRequest.MAX_BODY_BYTES, call.bodyBytes());
         }
         BatchResponse.Builder response = BatchResponse.newBuilder();
         int bytes = 0;

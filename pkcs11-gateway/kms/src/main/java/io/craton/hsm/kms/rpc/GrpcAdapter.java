@@ -76,6 +76,14 @@ public final class GrpcAdapter implements KmsAdapter {
     }
 
     @Override
+    public int maxBodyBytes(KmsRequest head) {
+        RpcMethod method = methods.get(head.path());
+        return method != null && Batches.isBatch(method)
+                ? KmsRequest.MAX_REVERSING_BODY_BYTES
+                : KmsRequest.MAX_BODY_BYTES;
+    }
+
+    @Override
     public KmsResponse handle(KmsRequest request) {
         if (!request.method().equals("POST")
                 || !PROTOBUF.contains(request.header("content-type").orElse(""))) {

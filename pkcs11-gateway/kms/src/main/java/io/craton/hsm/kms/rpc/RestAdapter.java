@@ -19,6 +19,10 @@ public final class RestAdapter implements KmsAdapter {
 
     private final List<RestRoute> routes =
             RpcMethod.all().stream().map(RestRoute::of).toList();
+    private final RestRoute batch = routes.stream()
+            .filter(it -> Batches.isBatch(it.method()))
+            .findFirst()
+            .orElseThrow();
     private final byte[] document = OpenApi.document();
     private final RpcService service;
 
@@ -39,6 +43,13 @@ public final class RestAdapter implements KmsAdapter {
     @Override
     public boolean serves(KmsRequest request) {
         return request.path().startsWith("/kms/");
+    }
+
+    @Override
+    public int maxBodyBytes(KmsRequest head) {
+        return batch.path().matcher(head.path()).matches()
+                ? KmsRequest.MAX_REVERSING_BODY_BYTES
+                : KmsRequest.MAX_BODY_BYTES;
     }
 
     @Override

@@ -17,8 +17,9 @@ import io.craton.hsm.keys.use.KeyOperations;
  *
  * @param keys of the token that the request names, for the authenticated application
  * @param deadlineNanos in terms of {@link System#nanoTime}
+ * @param bodyBytes the length of the request as it was sent
  */
-record RpcCall(KeyService keys, SecretArrays arrays, long deadlineNanos) {
+record RpcCall(KeyService keys, SecretArrays arrays, long deadlineNanos, int bodyBytes) {
     KeyOperations operations() {
         return keys.operations();
     }

@@ -51,6 +51,8 @@ final class RpcService {
             throw Refusal.malformed("The field token must be the label of a token. Send a credential in the"
                     + " Authorization header.");
         }
-        return method.call(new RpcCall(access.keys(http, application, token), arrays, http.deadlineNanos()), request);
+        return method.call(
+                new RpcCall(access.keys(http, application, token), arrays, http.deadlineNanos(), http.body().length),
+                request);
     }
 }

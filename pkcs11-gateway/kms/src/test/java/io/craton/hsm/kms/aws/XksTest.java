@@ -78,7 +78,8 @@ class XksTest {
                         .fails("InvalidCiphertext");
             }
         }
-        encrypt(new byte[8_192]).ok();
+        assertThat(decrypt(DATA, encrypt(new byte[8_192])::bytes).bytes("plaintext"))
+                .hasSize(8_192);
         encrypt(new byte[8_193]).fails(501, "UnsupportedOperation");
         assertThat(fixture.requestsOf(() -> {
                     decrypt(DATA, encrypt(DATA)::bytes).ok();

@@ -11,6 +11,7 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.use.KeyEstablishment;
+import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.azure.AzureClient.Reply;
 import io.craton.hsm.kms.vault.VaultClient;
@@ -37,6 +38,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The operations of Key Vault and EKM, compared with the JDK. */
@@ -220,6 +222,39 @@ class AzureOperationsTest {
         assertThat(client.use(key, "unwrapkey", "A256KWP", wrapped.bytes("/value"))
                         .text("/value"))
                 .isEqualTo("-_8");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "A[0-9]+CBC.*", mode = EnumSource.Mode.MATCH_ALL)
+    void decryptsTheLongestPlaintextOfCbc(AzureAlgorithm algorithm) {
+        String key =
+                client.create("a", "'kty':'oct','key_size':" + algorithm.name().substring(1, 4));
+        String body = "{'alg':'" + algorithm + "','iv':'%s','value':'%s'}";
+        byte[] iv = new byte[16];
+        byte[] longest = new byte[KeyOperations.MAX_DATA_BYTES];
+
+        byte[] encrypted =
+                client.send("POST " + key + "/encrypt", body, iv, longest).bytes("/value");
+
+        assertThat(client.send("POST " + key + "/decrypt", body, iv, encrypted).bytes("/value"))
+                .isEqualTo(longest);
+        client.send("POST " + key + "/encrypt", body, iv, new byte[longest.length + 1])
+                .isError(413, "longer");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"A256KW", "A256KWP"})
+    void ekmUnwrapsTheLongestKey(String algorithm) {
+        client.create("a", "'kty':'oct'");
+        byte[] longest = new byte[KeyEstablishment.MAX_DATA_KEY_BYTES];
+
+        byte[] wrapped = ekmUse("a/wrapkey", algorithm, longest).bytes("/value");
+
+        assertThat(ekmUse("a/unwrapkey", algorithm, wrapped).bytes("/value")).isEqualTo(longest);
+        assertThat(ekmUse("a/wrapkey", algorithm, new byte[longest.length + 8])
+                        .json()
+                        .toString())
+                .contains("longer");
     }
 
     @Test

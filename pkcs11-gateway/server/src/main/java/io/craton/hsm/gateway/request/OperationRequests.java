@@ -4,6 +4,7 @@ import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.CipherExchange;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.OperationSpec;
@@ -125,7 +126,11 @@ final class OperationRequests {
                 .flatMap(use -> hsm.ask(
                         call,
                         new HsmRequest.BeginOperation(
-                                new SessionHandle(request.session()), request.operation(), operation, use)))
+                                new SessionHandle(request.session()),
+                                request.operation(),
+                                operation,
+                                use,
+                                new CipherExchange(Wire.MAX_OUTPUT_BYTES, request.passBytes()))))
                 .map(_ -> new Reply.OperationBegin());
     }
 

@@ -238,7 +238,7 @@ final class EdgeService implements HsmService {
             case HsmRequest.GenerateRandom r -> data.random(call, r.session(), r.length());
 
             case HsmRequest.BeginOperation r ->
-                parts.begin(call, r.session(), r.operationNumber(), r.operation(), r.use());
+                parts.begin(call, r.session(), r.operationNumber(), r.operation(), r.use(), r.exchange());
             case HsmRequest.UpdateOperation r -> parts.update(call, r.session(), r.operationNumber(), r.data());
             case HsmRequest.DigestKey r -> parts.digestKey(call, r.session(), r.operationNumber(), r.key());
             case HsmRequest.FinishOperation r ->

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.edge;
 
+import io.craton.hsm.actors.edge.operation.ExchangedCipher;
 import io.craton.hsm.actors.edge.session.ActiveOperation;
 import io.craton.hsm.actors.edge.session.EdgeSession;
 import io.craton.hsm.actors.edge.session.Residencies;
@@ -57,9 +58,13 @@ final class IndicatingHsm extends ForwardingHsm {
             note(call, agreement.session(), false);
             return Outcome.refused(Fault.MECHANISM_PARAM_INVALID, ModeRefusal.NO_KDF_IN_APPROVED_MODE);
         }
+        boolean hasTwoPasses = hasTwoPasses(call, request);
         Outcome<R> outcome = next.ask(call, request);
         if (description.isService()) {
-            note(call, description.session(), outcome.isDone() && isSoftware(call, request) && isApproved(use));
+            note(
+                    call,
+                    description.session(),
+                    outcome.isDone() && !hasTwoPasses && isSoftware(call, request) && isApproved(use));
         } else if (request instanceof HsmRequest.GetAttributes read
                 && outcome instanceof Outcome.Done<?>(List<?> answers)) {
             noteRead(call, read, answers);
@@ -74,6 +79,18 @@ final class IndicatingHsm extends ForwardingHsm {
                 || custodian
                         .indicator(use.mechanism(), use.operation(), use.parameters())
                         .isApproved();
+    }
+
+    /** Such a decryption is put together from encryptions, outside the validated module. */
+    private boolean hasTwoPasses(Call call, HsmRequest<?> request) {
+        if (request instanceof HsmRequest.Continuing part) {
+            return session(call, part.session())
+                    .flatMap(it -> it.operation(part.operationNumber()))
+                    .filter(it -> it.parts() instanceof ExchangedCipher cipher && cipher.hasTwoPasses())
+                    .isPresent();
+        }
+        return request instanceof HsmRequest.BeginOperation begin
+                && begin.exchange().hasTwoPasses();
     }
 
     /** SP 800-56A, section 5.8, forbids this, and later uses of the key would be reported as approved. */

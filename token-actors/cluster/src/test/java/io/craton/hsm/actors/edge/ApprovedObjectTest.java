@@ -14,6 +14,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.CipherExchange;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.IndicatorMark;
@@ -280,6 +281,14 @@ class ApprovedObjectTest {
         assertIndicator(true, new HsmRequest.UpdateOperation(session, 7, data));
         assertIndicator(false, new HsmRequest.FinishOperation(session, 8));
         assertIndicator(true, new HsmRequest.FinishOperation(session, 7));
+        Slice onlyTag = Slice.of(
+                done(application.at().ask(application.call(), new HsmRequest.Encrypt(session, ownIv, Slice.EMPTY))));
+        assertIndicator(true, new HsmRequest.Decrypt(session, ownIv, onlyTag));
+        assertIndicator(
+                false,
+                new HsmRequest.BeginOperation(
+                        session, 9, Operation.DECRYPT, ownIv, new CipherExchange(0, onlyTag.length())));
+        assertIndicator(false, new HsmRequest.UpdateOperation(session, 9, onlyTag));
         assertIndicator(false, new HsmRequest.Encrypt(session, cbc, Slice.of(new byte[1])));
         assertIndicator(true, new HsmRequest.DestroyObject(session, key));
     }

@@ -46,8 +46,14 @@ public final class OperationStreams {
     /** After this time without a part, a stream has ended, and a new one can replace it in the token. */
     public static final Duration MAX_IDLE = Duration.ofMinutes(1);
 
-    /** Of the plaintext that waits for its tag. No response is longer, and no budget counts the copies of the result. */
-    private static final int MAX_HELD_BYTES = 2 << 20;
+    /**
+     * The longest plaintext of a cipher with a tag. Decryption returns all of it in one response, and no budget counts
+     * the copies of that. Encryption has the same limit, so that its result can be decrypted.
+     */
+    public static final int MAX_AUTHENTICATED_BYTES = 2 << 20;
+
+    /** The longest tag. Each output of an encryption, also one of a whole message, can be a part of its decryption. */
+    private static final int MAX_EXPANSION_BYTES = 16;
 
     private static final int ID_BYTES = 16;
 
@@ -186,7 +192,12 @@ public final class OperationStreams {
             byte[] data,
             Octets tag,
             boolean isLast) {
-        KeyOperations.checkLength("part", data, KeyOperations.MAX_DATA_BYTES);
+        KeyOperations.checkLength(
+                "part",
+                data,
+                operation == Operation.DECRYPT
+                        ? MAX_AUTHENTICATED_BYTES + MAX_EXPANSION_BYTES
+                        : KeyOperations.MAX_DATA_BYTES);
         Open stream = acquire(id, keys.token().scope(), key, operation);
         TokenAccess token = keys.token();
         List<byte[]> outputs = new ArrayList<>();
@@ -199,15 +210,16 @@ public final class OperationStreams {
             if (!isLast && tag.length() > MAX_EARLY_SIGNATURE_BYTES) {
                 throw Refusal.malformed("Send a signature of this length with the last part.");
             }
-            boolean holdsBack = operation == Operation.DECRYPT && stream.tagBytes > 0;
-            if (holdsBack && stream.inputBytes.addAndGet(data.length) > MAX_HELD_BYTES) {
-                throw new Refusal(
-                        ProblemKind.TOO_LARGE,
-                        "This cipher returns its plaintext with the last part, so that can have at most "
-                                + MAX_HELD_BYTES + " bytes.");
-            }
             Octets known = stream.tag.updateAndGet(it -> tag.isEmpty() ? it : tag);
             Slice input = Slice.of(isLast && !verifies ? CipherChoice.withTag(data, known, stream.tagBytes) : data);
+            int tagInInput = operation == Operation.DECRYPT ? stream.tagBytes : 0;
+            if (stream.tagBytes > 0
+                    && stream.inputBytes.addAndGet(input.length()) - tagInInput > MAX_AUTHENTICATED_BYTES) {
+                throw new Refusal(
+                        ProblemKind.TOO_LARGE,
+                        "This cipher decrypts a message into one response, so a message can have at most "
+                                + MAX_AUTHENTICATED_BYTES + " bytes. Split it into several messages.");
+            }
             outputs.add(token.inSession(session -> new HsmRequest.UpdateOperation(session, stream.number, input)));
             if (isLast) {
                 outputs.add(finish(token, stream, known));

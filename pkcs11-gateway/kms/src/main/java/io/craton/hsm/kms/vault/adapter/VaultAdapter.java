@@ -31,6 +31,9 @@ public final class VaultAdapter implements KmsAdapter {
     private static final String KV_PATHS = "Invalid path for a versioned K/V secrets engine. Put data/ or metadata/"
             + " before the name of a secret, or use \"vault kv\".";
 
+    /** Between the limits of encryption and decryption, because a new ciphertext can be longer than the old one. */
+    private static final int MAX_REWRAP_BODY_BYTES = 4 << 20;
+
     private final KmsAccess access;
     private final Mounts mounts;
     private final Routes transit = transit();
@@ -85,6 +88,16 @@ public final class VaultAdapter implements KmsAdapter {
     @Override
     public Optional<String> token(KmsRequest head) {
         return VaultRequest.token(head);
+    }
+
+    @Override
+    public int maxBodyBytes(KmsRequest head) {
+        List<String> path = VaultRequest.of(head).path();
+        return switch (path.size() > 1 ? path.get(1) : "") {
+            case "decrypt", "verify", "restore" -> KmsRequest.MAX_REVERSING_BODY_BYTES;
+            case "rewrap" -> MAX_REWRAP_BODY_BYTES;
+            default -> KmsRequest.MAX_BODY_BYTES;
+        };
     }
 
     @Override

@@ -29,6 +29,9 @@ record Batch(int failedStatus, UnaryOperator<ObjectNode> failed) {
     /** Post-quantum signatures are up to a thousand times as long as their items. */
     static final int MAX_RESULT_CHARS = 4 << 20;
 
+    /** Of a request and its signatures together. The rest of the limit is for names and escapes in the verification. */
+    static final int MAX_SIGNED_CHARS = KmsRequest.MAX_REVERSING_BODY_BYTES / 10 * 9;
+
     private static final int OK = 200;
     private static final int BAD_REQUEST = 400;
 
@@ -50,7 +53,7 @@ record Batch(int failedStatus, UnaryOperator<ObjectNode> failed) {
         List<String> references = items.get().stream()
                 .map(item -> item.text("reference").orElse(""))
                 .toList();
-        Results results = new Results();
+        Results results = new Results(call.request().body().length);
         for (int i = 0; i < references.size(); i++) {
             Parameters item = items.get().get(i);
             if (!results.add(item, operation)
@@ -76,11 +79,16 @@ record Batch(int failedStatus, UnaryOperator<ObjectNode> failed) {
     /** The results so far. */
     private final class Results {
         private final ArrayNode all = Reply.object().arrayNode();
+        private final int bodyBytes;
         private int succeeded;
         private long chars;
 
         /** A refusal that is not the fault of one item, such as a missing key. The remaining items get it without an attempt. */
         private @Nullable Refusal stop;
+
+        Results(int bodyBytes) {
+            this.bodyBytes = bodyBytes;
+        }
 
         ObjectNode add(Parameters item, Function<Parameters, ObjectNode> operation) {
             ObjectNode result = stop == null ? attempt(item, operation) : failure(stop);
@@ -95,7 +103,7 @@ record Batch(int failedStatus, UnaryOperator<ObjectNode> failed) {
                 succeeded++;
                 chars += result.path("signature").asText().length()
                         + result.path("ciphertext").asText().length();
-                if (chars > MAX_RESULT_CHARS) {
+                if (chars > MAX_RESULT_CHARS || (result.has("signature") && bodyBytes + chars > MAX_SIGNED_CHARS)) {
                     stop = new Refusal(ProblemKind.TOO_LARGE, "The results are too long. Send smaller batches.");
                 }
                 return result;

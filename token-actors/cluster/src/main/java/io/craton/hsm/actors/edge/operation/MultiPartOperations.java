@@ -12,6 +12,7 @@ import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.CipherExchange;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -65,13 +66,24 @@ public final class MultiPartOperations {
     }
 
     public Outcome<Outcome.Unit> begin(
-            Call call, SessionHandle handle, long number, Operation operation, OperationSpec use) {
+            Call call,
+            SessionHandle handle,
+            long number,
+            Operation operation,
+            OperationSpec use,
+            CipherExchange exchange) {
         return registry.session(call, handle)
-                .flatMap(session -> step(session, number, () -> begin(call, session, number, operation, use)));
+                .flatMap(
+                        session -> step(session, number, () -> begin(call, session, number, operation, use, exchange)));
     }
 
     private Outcome<Outcome.Unit> begin(
-            Call call, EdgeSession session, long number, Operation operation, OperationSpec spec) {
+            Call call,
+            EdgeSession session,
+            long number,
+            Operation operation,
+            OperationSpec spec,
+            CipherExchange exchange) {
         if (operation == Operation.DIGEST) {
             return crypto.begin(operation, spec.mechanism(), spec.parameters(), null)
                     .map(parts -> new KeyDigest(parts, spec.mechanism()))
@@ -79,11 +91,11 @@ public final class MultiPartOperations {
                     .flatMap(begun -> session.begin(number, begun));
         }
         DataPlane.Use use = plane.use(call, session.handle(), operation, spec, 0);
-        return plane.withGrant(use, 0, key -> begin(use, session, number, key));
+        return plane.withGrant(use, 0, key -> begin(use, session, number, key, exchange));
     }
 
     private Outcome<Outcome.Unit> begin(
-            DataPlane.Use use, EdgeSession session, long number, ObjectResolver.Resolved key) {
+            DataPlane.Use use, EdgeSession session, long number, ObjectResolver.Resolved key, CipherExchange exchange) {
         OperationSpec spec = use.spec();
         EdgeObject object = key.object();
         if (!spec.mechanism().isMultiPart()) {
@@ -100,8 +112,8 @@ public final class MultiPartOperations {
         if (!admitted.isDone()) {
             return admitted;
         }
-        DataPlane.Computation<PartialOperation> first =
-                (open, parameters) -> open.begin(use.operation(), spec.mechanism(), parameters);
+        DataPlane.Computation<PartialOperation> first = (open, parameters) ->
+                ExchangedCipher.begin(open, use.operation(), spec.mechanism(), parameters, exchange);
         Function<OpenKey, Outcome<PartialOperation>> begin =
                 open -> plane.counted(use, object, open, Pace.QUICK, first);
         Outcome<PartialOperation> begun = object.needsPinPerUse()
