@@ -217,7 +217,12 @@ static void makes_initialisation_vectors_that_never_repeat(void) {
     CHECK(seen(0, CH_TYPE_GENERATE_RANDOM) == 1); /* for all messages of the session */
     any.ulIvFixedBits = 0;
     OK(encrypt_message(s, &any));
-    CHECK(maker(vector) == s);
+    uint64_t drawn[2]; /* the fake gateway always gives the same random bytes */
+    OK(p11->C_GenerateRandom(s, (CK_BYTE *)drawn, sizeof drawn));
+    drawn[0] += 3; /* the earlier IVs */
+    for (unsigned i = 0; i < 12; i++) {
+        CHECK(vector[11 - i] == (CK_BYTE)(drawn[i / 8] >> (i % 8 * 8))); /* nothing that a restore could bring back */
+    }
     any.ulIvFixedBits = 33;
     CHECK_RV(encrypt_message(s, &any), CKR_MECHANISM_PARAM_INVALID);
     CK_GCM_MESSAGE_PARAMS random = generated(vector, CKG_GENERATE_RANDOM, 8);

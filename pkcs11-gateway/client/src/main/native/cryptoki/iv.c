@@ -8,8 +8,8 @@
 #define RANDOM_BITS 96
 
 /*
- * The last 64 bits of a generated IV hold the session handle, followed by the low bits of a counter. Handles never
- * exceed HANDLE_BITS.
+ * The last 64 bits of a generated IV with fewer free bits hold the session handle, followed by the low bits of a
+ * counter. Handles never exceed HANDLE_BITS.
  */
 #define SUFFIX_BITS 64
 #define HANDLE_BITS 46
@@ -41,9 +41,9 @@ static void put(uint8_t *iv, CK_ULONG size, CK_ULONG end, uint64_t number) {
 }
 
 /*
- * Generates an IV that is unique across all sessions, nodes and processes. The session handle, which is never reused,
- * is the fixed field, and a counter is the invocation field (SP 800-38D, section 8.2.1). The counter starts at a random
- * value, because a cluster restored from a backup does reuse handles.
+ * Counts up from a random number of the session. With RANDOM_BITS, that is the random construction of SP 800-38D,
+ * section 8.2.2, which depends on no stored state. Fewer bits would let sessions collide, so the session handle takes
+ * the place of most of them (section 8.2.1). A token gives no handle twice, and moves to a random range after a restore.
  */
 static CK_RV unique_iv(struct ch_session *session, const CK_GCM_MESSAGE_PARAMS *parameters, CK_ULONG bits) {
     uint8_t generated[CH_MAX_IV_BYTES] = {0};
@@ -58,9 +58,14 @@ static CK_RV unique_iv(struct ch_session *session, const CK_GCM_MESSAGE_PARAMS *
             return rv;
         }
     }
-    uint64_t count = session->first_iv + session->ivs++;
-    put(generated, parameters->ulIvLen, 0, session->handle << LOW_BITS | (count & ((1u << LOW_BITS) - 1)));
-    put(generated, parameters->ulIvLen, SUFFIX_BITS / 8, count >> LOW_BITS);
+    uint64_t low = session->first_iv.low + session->ivs++;
+    uint64_t high = session->first_iv.high + (low < session->first_iv.low);
+    if (bits < RANDOM_BITS) {
+        high = low >> LOW_BITS;
+        low = session->handle << LOW_BITS | (low & ((1u << LOW_BITS) - 1));
+    }
+    put(generated, parameters->ulIvLen, 0, low);
+    put(generated, parameters->ulIvLen, SUFFIX_BITS / 8, high);
     combine(parameters->pIv, parameters->ulIvLen, parameters->ulIvFixedBits, generated, 0);
     return CKR_OK;
 }

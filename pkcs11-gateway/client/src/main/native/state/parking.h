@@ -9,6 +9,7 @@
 #include <stdint.h>
 
 #include "lock.h"
+#include "operation.h"
 #include "pkcs11.h"
 #include "wire_messages.h"
 
@@ -29,7 +30,7 @@ struct ch_parked {
     uint64_t epoch;
     /* The IV counter belongs to the cluster's handle, so it continues. */
     uint64_t ivs;
-    uint64_t first_iv;
+    struct ch_first_iv first_iv;
 };
 
 struct ch_parking {

@@ -43,7 +43,7 @@ struct ch_session {
     ch_mutex lock;  /* one call at a time */
     bool approved;         /* the last service was approved, and no function has failed since */
     uint64_t ivs; /* number of IVs that the library has generated */
-    uint64_t first_iv; /* random start of the IV counter */
+    struct ch_first_iv first_iv;
     uint64_t auth_order; /* number of operations begun with a CKA_ALWAYS_AUTHENTICATE key */
     struct ch_operation operations[CH_OPERATION_KINDS];
     struct ch_messages *messages[CH_OPERATION_KINDS]; /* NULL if no message-based process is active */

@@ -31,7 +31,7 @@ class LimitsPageTest {
             | Keys and other objects in a token | {core.token.TokenLimits.MAX_OBJECTS} |
             | Open sessions of a token | {core.token.TokenLimits.MAX_SESSIONS} |
             | Objects in a session | {core.session.SessionLimits.MAX_OBJECTS}, with {core.session.SessionLimits.MAX_BYTES} together |
-            | Objects that one session can create before you must open a new one | at least {core.session.SessionLimits.MAX_OBJECTS_EVER} |
+            | Objects that one session can create before you must open a new one | {core.id.ObjectHandle.LAST_SESSION_OBJECT} |
 
             ## Keys and secrets
 
@@ -45,6 +45,22 @@ class LimitsPageTest {
             | Destroyed keys whose state a token remembers, besides those that were copied | {core.lifecycle.KeyStates.MAX_DESTROYED} |
             | Keys of a token that were copied, including destroyed ones whose state it remembers | {core.lifecycle.DuplicatedKeys.MAX_COPIED} |
             | Objects in a token whose key list can be sorted | {keys.KeyService.MAX_LISTED} |
+
+            ## Lengths of messages
+
+            Every interface decrypts whatever it encrypts. Through PKCS#11, a longer input than the following
+            returns CKR_DATA_LEN_RANGE. The [other APIs](../integrate/apis.md#limits) and
+            [KMIP](kmip.md#limits) have their own limits.
+
+            | Mechanism | Longest message |
+            |---|---|
+            | AES-GCM, AES-CBC, AES-CTR and AES-ECB | just under 4 GiB in one call, and more in several parts |
+            | AES-CCM and ChaCha20-Poly1305 | {gateway.wire.Wire.MAX_OUTPUT_BYTES} with the tag |
+            | AES-CTS and AES key wrap | {gateway.wire.Wire.MAX_DATA_BYTES} with the parameters |
+            | Any cipher with a key in a [device](../operate/devices.md) | {crypto.engine.ExternalKey.MAX_INPUT_BYTES} with the associated data and 16 more bytes |
+
+            AES-GCM returns no plaintext before it has checked the tag, so your process needs memory for several
+            copies of the message. The client library of version 1.0.0 decrypts at most {gateway.wire.Wire.MAX_OUTPUT_BYTES} of it.
 
             ## AES-GCM encryptions
 

@@ -75,8 +75,7 @@ public final class SessionStateCodec {
                 proto.hasReceipts() ? Optional.of(read(proto.getReceipts())) : Optional.empty());
         for (ObjectHandle object : state.objects().keySet()) {
             Check.that(
-                    object.isSessionObject()
-                            && object.owner(state.handle().slot()).equals(state.handle()),
+                    object.isSessionObject() && object.owner(state.handle()).equals(state.handle()),
                     "an object of another session");
         }
         return state;

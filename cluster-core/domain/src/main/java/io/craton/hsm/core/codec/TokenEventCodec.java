@@ -31,6 +31,7 @@ import io.craton.hsm.core.codec.proto.TokenResealedProto;
 import io.craton.hsm.core.codec.proto.TokenSessionClosedProto;
 import io.craton.hsm.core.codec.proto.TokenSessionEvictedProto;
 import io.craton.hsm.core.codec.proto.TokenSessionOpenedProto;
+import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenLimits;
 import java.util.Optional;
@@ -96,6 +97,7 @@ public final class TokenEventCodec {
                         .setPolicy(PolicyRecords.write(it.policy()))
                         .setBy(write(it.by())));
             case TokenEvent.SessionOpened it -> proto.setSessionOpened(proto(it));
+            case TokenEvent.SessionsRenumbered it -> proto.setSessionsRenumbered(it.counter());
             case TokenEvent.SessionClosed it -> proto.setSessionClosed(proto(it));
             case TokenEvent.AllSessionsClosed it ->
                 proto.setAllSessionsClosed(AllSessionsClosedProto.newBuilder().setCause(write(it.cause())));
@@ -235,6 +237,9 @@ public final class TokenEventCodec {
             case TOKEN_BLANKED -> event(proto.getTokenBlanked());
             case TOKEN_CONFIGURED -> event(proto.getTokenConfigured());
             case SESSION_OPENED -> event(proto.getSessionOpened());
+            case SESSIONS_RENUMBERED ->
+                new TokenEvent.SessionsRenumbered(
+                        Check.within(0, SessionHandle.MAX_COUNTER, proto.getSessionsRenumbered(), "session counter"));
             case SESSION_CLOSED -> event(proto.getSessionClosed());
             case ALL_SESSIONS_CLOSED -> event(proto.getAllSessionsClosed());
             case APPLICATION_ATTACHED -> event(proto.getApplicationAttached());

@@ -309,7 +309,6 @@ public final class TokenStateCodec {
         for (ApplicationState application : state.applications().values()) {
             for (SessionHandle session : application.sessions().keySet()) {
                 Check.that(session.slot().equals(state.slot()), "a session of another slot");
-                Check.that(session.counter() <= state.sessionCounter(), "a session beyond the counter");
             }
             for (ContextLogin login : application.contextLogins().values()) {
                 Check.that(

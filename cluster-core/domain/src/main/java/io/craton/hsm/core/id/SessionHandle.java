@@ -2,12 +2,14 @@ package io.craton.hsm.core.id;
 
 /**
  * A session handle: 64 bits, never 0, never reused, and equal on every node. The low byte is the slot, so any node can
- * route a call by its handle. The rest is the token's session counter, which starts at 1. The client library builds
- * initialisation vectors from the handle, and relies on the upper 18 bits being zero.
+ * route a call by its handle. The rest is the token's session counter, which starts at 1, and at a random number after
+ * a restore. The client library builds initialisation vectors from the handle, and relies on the upper 18 bits being
+ * zero.
  */
 public record SessionHandle(long value) implements Comparable<SessionHandle> {
+    public static final long MAX_COUNTER = (1L << 38) - 1;
+
     private static final int SLOT_BITS = 8;
-    private static final long MAX_COUNTER = (1L << 38) - 1;
 
     /** The handle of the {@code counter}-th session (1-based) of {@code slot}. */
     public static SessionHandle of(SlotId slot, long counter) {

@@ -105,6 +105,7 @@ public final class RevokedAccess {
                     TokenEvent.ObjectsCreated _,
                     TokenEvent.EncryptionsReserved _,
                     TokenEvent.UsesReported _,
+                    TokenEvent.SessionsRenumbered _,
                     TokenEvent.Resealed _ -> {
                 // These revoke nothing, but lease holders still get the new stamp.
             }

@@ -77,9 +77,7 @@ public final class SessionMachine {
 
     /** Nodes that do not know receipts do not know wide handles either. */
     private static long lastCounter(SessionState state) {
-        return state.receipts().isPresent()
-                ? ObjectHandle.lastCounterOf(state.handle())
-                : SessionLimits.MAX_OBJECTS_EVER;
+        return state.receipts().isPresent() ? ObjectHandle.LAST_SESSION_OBJECT : SessionLimits.MAX_OBJECTS_EVER;
     }
 
     /** The state after {@code event}. Never fails. */

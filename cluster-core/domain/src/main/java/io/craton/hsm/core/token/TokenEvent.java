@@ -93,6 +93,9 @@ public sealed interface TokenEvent {
      */
     record TokenConfigured(String label, int minPinBytes, TokenPolicy policy, RequestId by) implements TokenEvent {}
 
+    /** The next session gets the number after {@code counter}; see {@link SessionNumbering}. */
+    record SessionsRenumbered(long counter) implements TokenEvent {}
+
     record SessionOpened(Cause cause, SessionHandle session, boolean readWrite, String node) implements TokenEvent {}
 
     record SessionClosed(Cause cause, SessionHandle session) implements TokenEvent {}

@@ -45,6 +45,7 @@ final class TokenEvolution {
             case TokenEvent.TokenBlanked _ -> TokenRecovery.blanked(state);
             case TokenEvent.TokenConfigured it -> configured(state, it);
             case TokenEvent.SessionOpened it -> sessionOpened(state, it);
+            case TokenEvent.SessionsRenumbered it -> state.withSessionCounter(it.counter());
             case TokenEvent.SessionClosed it -> sessionClosed(state, it);
             case TokenEvent.AllSessionsClosed it ->
                 remember(update(state, app(it.cause()), ApplicationState::withoutSessions), it.cause(), Result.NOTHING)

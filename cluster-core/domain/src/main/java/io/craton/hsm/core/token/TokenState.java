@@ -37,8 +37,8 @@ import org.pcollections.TreePMap;
  * @param loginKey the data key, sealed under a secret that is not replicated and under the cluster key; present exactly
  *     while an application is logged in
  * @param stamp increased by every event that revokes something from lease holders
- * @param sessionCounter the number of the last session; never decreases, even if the token is initialised again
- * @param objectCounter the number of the last object; never decreases either
+ * @param sessionCounter the number of the last session; kept if the token is initialised again, and moved by {@link SessionNumbering}
+ * @param objectCounter the number of the last object; never decreases
  * @param initialization the request that last initialised the token, for retries
  * @param encryptions kept when the token is initialised again, because keys may be imported again
  * @param usage who created and used the objects

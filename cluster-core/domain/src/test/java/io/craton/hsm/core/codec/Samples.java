@@ -195,7 +195,8 @@ final class Samples {
                                             true)))),
                     true),
             new TokenEvent.AttributesChanged(List.of(OBJECT)),
-            new TokenEvent.KeyRequestDone(CAUSE, List.of(OBJECT.handle())));
+            new TokenEvent.KeyRequestDone(CAUSE, List.of(OBJECT.handle())),
+            new TokenEvent.SessionsRenumbered(1L << 33));
 
     static final TokenState TOKEN_STATE = TokenState.withoutObjects(
                     SLOT,

@@ -110,7 +110,6 @@ final class TokenStateCodecTest {
         assertCorrupt(TokenStateProto.Builder::clearLoginKey);
         assertCorrupt(proto -> proto.getApplicationsBuilder(0).clearLogin());
         assertCorrupt(proto -> proto.setSlot(4));
-        assertCorrupt(proto -> proto.setSessionCounter(6));
         assertCorrupt(proto -> proto.setObjectCounter(5));
         assertCorrupt(proto -> proto.getObjectsBuilder(1)
                 .setHandle(Samples.SESSION_OBJECT.handle().value()));

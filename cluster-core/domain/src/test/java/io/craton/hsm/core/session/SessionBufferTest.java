@@ -237,7 +237,7 @@ final class SessionBufferTest {
     @Test
     void continuesWithWideHandlesUntilThoseAreUsedUp() {
         startReceipts();
-        for (long counter : List.of(SessionLimits.MAX_OBJECTS_EVER, ObjectHandle.lastCounterOf(HANDLE) - 1)) {
+        for (long counter : List.of(SessionLimits.MAX_OBJECTS_EVER, ObjectHandle.LAST_SESSION_OBJECT - 1)) {
             journal = journal.with(journal.objects(), counter - 1);
             buffer = new SessionBuffer(journal, _ -> {});
             create(2, 1);
@@ -247,7 +247,7 @@ final class SessionBufferTest {
         assertThat(journal.objects().keySet()).hasSize(4).allSatisfy(object -> {
             assertThat(object.isWellFormed() && object.isSessionObject() && !object.isBuiltIn())
                     .isTrue();
-            assertThat(object.owner(HANDLE.slot())).isEqualTo(HANDLE);
+            assertThat(object.owner(HANDLE)).isEqualTo(HANDLE);
         });
         assertThat(create(1, 1).outcome()).isEqualTo(Outcome.<Result>refused(Fault.DEVICE_MEMORY));
     }

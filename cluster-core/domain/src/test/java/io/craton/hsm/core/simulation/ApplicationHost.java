@@ -136,7 +136,7 @@ final class ApplicationHost {
             case RoamingCall.Destroy(SlotId slot, ObjectHandle object) ->
                 calls.execute(
                         call,
-                        object.owner(slot),
+                        object.owner(SessionHandle.of(slot, 1)),
                         new SessionCommand.DestroyObject(new SessionRequest(call.sequence()), object));
             case RoamingCall.Find(SessionHandle session) ->
                 session(

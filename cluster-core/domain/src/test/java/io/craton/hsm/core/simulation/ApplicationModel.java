@@ -70,7 +70,9 @@ final class ApplicationModel {
         switch (operation) {
             case RoamingCall.Close(SessionHandle session) -> {
                 sessions.remove(session);
-                objects.keySet().removeIf(object -> object.owner(slot).equals(session));
+                objects.keySet()
+                        .removeIf(object ->
+                                object.owner(SessionHandle.of(slot, 1)).equals(session));
             }
             case RoamingCall.Parking _ -> throw new IllegalArgumentException("not modelled: " + operation);
             case RoamingCall.LogIn _ -> changeLogin();
@@ -170,7 +172,7 @@ final class ApplicationModel {
         if (reply instanceof Reply.Done) {
             destroyed.put(object, now);
         } else {
-            boolean mayBeGone = !sessions.contains(object.owner(slot))
+            boolean mayBeGone = !sessions.contains(object.owner(SessionHandle.of(slot, 1)))
                     || privateObjects.contains(object) && !wasLoginSteady(askedAt);
             require(mayBeGone || !isHonest, "a session object was lost before it was destroyed", reply);
         }
@@ -194,12 +196,12 @@ final class ApplicationModel {
                         || since > askedAt
                         || loginSince > 0 && (!steady || !loggedIn || loginSince > since)
                         || unwanted.contains(object)
-                        || !sessions.contains(object.owner(slot)),
+                        || !sessions.contains(object.owner(SessionHandle.of(slot, 1))),
                 "a session object that a search had shown was lost",
                 object));
         for (ObjectHandle object : found) {
             require(destroyed.getOrDefault(object, askedAt) >= askedAt, "a destroyed session object was found", object);
-            if (steady && sessions.contains(object.owner(slot))) {
+            if (steady && sessions.contains(object.owner(SessionHandle.of(slot, 1)))) {
                 seen.putIfAbsent(object, now);
             }
         }
@@ -212,7 +214,7 @@ final class ApplicationModel {
                     "a private session object outlived its login",
                     object);
             require(
-                    closed.getOrDefault(object.owner(slot), askedAt) >= askedAt,
+                    closed.getOrDefault(object.owner(SessionHandle.of(slot, 1)), askedAt) >= askedAt,
                     "an object of a closed session was found",
                     object);
             require(

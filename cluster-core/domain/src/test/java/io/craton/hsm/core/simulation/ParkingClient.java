@@ -51,7 +51,8 @@ final class ParkingClient {
             requireSession(reply);
             for (ObjectHandle object : ((Reply.Found) reply).objects()) {
                 Invariants.require(!gone.contains(object), "an object of a closed session was found");
-                Invariants.require(!object.owner(World.TOKEN).equals(session.handle()), "a new session has an object");
+                Invariants.require(
+                        !object.owner(session.handle()).equals(session.handle()), "a new session has an object");
             }
             switch (world.pick(4)) {
                 case 0 -> logIn(session);

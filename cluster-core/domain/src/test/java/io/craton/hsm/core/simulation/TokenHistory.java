@@ -104,6 +104,7 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.Duplicated _,
                     TokenEvent.DeviceLedgerChanged _,
                     TokenEvent.UsesReported _,
+                    TokenEvent.SessionsRenumbered _,
                     TokenEvent.PinUnlocked _,
                     TokenEvent.UnattendedChanged _,
                     TokenEvent.KeyRotated _,

@@ -104,6 +104,7 @@ public final class EndedSessions implements AutoCloseable {
                     TokenEvent.Restoring _,
                     TokenEvent.KeyEvent _,
                     TokenEvent.UsesReported _,
+                    TokenEvent.SessionsRenumbered _,
                     TokenEvent.Resealed _ -> List.of();
         };
     }

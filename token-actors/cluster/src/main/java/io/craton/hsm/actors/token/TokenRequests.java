@@ -17,13 +17,17 @@ import io.craton.hsm.core.leader.WrittenObjects;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.DeviceDecisions;
 import io.craton.hsm.core.token.Result;
+import io.craton.hsm.core.token.SessionNumbering;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.crypto.random.ModuleRandom;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Begins the requests that a token has admitted, and its own periodic work. Owned by the token actor; not thread-safe. */
@@ -39,6 +43,7 @@ final class TokenRequests implements AutoCloseable {
     private final OrphanDetector orphans;
     private final LoginSecretKeeper loginSecret;
     private final TokenResealing resealing;
+    private final SessionNumbering numbering;
 
     /** The parts that the actor shares with the handlers of its requests. */
     record Parts(
@@ -57,6 +62,7 @@ final class TokenRequests implements AutoCloseable {
         Consensus consensus = environment.consensus();
         int group = consensus.groupOf(slot);
         long epoch = consensus.epoch(group);
+        this.numbering = new SessionNumbering(epoch, this::randomNumber);
         this.loginSecret = new LoginSecretKeeper(
                 environment.loginSecrets(), vault.loginKeys(), leader, parts.mailbox(), this::change);
         this.pins = new PinService(
@@ -91,7 +97,13 @@ final class TokenRequests implements AutoCloseable {
 
     /** See {@link TokenLeader.Host#complete}. */
     Decision<TokenEvent> complete(TokenState state, Decision<TokenEvent> decision) {
-        return limits.withLimitsMoved(state, decision);
+        return numbering.completed(limits.withLimitsMoved(state, decision));
+    }
+
+    private long randomNumber() {
+        byte[] random = new byte[Long.BYTES];
+        ModuleRandom.fill(random);
+        return ByteBuffer.wrap(random).getLong();
     }
 
     void written(List<TokenEvent> events, TokenState now) {
@@ -225,7 +237,8 @@ final class TokenRequests implements AutoCloseable {
     }
 
     private void change(TokenCommand command, BiConsumer<TokenState, ChangeOutcome> next) {
-        leader.change(now -> vault.decide(now, command), next);
+        Function<TokenState, Decision<TokenEvent>> decide = now -> vault.decide(now, command);
+        leader.change(command instanceof TokenCommand.OpenSession ? now -> numbering.open(now, decide) : decide, next);
     }
 
     private BiConsumer<TokenState, ChangeOutcome> answering(boolean mayRevoke, ActorRef<TokenReply> replyTo) {

@@ -506,6 +506,21 @@ final class UsageLimitTest {
         }
     }
 
+    /** Client libraries build IVs from session handles. */
+    @Test
+    void sessionsDoNotCountOnAfterARestore() {
+        cluster.consensus().beginEpoch();
+        changeLeader();
+
+        SessionHandle first = application.open(slot);
+        changeLeader();
+
+        assertThat(Math.abs(first.counter() - session.counter())).isGreaterThan(100);
+        assertThat(application.open(slot).counter()).isEqualTo(first.counter() + 1);
+        ObjectHandle key = application.hmacKey(first, false);
+        done(application.sign(session, Mechanism.SHA256_HMAC, key, DATA));
+    }
+
     @Test
     void aRestoreBlocksTheKeyUntilAnOperatorGivesItsCount() {
         ObjectHandle key = key("sign=10");

@@ -286,8 +286,8 @@ public final class ObjectService {
         }
         if (allowed.isDone()
                 && handle.isSessionObject()
-                && !handle.owner(session.slot()).equals(session)) {
-            EdgeSession owner = registry.residencies().session(handle.owner(session.slot()));
+                && !handle.owner(session).equals(session)) {
+            EdgeSession owner = registry.residencies().session(handle.owner(session));
             if (owner != null) {
                 owner.markChangedByOthers();
             }
@@ -327,7 +327,7 @@ public final class ObjectService {
                             .flatMap(_ -> call.retry().isSet() ? Outcome.OK : changed.asRefusal())
                     : changed.asRefusal();
         }
-        return registry.owner(call, session.slot(), handle)
+        return registry.owner(call, session, handle)
                 .map(owner -> new SessionCommand.ChangeObject(sessions.request(call), owner.sealed(handle, next)))
                 .flatMap(command -> inOwner(call, session, handle, command));
     }
@@ -445,7 +445,7 @@ public final class ObjectService {
 
     private Outcome<Outcome.Unit> inOwner(
             Call call, SessionHandle session, ObjectHandle handle, SessionCommand command) {
-        Outcome<Result> result = registry.execute(call, handle.owner(session.slot()), command);
+        Outcome<Result> result = registry.execute(call, handle.owner(session), command);
         // An application cannot see the objects of another application's session.
         return result.replaceFault(Fault.SESSION_HANDLE_INVALID, Fault.OBJECT_HANDLE_INVALID)
                 .map(_ -> Outcome.Unit.UNIT);

@@ -359,7 +359,7 @@ public final class ObjectResolver {
     }
 
     private Outcome<EdgeSession> readyOwner(Call call, EdgeSession session, ObjectHandle handle) {
-        Outcome<EdgeSession> found = registry.owner(call, session.handle().slot(), handle);
+        Outcome<EdgeSession> found = registry.owner(call, session.handle(), handle);
         return switch (found) {
             case Outcome.Refused<EdgeSession> _ ->
                 found.replaceFault(Fault.SESSION_HANDLE_INVALID, Fault.OBJECT_HANDLE_INVALID);

@@ -217,9 +217,9 @@ public final class SessionRegistry {
         return here.isBehind(call) && !tokens.isWithoutMajority(handle.slot()) ? null : Outcome.done(here);
     }
 
-    /** The session that owns a session object the application uses. */
-    public Outcome<EdgeSession> owner(Call call, SlotId slot, ObjectHandle object) {
-        return session(call, object.owner(slot));
+    /** The session that owns a session object which the application uses in the session {@code near}. */
+    public Outcome<EdgeSession> owner(Call call, SessionHandle near, ObjectHandle object) {
+        return session(call, object.owner(near));
     }
 
     /** Executes a command in a session. It is answered after its commit, or with a receipt in {@code call}. */
