@@ -2,5 +2,5 @@
 @import io.craton.hsm.ops.api.key.AvailabilityView
 @import io.craton.hsm.ops.console.key.KeyFormat
 @param AvailabilityView now
-@template.ui.badge(text = KeyFormat.state(now.level()), tone = KeyFormat.tone(now))
+@template.ui.badge(text = KeyFormat.state(now.headline()), tone = KeyFormat.tone(now))
 @if(!now.reasons().isEmpty())<span class="sub">${KeyFormat.reasons(now)}</span>@endif

@@ -22,7 +22,7 @@
     @template.ui.fact(name = "Usage", value = KeyFormat.usages(key))
   @endif
   @if(key.keyType() != null || !now.reasons().isEmpty())
-    @template.ui.fact(name = "State", content = @`@template.ui.badge(text = KeyFormat.state(now.level()), tone = KeyFormat.tone(now)) ${now.explanation()}`)
+    @template.ui.fact(name = "State", content = @`@template.ui.badge(text = KeyFormat.state(now.headline()), tone = KeyFormat.tone(now)) ${now.explanation()}`)
   @endif
   @if(key.deletionAt() != null)
     @template.ui.fact(name = "Deletion", content = @`

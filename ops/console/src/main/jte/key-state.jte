@@ -1,16 +1,22 @@
 <%-- The buttons that change the state of a key. --%>
+@import io.craton.hsm.core.Printable
 @import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.core.lifecycle.KeyState
 @import io.craton.hsm.ops.console.key.KeyFormat
 @import io.craton.hsm.ops.console.key.ShownKey
 @import io.craton.hsm.ops.console.page.Frame
+@import java.util.List
 @param Frame frame
 @param ShownKey shown
-!{String label = KeyFormat.label(shown.entry());}
-!{String options = shown.selection() + " --reason REASON";}
+!{String label = shown.entry().versions() > 1 ? Printable.of(Printable.shortened(shown.entry().name())) : KeyFormat.label(shown.entry());}
+!{String options = shown.selection() + (shown.entry().label().equals(shown.entry().name()) ? "" : " --all-versions") + " --reason REASON";}
+!{String holdOptions = shown.selection() + " --reason REASON";}
 !{var reason = @`
   @template.ui.field(label = "Reason", name = "reason", required = true, hint = "The token and the audit log keep it.")
-  @template.ui.check(label = "All versions", name = "allVersions", value = "true", hint = "After a rotation, other versions of the key can be active too.")
+  @if(shown.entry().versions() > 1)
+    @template.ui.select(label = "Versions", name = "allVersions", value = "true",
+        options = List.of("true", "All versions", "false", "Only version " + shown.entry().version()))
+  @endif
 `;}
 @if(KeyFormat.mayBecome(shown.details(), KeyState.ACTIVE) && frame.may(AdminOperation.KEY_ACTIVATE))
   @template.ui.dialog(frame = frame, label = "Activate", about = label, action = shown.forms() + "/activate",
@@ -41,14 +47,14 @@
 !{var record = shown.details().stateRecord();}
 @if(record != null && !record.holds().isEmpty() && frame.may(AdminOperation.KEY_ENABLE))
   @template.ui.dialog(frame = frame, label = "Enable", about = label, action = shown.forms() + "/enable",
-      cli = "craton-admin key enable" + options, content = @`
+      cli = "craton-admin key enable" + holdOptions, content = @`
     <p class="muted">The key returns to its other state, unless it is waiting for its deletion.</p>
     @template.ui.field(label = "Reason", name = "reason", required = true, hint = "The audit log keeps it.")
   `)
 @endif
 @if(record != null && !record.holds().contains("operator") && frame.may(AdminOperation.KEY_DISABLE))
   @template.ui.dialog(frame = frame, label = "Disable", about = label, action = shown.forms() + "/disable",
-      cli = "craton-admin key disable" + options, content = @`
+      cli = "craton-admin key disable" + holdOptions, content = @`
     <p class="muted">Applications cannot use any version, not even to decrypt, until an operator enables the key.</p>
     @template.ui.field(label = "Reason", name = "reason", required = true, hint = "The audit log keeps it.")
   `)

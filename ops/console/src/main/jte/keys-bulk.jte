@@ -6,7 +6,6 @@
 !{String path = "/slots/" + slot + "/selected-keys/";}
 !{var reason = @`
   @template.ui.field(label = "Reason", name = "reason", required = true, hint = "The token and the audit log keep it.")
-  @template.ui.check(label = "All versions", name = "allVersions", value = "true", hint = "Otherwise only the version that the list shows changes.")
 `;}
 @template.ui.bulk(content = @`
   @template.ui.dialog(frame = frame, label = "Change tags", about = "of the selected keys", action = path + "tags", content = @`
@@ -14,7 +13,7 @@
     @template.ui.field(label = "Tags to remove", name = "remove", hint = "Their names, separated by commas.")
   `)
   @template.ui.dialog(frame = frame, label = "Suspend", about = "the selected keys", action = path + "suspend", content = @`
-    <p class="muted">Applications can only verify, decrypt and unwrap with these keys until they are activated again.</p>
+    <p class="muted">Applications can only verify, decrypt and unwrap with any version of these keys until they are activated again.</p>
     ${reason}
   `)
   @template.ui.dialog(frame = frame, label = "Activate", about = "the selected keys", action = path + "activate", content = reason)

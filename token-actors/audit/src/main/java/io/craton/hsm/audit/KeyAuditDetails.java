@@ -35,7 +35,11 @@ final class KeyAuditDetails {
     private static AuditAction of(KeyChange change) {
         return switch (change) {
             case KeyChange.SetState it ->
-                AuditAction.of("SetKeyState", detail("state", it.to().word()), detail("reason", it.reason()));
+                AuditAction.of(
+                        "SetKeyState",
+                        detail("state", it.to().word()),
+                        detail("reason", it.reason()),
+                        detail("all_versions", it.allVersions()));
             case KeyChange.RepeatState it ->
                 AuditAction.of(
                         "RepeatKeyState", detail("state", it.change().to().word()));

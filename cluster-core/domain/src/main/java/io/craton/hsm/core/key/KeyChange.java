@@ -25,15 +25,21 @@ public sealed interface KeyChange {
      * @param liftsMillis the time of the suspension that an activation ends, so that a late retry cannot end another
      * @param isForPart whether it leaves the other parts of the version alone, as KMIP requires. Data and certificates can
      *     then have a state too.
+     * @param allVersions whether it covers every version that the key has when the token decides. An activation then ends
+     *     the suspensions up to {@code liftsMillis}, and is refused if there is a later one.
      */
-    record SetState(KeyState to, String reason, long liftsMillis, boolean isForPart) implements KeyChange {
+    record SetState(KeyState to, String reason, long liftsMillis, boolean isForPart, boolean allVersions)
+            implements KeyChange {
         public SetState(KeyState to, String reason, long liftsMillis) {
-            this(to, reason, liftsMillis, false);
+            this(to, reason, liftsMillis, false, false);
         }
 
         /** @throws IllegalArgumentException if the state or the reason cannot be recorded */
         public SetState {
             StateChange.check(to, reason);
+            if (isForPart && allVersions) {
+                throw new IllegalArgumentException("a part belongs to one version");
+            }
         }
     }
 

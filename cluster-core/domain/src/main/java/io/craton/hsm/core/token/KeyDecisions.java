@@ -21,6 +21,7 @@ import io.craton.hsm.core.usage.UserAndTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Decides a {@link KeyCommand}. All its events are written together. Pure. */
@@ -86,7 +87,8 @@ final class KeyDecisions {
     private Decision<TokenEvent> apply(KeyChange change) {
         return switch (change) {
             case KeyChange.SetState it ->
-                access.refusal(version(), Right.LIFECYCLE).orElseGet(() -> setState(it));
+                access.refusal(it.allVersions() ? allVersions() : version(), Right.LIFECYCLE)
+                        .orElseGet(() -> setState(it));
             case KeyChange.RepeatState it -> new KeyStateDecisions(keys).repeat(key, it.change());
             case KeyChange.SetHold it -> setHold(it);
             case KeyChange.Edit it ->
@@ -162,19 +164,19 @@ final class KeyDecisions {
         if (!it.isForPart() && keys.part(key).filter(part -> !part.isKey()).isPresent()) {
             return Decision.refused(Fault.KEY_HANDLE_INVALID);
         }
-        if (!mayChangeState(key)) {
+        if (!(it.allVersions() ? allVersions() : List.of(key)).stream().allMatch(this::mayChangeState)) {
             return Decision.refused(KeyRefusal.SUSPENDED_BY_OPERATOR);
         }
-        return new KeyStateDecisions(keys)
-                .change(
-                        key,
-                        new StateChange(it.to(), it.reason(), now()),
-                        it.liftsMillis(),
-                        other -> access.permits(Right.LIFECYCLE, keys.mainOf(other))
-                                && mayChangeState(other)
-                                && (!it.isForPart()
-                                        || other.equals(key)
-                                        || (it.to() != KeyState.ACTIVE && !isPublic(key) && !isPublic(other))));
+        StateChange change = new StateChange(it.to(), it.reason(), now());
+        Predicate<ObjectHandle> mayCover = other -> access.permits(Right.LIFECYCLE, keys.mainOf(other))
+                && mayChangeState(other)
+                && (!it.isForPart()
+                        || other.equals(key)
+                        || (it.to() != KeyState.ACTIVE && !isPublic(key) && !isPublic(other)));
+        KeyStateDecisions states = new KeyStateDecisions(keys);
+        return it.allVersions() && keys.hasSeveralVersions(key)
+                ? states.changeAllVersions(key, change, it.liftsMillis(), mayCover)
+                : states.change(key, change, it.liftsMillis(), mayCover);
     }
 
     /** Any other state permits something that a suspension does not, so only an operator ends an operator's suspension. */

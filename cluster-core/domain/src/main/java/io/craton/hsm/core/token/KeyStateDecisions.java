@@ -4,6 +4,8 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -16,11 +18,16 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** Decides a change of the state of a key, and of the keys that share its value. Pure. */
 final class KeyStateDecisions {
+    /** As many as a hold on a whole key can cover. */
+    private static final int MAX_KEYS_OF_ALL_VERSIONS = VersionLedger.MAX_VERSIONS * Key.MAX_PARTS;
+
     private final TokenKeys keys;
     private final TokenState state;
 
@@ -63,15 +70,13 @@ final class KeyStateDecisions {
         Optional<Key.Part> readable = keys.part(main);
         boolean needsDates =
                 change.to() == KeyState.ACTIVE && states().of(key).last().isEmpty();
-        boolean isKnownKey = attributes.isPresent()
-                || state.outline(key).flatMap(StoredObject::material).isPresent();
-        if ((readable.isEmpty() && needsDates) || !isKnownKey) {
+        if ((readable.isEmpty() && needsDates) || !isKnownKey(key)) {
             return Decision.refused(Fault.USER_NOT_LOGGED_IN);
         }
         List<ObjectHandle> covered = Stream.concat(
                         Stream.of(key),
                         readable.map(keys::sharingValueWith)
-                                .orElseGet(() -> Stream.concat(keys.keysOf(main), changedWith(main))))
+                                .orElseGet(() -> Stream.concat(keys.keysOf(main), changedWithOnly(main))))
                 .distinct()
                 .filter(mayCover)
                 .limit(KeyStates.MAX_KEYS_AT_ONCE)
@@ -97,12 +102,78 @@ final class KeyStateDecisions {
                 || liftsAnotherSuspension(key, change, liftsMillis)) {
             return Decision.refused(Fault.ACTION_PROHIBITED);
         }
-        List<ObjectHandle> changed = covered.stream()
-                .filter(each -> !states().of(each).after(change, effect).equals(states().of(each)))
+        return recording(covered, change, effect);
+    }
+
+    /**
+     * As {@link #change}, for every version of a key that has several. A stop leaves out the versions that are stopped for
+     * good, and includes those that have not started. An activation ends all suspensions, also of versions that have
+     * expired since. If there are none, it applies to the named version.
+     */
+    Decision<TokenEvent> changeAllVersions(
+            ObjectHandle key, StateChange change, long liftsMillis, Predicate<ObjectHandle> mayCover) {
+        List<ObjectHandle> versions =
+                keys.seriesOf(key).reversed().stream().map(VersionRecord::key).toList();
+        boolean activates = change.to() == KeyState.ACTIVE;
+        if (!versions.stream().allMatch(this::isKnownKey)) {
+            return Decision.refused(Fault.USER_NOT_LOGGED_IN);
+        }
+        if (activates && versions.stream().anyMatch(it -> isSuspendedAfter(it, liftsMillis))) {
+            return Decision.refused(Fault.ACTION_PROHIBITED);
+        }
+        List<ObjectHandle> mains = versions.stream()
+                .filter(it -> activates ? wasSuspendedAt(it, liftsMillis) : takesStop(it, change))
                 .toList();
-        return new Decision.Accepted<>(
-                changed.isEmpty() ? List.of() : List.of(new TokenEvent.KeyStatesChanged(changed, change, effect)),
-                new Result.Objects(covered));
+        if (mains.isEmpty()) {
+            return change(key, change, liftsMillis, mayCover);
+        }
+        // The parts of the versions come first, so that no number of other keys with their values can displace them.
+        List<ObjectHandle> covered = Stream.of(
+                        mains.stream(),
+                        mains.stream().flatMap(keys::keysOf),
+                        mains.stream().flatMap(this::relativesOf))
+                .flatMap(Function.identity())
+                .distinct()
+                .filter(mayCover)
+                .filter(each -> !activates || !isSuspendedAfter(each, liftsMillis))
+                .limit(MAX_KEYS_OF_ALL_VERSIONS)
+                .toList();
+        return recording(covered, change, StateChange.Effect.IMMEDIATE);
+    }
+
+    private boolean takesStop(ObjectHandle main, StateChange change) {
+        KeyState before = keys.validityWithoutHolds(main).stateAt(change.atMillis());
+        return before == change.to() || before.mayBecome(change.to()) || before == KeyState.PRE_ACTIVE;
+    }
+
+    /** Also true after the activation, so that a retry does nothing else. */
+    private boolean wasSuspendedAt(ObjectHandle main, long millis) {
+        return keys.validityWithoutHolds(main).recorded() == KeyState.SUSPENDED
+                || states().of(main)
+                        .last()
+                        .filter(last -> last.to() == KeyState.ACTIVE && last.atMillis() > millis)
+                        .isPresent();
+    }
+
+    private Stream<ObjectHandle> relativesOf(ObjectHandle main) {
+        return keys.part(main)
+                .map(keys::sharingValueWith)
+                .orElseGet(() -> changedWith(main))
+                .limit(KeyStates.MAX_KEYS_AT_ONCE);
+    }
+
+    private boolean isKnownKey(ObjectHandle key) {
+        return keys.part(key).isPresent()
+                || state.outline(key).flatMap(StoredObject::material).isPresent();
+    }
+
+    private Decision<TokenEvent> recording(List<ObjectHandle> covered, StateChange change, StateChange.Effect effect) {
+        List<TokenEvent> events = covered.stream()
+                .filter(each -> !states().of(each).after(change, effect).equals(states().of(each)))
+                .gather(Gatherers.windowFixed(KeyStates.MAX_KEYS_AT_ONCE))
+                .<TokenEvent>map(some -> new TokenEvent.KeyStatesChanged(List.copyOf(some), change, effect))
+                .toList();
+        return new Decision.Accepted<>(events, new Result.Objects(covered));
     }
 
     /**
@@ -170,6 +241,15 @@ final class KeyStateDecisions {
     /** Without its attributes, the only other known relatives of a key are those that its last change covered. */
     private Stream<ObjectHandle> changedWith(ObjectHandle key) {
         return states().of(key).last().stream().flatMap(states()::changedBy);
+    }
+
+    /** As {@link #changedWith}. A change of several versions does not tell which keys have the value of this one. */
+    private Stream<ObjectHandle> changedWithOnly(ObjectHandle main) {
+        List<ObjectHandle> others = changedWith(main).toList();
+        boolean coveredOtherVersion = keys.seriesOf(main).stream()
+                .map(VersionRecord::key)
+                .anyMatch(it -> !it.equals(main) && others.contains(it));
+        return coveredOtherVersion ? Stream.empty() : others.stream();
     }
 
     private static boolean isKey(Attributes object) {

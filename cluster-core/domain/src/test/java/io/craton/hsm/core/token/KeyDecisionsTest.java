@@ -35,6 +35,7 @@ import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitEvent;
@@ -293,6 +294,68 @@ final class KeyDecisionsTest {
         assertThat(change(first, new KeyChange.SetState(KeyState.COMPROMISED, "test", 0)))
                 .isEqualTo(objects(first, second));
         assertThat(change(first, new KeyChange.Destroy(true))).isEqualTo(objects(first));
+    }
+
+    @Test
+    void stopsMoreVersionsThanOneEventHolds() {
+        ObjectHandle first = create(privateKey("www"));
+        for (int version = 1; version <= KeyStates.MAX_KEYS_AT_ONCE; version++) {
+            Attributes next =
+                    part(ObjectClass.PRIVATE_KEY, "v" + version, "v" + version).build();
+            VersionOptions terms = new VersionOptions(version, DAY, Staging.NEVER);
+            // Checking the read sets of each step would take long.
+            var added = (Decision.Accepted<TokenEvent>) decide(new TokenCommand.ChangeKey(
+                    new KeyCommand.AddVersion(inSession(), first, Optional.of(terms), Optional.empty(), sealed(next)),
+                    clock));
+            added.events().forEach(token::evolve);
+        }
+
+        change(first, ofAllVersions(KeyState.COMPROMISED, 0));
+
+        assertThat(statesOf(first)).hasSize(KeyStates.MAX_KEYS_AT_ONCE + 1).containsOnly(KeyState.COMPROMISED);
+    }
+
+    @Test
+    void endsTheSuspensionOfVersionsThatHaveExpiredOrNotStartedAndLeavesTheirDates() {
+        ObjectHandle first = create(privateKey("www"));
+        addVersion(first, 1, privateKey("second"));
+        addVersion(
+                first,
+                2,
+                privateKey("third").toBuilder()
+                        .put(AttributeType.VENDOR_START_TIME, 5 * DAY)
+                        .build(),
+                Staging.ALWAYS);
+        change(first, ofAllVersions(KeyState.SUSPENDED, 0));
+        clock = new KeyClock(6 * DAY, true, 0);
+        assertThat(statesOf(first)).containsExactly(KeyState.DEACTIVATED, KeyState.SUSPENDED, KeyState.SUSPENDED);
+
+        clock = new KeyClock(3 * DAY, true, 0);
+        change(first, ofAllVersions(KeyState.ACTIVE, DAY));
+        change(first, ofAllVersions(KeyState.ACTIVE, DAY));
+
+        assertThat(statesOf(first)).containsExactly(KeyState.DEACTIVATED, KeyState.ACTIVE, KeyState.PRE_ACTIVE);
+        assertThat(key(first).versions()).noneMatch(it -> it.status().record().isSuspendedByOperator());
+    }
+
+    @Test
+    void aLateActivationEndsNoLaterSuspensionOfAnyVersion() {
+        ObjectHandle first = create(privateKey("www"));
+        addVersion(first, 1, privateKey("second"));
+        change(key(first).current().handle(), new KeyChange.SetState(KeyState.SUSPENDED, "test", 0));
+        clock = new KeyClock(DAY + 1, true, 0);
+        change(first, new KeyChange.SetState(KeyState.SUSPENDED, "test", 0));
+
+        assertThat(change(first, ofAllVersions(KeyState.ACTIVE, DAY))).isInstanceOf(Decision.Refused.class);
+        assertThat(statesOf(first)).containsOnly(KeyState.SUSPENDED);
+    }
+
+    private static KeyChange ofAllVersions(KeyState to, long liftsMillis) {
+        return new KeyChange.SetState(to, "test", liftsMillis, false, true);
+    }
+
+    private List<KeyState> statesOf(ObjectHandle part) {
+        return key(part).versions().stream().map(Key.Version::state).toList();
     }
 
     @Test

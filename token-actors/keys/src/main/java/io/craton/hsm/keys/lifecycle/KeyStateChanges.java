@@ -7,6 +7,7 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
@@ -49,26 +50,49 @@ public final class KeyStateChanges {
      * all nodes. An activation ends only the suspension that {@code key} shows, and not a later one.
      */
     public List<ObjectHandle> set(Key key, KeyState to, String reason) {
-        return set(key, to, reason, false);
+        checkChange(to, reason);
+        return send(
+                        key,
+                        new KeyChange.SetState(to, reason, key.selectedVersion().changedMillis()))
+                .objects();
+    }
+
+    /**
+     * As {@link #set}, in one change for every version that the key has by then. So it also covers a version that {@code
+     * key} does not show yet.
+     */
+    public KeyChangeResult setOfAllVersions(Key key, KeyState to, String reason) {
+        checkChange(to, reason);
+        return send(key, new KeyChange.SetState(to, reason, lastChangeMillis(key), false, true));
+    }
+
+    /** The cluster time of the last recorded change of state in any version, or 0. */
+    public static long lastChangeMillis(Key key) {
+        return key.versions().stream()
+                .mapToLong(Key.Version::changedMillis)
+                .max()
+                .orElse(0);
     }
 
     /** As {@link #set}, but leaves the other parts of the version alone, and ends no suspension. */
     public void setOfPart(Key key, KeyState to, String reason) {
-        set(key, to, reason, true);
+        checkChange(to, reason);
+        send(key, new KeyChange.SetState(to, reason, 0, true, false));
     }
 
-    private List<ObjectHandle> set(Key key, KeyState to, String reason, boolean isForPart) {
+    private void checkChange(KeyState to, String reason) {
         checkReason(reason);
         if (to == KeyState.ACTIVE && !keys.time().isAgreed()) {
             throw Refusal.of(
                     Fault.NO_MAJORITY, "This node does not know the cluster time. Check the clocks of the nodes.");
         }
-        KeyChange change = new KeyChange.SetState(
-                to, reason, isForPart ? 0 : key.selectedVersion().changedMillis(), isForPart);
+    }
+
+    private KeyChangeResult send(Key key, KeyChange.SetState change) {
         try {
-            return keys.send(key.selected(), change).objects();
+            return keys.send(key.selected(), change);
         } catch (Refusal refusal) {
-            throw explained(refusal, to);
+            throw explained(refusal, change.to());
         }
     }
 

@@ -77,7 +77,7 @@ final class InventoryRecords {
                 summary.isLocked() && summary.state() == KeyState.ACTIVE
                         ? "unknown"
                         : summary.state().word(),
-                KeyRecords.availability(keys, summary),
+                KeyRecords.availability(keys, whole, summary),
                 summary.number(),
                 key.created().orElse(null),
                 key.created()

@@ -81,6 +81,7 @@ final class KeyDetailResource {
                         entry.availability(),
                         keys.time().millis(),
                         null),
+                key.versions().stream().map(Key.Version::state).distinct().toList(),
                 KeyConstraintResource.of(key),
                 objects.stream().map(KeyRecords::whole).toList(),
                 device.map(it -> "device " + it).orElse("the cluster"),

@@ -61,7 +61,7 @@ final class KeyRecords {
                 facts.usages(),
                 facts.extractable().orElse(null),
                 facts.main().isKey() || version.state() != KeyState.ACTIVE ? version.state() : null,
-                availability(keys, version),
+                availability(keys, key, version),
                 facts.validFrom().map(LocalDate::toString).orElse(null),
                 facts.validUntil().map(LocalDate::toString).orElse(null),
                 key.deletion().map(it -> Periods.instant(it.dueMillis())).orElse(null),
@@ -78,15 +78,32 @@ final class KeyRecords {
                 used.map(UseTally::uses).orElse(0L));
     }
 
+    /** That of the version alone. */
     static AvailabilityView availability(KeyService keys, Key.Version version) {
-        Availability now = keys.availability(version);
+        return availability(version, keys.availability(version), List.of());
+    }
 
+    /** The current version has the name of the key, so it also tells which other versions can do more. */
+    static AvailabilityView availability(KeyService keys, Key key, Key.Version version) {
+        Availability now = keys.availability(version);
+        List<Integer> working =
+                now.isEnabled() || version.number() != key.current().number()
+                        ? List.of()
+                        : key.versions().stream()
+                                .filter(it -> keys.availability(it).level().compareTo(now.level()) < 0)
+                                .map(Key.Version::number)
+                                .toList();
+        return availability(version, now, working);
+    }
+
+    private static AvailabilityView availability(Key.Version version, Availability now, List<Integer> working) {
         return new AvailabilityView(
                 version.isLocked() && now.isEnabled()
                         ? AvailabilityView.UNKNOWN
                         : now.level().word(),
                 now.reasonWords(),
-                now.refused().stream().map(LimitedOperation::label).toList());
+                now.refused().stream().map(LimitedOperation::label).toList(),
+                working);
     }
 
     static String kind(KeyUser user) {

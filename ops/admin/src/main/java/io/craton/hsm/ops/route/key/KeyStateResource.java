@@ -5,6 +5,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -24,7 +25,9 @@ import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.UnknownOutcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
@@ -109,7 +112,7 @@ final class KeyStateResource {
         return KeyRecords.state(
                 key,
                 status,
-                found.map(it -> KeyRecords.availability(call.keys(), it.selectedVersion()))
+                found.map(it -> KeyRecords.availability(call.keys(), it, it.selectedVersion()))
                         .orElse(null),
                 call.keys().time().millis(),
                 name);
@@ -141,31 +144,27 @@ final class KeyStateResource {
 
     private static ChangeSummary summary(KeyCall<StateRequest> call, Key key, KeyState to, String verb, String how) {
         String reason = Wording.quote(call.request().reason());
-        String all = isForAll(call) ? "all versions of " : "";
-        List<String> basis = covered(call, key, to).stream()
-                .map(it -> it.selected() + "@"
-                        + (to == KeyState.ACTIVE ? it.selectedVersion().changedMillis() : 0))
-                .toList();
-        return call.summary(token -> verb + all + KeyWording.of(key.selectedVersion()) + " in " + token + how
-                        + ", because " + reason)
-                .basedOn(basis)
+        boolean isForAll = isForAll(call, key);
+        String what = isForAll
+                ? "all versions of " + KeyWording.of(key.current())
+                : "version " + key.selectedVersion().number() + " of " + KeyWording.of(key.current());
+        long seenMillis = isForAll
+                ? KeyStateChanges.lastChangeMillis(key)
+                : key.selectedVersion().changedMillis();
+        // A rotation does not outdate the approval to stop a key.
+        return call.summary(token -> verb + what + " in " + token + how + ", because " + reason)
+                .basedOn((isForAll
+                                ? "key " + key.id()
+                                : "version " + key.selectedVersion().handle()) + "@"
+                        + (to == KeyState.ACTIVE ? seenMillis : 0))
                 .decidedByBasis();
     }
 
-    private static boolean isForAll(KeyCall<StateRequest> call) {
-        return KeyCall.isSet(call.request().allVersions());
-    }
-
-    /** The key once for each version that the request changes. If none can change, the token says why. */
-    private static List<Key> covered(KeyCall<StateRequest> call, Key key, KeyState to) {
-        List<Key> all = key.versions().stream()
-                .filter(it -> {
-                    KeyState from = it.stateIfEnabled(call.keys().time().millis());
-                    return isForAll(call) && (from.mayBecome(to) || (from == to && to != KeyState.ACTIVE));
-                })
-                .map(key::selecting)
-                .toList();
-        return all.isEmpty() ? List.of(key) : all;
+    /** A handle or an ID stands for its whole key, because its holder may not know that the key was rotated. */
+    private static boolean isForAll(KeyCall<StateRequest> call, Key key) {
+        boolean namesVersion = call.selector() instanceof KeySelector.Named
+                && key.selectedVersion().number() != key.current().number();
+        return Objects.requireNonNullElse(call.request().allVersions(), !namesVersion);
     }
 
     private static Key target(KeyCall<StateRequest> call) {
@@ -178,36 +177,73 @@ final class KeyStateResource {
     }
 
     private StateChanged change(KeyCall<StateRequest> call, Key key, KeyState to) {
-        String name = KeyWording.capitalized(call.keys().inWords(key));
-        List<Key> covered = covered(call, key, to);
-        UnknownOutcome.checkBy(call.api(), later -> {
-            KeyStateChanges states = routes.withoutLogin(later).keys().states();
-            return covered.stream()
-                    .allMatch(it -> states.status(it.selected())
-                            .record()
-                            .last()
-                            .filter(last -> last.to() == to)
-                            .isPresent());
-        });
-        List<ObjectHandle> changed = new ArrayList<>();
-        for (Key version : covered) {
-            changed.addAll(call.keys().states().set(version, to, call.request().reason()));
-        }
-        List<Warning> obstacles = to == KeyState.ACTIVE ? obstacles(call, covered) : List.of();
-        List<Warning> warnings = new ArrayList<>(obstacles);
+        return isForAll(call, key) ? changeAllVersions(call, key, to) : changeVersion(call, key, to);
+    }
+
+    private StateChanged changeVersion(KeyCall<StateRequest> call, Key key, KeyState to) {
+        String name = call.keys().inWords(key);
+        UnknownOutcome.checkBy(
+                call.api(),
+                later -> wasSetTo(to, routes.withoutLogin(later).keys().states().status(key.selected())));
+        List<ObjectHandle> changed =
+                call.keys().states().set(key, to, call.request().reason());
         // Nobody must believe that a key has stopped while a version still works.
-        if (to != KeyState.ACTIVE && !isForAll(call)) {
-            warnings.addAll(KeyRecords.otherActiveVersions(key));
-        }
+        List<Warning> warnings = to == KeyState.ACTIVE ? List.of() : KeyRecords.otherActiveVersions(key);
+        return changed(call, name, key, List.of(key.selectedVersion()), to, changed, warnings);
+    }
+
+    private StateChanged changeAllVersions(KeyCall<StateRequest> call, Key key, KeyState to) {
+        String name = call.keys().inWords(key.selecting(key.current()));
+        UnknownOutcome.checkBy(
+                call.api(), later -> isInState(routes.withoutLogin(later).keys().find(key.selected()), to));
+        KeyChangeResult result =
+                call.keys().states().setOfAllVersions(key, to, call.request().reason());
+        Key after = result.key().orElse(key);
+        Set<ObjectHandle> objects = Set.copyOf(result.objects());
+        List<Key.Version> covered = after.versions().stream()
+                .filter(it -> objects.contains(it.handle()))
+                .toList();
+        return changed(call, name, after, covered, to, result.objects(), List.of());
+    }
+
+    private static boolean wasSetTo(KeyState to, KeyStatus status) {
+        return status.record().last().filter(last -> last.to() == to).isPresent();
+    }
+
+    /** Whether a version has got the state, and no other one still could. */
+    private static boolean isInState(Key key, KeyState to) {
+        return key.versions().stream().anyMatch(it -> wasSetTo(to, it.status()))
+                && key.versions().stream()
+                        .noneMatch(
+                                it -> it.status().record().state().mayBecome(to) && it.state() != KeyState.DEACTIVATED);
+    }
+
+    private static StateChanged changed(
+            KeyCall<StateRequest> call,
+            String name,
+            Key key,
+            List<Key.Version> covered,
+            KeyState to,
+            List<ObjectHandle> objects,
+            List<Warning> more) {
+        // A previous version whose overlap has ended is no surprise.
+        List<Key> expected = covered.stream()
+                .filter(it ->
+                        covered.size() == 1 || it.stage() != Key.Stage.PREVIOUS || it.state() != KeyState.DEACTIVATED)
+                .map(key::selecting)
+                .toList();
+        List<Warning> obstacles = to == KeyState.ACTIVE ? obstacles(call, expected) : List.of();
+        List<Warning> warnings = new ArrayList<>(obstacles);
+        warnings.addAll(more);
         if (key.selectedVersion().state() == KeyState.DISABLED) {
             warnings.addAll(restricted("It stays disabled; see \"key enable\"."));
         }
         return new StateChanged(
                 to,
-                changed.stream().map(KeyWording::handle).collect(Collectors.joining(",")),
+                objects.stream().map(KeyWording::handle).collect(Collectors.joining(",")),
                 warnings,
-                name + (obstacles.isEmpty() ? " is " + to.word() : " was activated") + " on all nodes"
-                        + (isForAll(call) ? inVersions(covered) : "") + "." + Warning.text(warnings));
+                KeyWording.capitalized(name) + (obstacles.isEmpty() ? " is " + to.word() : " was activated")
+                        + " on all nodes" + inVersions(key, covered) + "." + Warning.text(warnings));
     }
 
     private static List<Warning> restricted(String words) {
@@ -240,10 +276,12 @@ final class KeyStateResource {
         }
     }
 
-    private static String inVersions(List<Key> covered) {
-        List<String> numbers = covered.stream()
-                .map(it -> Integer.toString(it.selectedVersion().number()))
-                .toList();
+    private static String inVersions(Key key, List<Key.Version> covered) {
+        if (covered.size() == key.versions().size()) {
+            return covered.size() == 1 ? "" : ", in all versions";
+        }
+        List<String> numbers =
+                covered.stream().map(it -> Integer.toString(it.number())).toList();
         return (numbers.size() == 1 ? ", in version " : ", in versions ") + KeyWording.list(numbers);
     }
 }

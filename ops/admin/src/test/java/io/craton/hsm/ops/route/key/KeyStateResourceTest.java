@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class KeyStateResourceTest {
     private static final Map<String, String> REASON = Map.of("reason", "incident 42");
+    private static final Map<String, String> ONE_VERSION = Map.of("reason", "incident 42", "allVersions", "false");
 
     private final KeyFixture keys = new KeyFixture();
     private final String key = keys.generate("ec", "signing");
@@ -51,7 +52,7 @@ class KeyStateResourceTest {
     void namesTheVersionsThatASuspensionLeavesActive() {
         KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, key, Map.of()));
 
-        JsonNode changed = KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, "signing", REASON));
+        JsonNode changed = KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, "signing", ONE_VERSION));
 
         assertThat(changed.at("/warnings/0/code").asText()).isEqualTo("other-versions-active");
         assertThat(changed.path("words").asText()).contains("other active versions: 1.");
@@ -63,7 +64,7 @@ class KeyStateResourceTest {
         KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, "signing", Map.of()));
         KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, "signing", Map.of()));
         KeyFixture.done(keys.call(AdminOperation.KEY_DEACTIVATE, "signing.v1", REASON));
-        KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, "signing", REASON));
+        KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, "signing", ONE_VERSION));
 
         assertThat(KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, "signing", all))
                         .path("words")
@@ -72,6 +73,81 @@ class KeyStateResourceTest {
         assertThat(states()).containsExactly("deactivated", "suspended", "suspended");
         KeyFixture.done(keys.call(AdminOperation.KEY_ACTIVATE, "signing", all));
         assertThat(states()).containsExactly("deactivated", "active", "active");
+    }
+
+    @Test
+    void stopsAndResumesAllVersionsUnlessOneIsNamed() {
+        rotateTwice();
+
+        KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, "signing", REASON));
+        assertThat(states()).containsOnly("suspended");
+        KeyFixture.done(keys.call(AdminOperation.KEY_ACTIVATE, "signing.v2", REASON));
+        assertThat(states()).containsExactly("suspended", "active", "suspended");
+        KeyFixture.done(keys.call(AdminOperation.KEY_ACTIVATE, "signing", REASON));
+        assertThat(states()).containsOnly("active");
+
+        KeyFixture.done(keys.call(AdminOperation.KEY_COMPROMISE, "signing.v2", REASON));
+        assertThat(states()).containsExactly("active", "compromised", "active");
+        KeyFixture.done(keys.call(AdminOperation.KEY_DEACTIVATE, "signing", REASON));
+        assertThat(states()).containsExactly("deactivated", "compromised", "deactivated");
+        assertThat(KeyFixture.refusal(keys.call(AdminOperation.KEY_ACTIVATE, "signing", REASON)))
+                .contains("only if it is");
+        KeyFixture.done(keys.call(AdminOperation.KEY_COMPROMISE, "signing", REASON));
+        assertThat(states()).containsOnly("compromised");
+    }
+
+    @Test
+    void stopsTheWholeKeyByAHandleFromBeforeItsRotationsWithoutAPin() {
+        rotateTwice();
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, "signing", Map.of("stage", true)));
+
+        keys.logOut();
+        KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, key, REASON));
+        KeyFixture.done(keys.call(AdminOperation.KEY_COMPROMISE, key, ONE_VERSION));
+        keys.logIn();
+
+        assertThat(states()).containsExactly("compromised", "suspended", "suspended");
+        assertThat(keys.show("signing.v4").at("/key/state").asText()).isEqualTo("suspended");
+    }
+
+    @Test
+    void anApprovedStopCoversTheVersionsThatWereAddedSince() {
+        var approved = keys.approve(AdminOperation.KEY_COMPROMISE, key, new StateRequest("leaked", null));
+        rotateTwice();
+
+        Fixture.value(approved.get(), Object.class);
+
+        assertThat(states()).containsOnly("compromised");
+    }
+
+    @Test
+    void doesNotEndALaterSuspensionOfAnyVersionWithAnEarlierApproval() {
+        rotateTwice();
+        KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, "signing", ONE_VERSION));
+        var approved = keys.approve(AdminOperation.KEY_ACTIVATE, "signing", new StateRequest("resolved", null));
+        KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, "signing.v1", REASON));
+
+        assertThat(Fixture.reason(approved.get())).isEqualTo(GivenApprovals.OVERTAKEN);
+    }
+
+    @Test
+    void showsAKeyAsPartlyStoppedWhileAnotherVersionWorks() {
+        rotateTwice();
+        KeyFixture.done(keys.call(AdminOperation.KEY_DEACTIVATE, "signing.v2", REASON));
+        KeyFixture.done(keys.call(AdminOperation.KEY_COMPROMISE, "signing", ONE_VERSION));
+
+        assertThat(keys.show("signing").at("/key/availability/workingVersions")).hasToString("[1]");
+        assertThat(keys.list(Map.of("perKey", "true")).at("/keys/0/availability/workingVersions"))
+                .hasToString("[1]");
+
+        KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, "signing", REASON));
+        assertThat(states()).containsExactly("suspended", "deactivated", "compromised");
+        assertThat(keys.show("signing").at("/key/availability/workingVersions")).isEmpty();
+    }
+
+    private void rotateTwice() {
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, "signing", Map.of()));
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, "signing", Map.of()));
     }
 
     @Test

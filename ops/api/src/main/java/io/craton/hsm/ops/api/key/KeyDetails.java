@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.api.key;
 
+import io.craton.hsm.core.lifecycle.KeyState;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param token the label of its token
  * @param stateRecord absent for a built-in object
+ * @param versionStates the states that the versions of the key have, each once
  * @param constraints what applications have set for the key and for this version
  * @param objects the main object first, each with all its public attributes
  * @param uniqueId the CKA_UNIQUE_ID of the main object, which is its identifier in KMIP
@@ -35,6 +37,7 @@ public record KeyDetails(
         String token,
         KeyEntry key,
         @Nullable KeyStateView stateRecord,
+        List<KeyState> versionStates,
         List<Constraint> constraints,
         List<ObjectView> objects,
         String keptIn,

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cli.key;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.NameKind;
+import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.TokenTarget;
 import io.craton.hsm.ops.program.CliException;
@@ -62,6 +63,11 @@ final class KeySelection {
     /** The handle, if the command line gives it. */
     Optional<String> givenHandle() {
         return Optional.ofNullable(handle);
+    }
+
+    /** Whether NAME was the label of a version that is not current. */
+    boolean namesVersion(KeyEntry found) {
+        return label != null && !found.label().equals(found.name());
     }
 
     SelectedKey find(AdminClient client, TokenTarget token) throws CliException {

@@ -15,6 +15,7 @@ import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.program.CliException;
+import io.craton.hsm.ops.program.ExitCode;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -40,14 +41,13 @@ final class KeyStateCommands {
         return text.toString();
     }
 
-    /** @param entry present if the key was looked up */
-    record Target(AdminClient client, int slot, String handle, Optional<KeyEntry> entry) {
+    /**
+     * @param entry present if the key was looked up
+     * @param namesVersion whether the command line has the label of one version, such as {@code web.v1}
+     */
+    record Target(AdminClient client, int slot, String handle, Optional<KeyEntry> entry, boolean namesVersion) {
         KeyStateView state() throws CliException {
             return client.call(KeyApi.SHOW_STATE, new Empty(), slot, handle).value();
-        }
-
-        String finalWarning() throws CliException {
-            return "After this, " + state().name() + " will never sign or encrypt again.";
         }
     }
 
@@ -65,10 +65,10 @@ final class KeyStateCommands {
             int slot = login.slot(client);
             Optional<String> handle = key.givenHandle();
             return handle.isPresent() && !login.hasPinFile()
-                    ? run(new Target(client, slot, handle.get(), Optional.empty()))
+                    ? run(new Target(client, slot, handle.get(), Optional.empty(), false))
                     : login.within(client, (_, token) -> {
                         KeyEntry entry = key.find(client, token).details().key();
-                        return run(new Target(client, slot, entry.key(), Optional.of(entry)));
+                        return run(new Target(client, slot, entry.key(), Optional.of(entry), key.namesVersion(entry)));
                     });
         }
 
@@ -123,16 +123,31 @@ final class KeyStateCommands {
                 description = "Your reason, for the audit log.")
         private String reason = "";
 
-        @Option(names = "--all-versions", description = "Apply to all versions of the key.")
+        @Option(
+                names = "--all-versions",
+                description = "Apply to all versions of the key. This is the default, except for NAME.vN.")
         private boolean allVersions;
+
+        @Option(
+                names = "--this-version",
+                description = "Apply only to the version that NAME, --id or --handle selects.")
+        private boolean thisVersion;
+
+        private boolean isForAll(Target target) throws CliException {
+            if (allVersions && thisVersion) {
+                throw new CliException(ExitCode.USAGE, "specify either --all-versions or --this-version");
+            }
+            return allVersions || !(thisVersion || target.namesVersion());
+        }
+
+        final String finalWarning(Target target) throws CliException {
+            return "After this, " + target.state().name() + " will never sign or encrypt again"
+                    + (isForAll(target) ? ", in any of its versions." : ". Its other versions stay as they are.");
+        }
 
         final int change(Endpoint<StateRequest, StateChanged> endpoint, Target target) throws CliException {
             Response<StateChanged> changed = target.client()
-                    .call(
-                            endpoint,
-                            new StateRequest(reason, allVersions ? true : null),
-                            target.slot(),
-                            target.handle());
+                    .call(endpoint, new StateRequest(reason, isForAll(target)), target.slot(), target.handle());
             if (target.entry().isEmpty() && !changed.value().objects().contains(",")) {
                 note("If this key has a public key, repeat the command with --pin-file to change that too.");
             }
@@ -140,7 +155,7 @@ final class KeyStateCommands {
                     changed,
                     it -> it.words()
                             + (Warning.has(it.warnings(), Warning.Code.OTHER_VERSIONS_ACTIVE)
-                                    ? " To include the other versions, repeat this with --all-versions."
+                                    ? " To stop them too, name the whole key."
                                     : ""));
         }
     }
@@ -148,7 +163,7 @@ final class KeyStateCommands {
     @Command(
             name = "suspend",
             description = {
-                "Suspend a key until you run 'key activate'.",
+                "Suspend all versions of a key until you run 'key activate'.",
                 "It can still verify, decrypt and unwrap. With --handle, you need no PIN.",
                 "",
                 "Example:",
@@ -182,7 +197,8 @@ final class KeyStateCommands {
     @Command(
             name = "deactivate",
             description = {
-                "Retire a key permanently. It can still verify, decrypt and unwrap.",
+                "Retire all versions of a key permanently.",
+                "It can still verify, decrypt and unwrap.",
                 "",
                 "Example:",
                 "  craton-admin key deactivate --token payments signing \\",
@@ -194,7 +210,7 @@ final class KeyStateCommands {
 
         @Override
         int run(Target target) throws CliException {
-            confirmation.require(target::finalWarning);
+            confirmation.require(() -> finalWarning(target));
             return change(KeyApi.DEACTIVATE, target);
         }
     }
@@ -202,7 +218,8 @@ final class KeyStateCommands {
     @Command(
             name = "compromise",
             description = {
-                "Permanently mark a key as compromised. It can still verify, decrypt and unwrap.",
+                "Permanently mark all versions of a key as compromised.",
+                "It can still verify, decrypt and unwrap.",
                 "",
                 "Example:",
                 "  craton-admin key compromise --token payments signing --reason 'Incident 42'"
@@ -213,7 +230,7 @@ final class KeyStateCommands {
 
         @Override
         int run(Target target) throws CliException {
-            confirmation.require(target::finalWarning);
+            confirmation.require(() -> finalWarning(target));
             return change(KeyApi.COMPROMISE, target);
         }
     }

@@ -92,6 +92,9 @@ public final class KeyFormat {
     }
 
     public static String tone(AvailabilityView key) {
+        if (key.partlyStopped()) {
+            return "warn";
+        }
         if (key.matches(Availability.Level.DISABLED.word()) || key.has(Obstacle.COMPROMISED)) {
             return "bad";
         }
@@ -100,8 +103,9 @@ public final class KeyFormat {
 
     /** For example "Expired, suspended". */
     public static String reasons(AvailabilityView key) {
-        return Wording.capitalized(key.reasons().stream()
-                .map(it -> state(it).toLowerCase(Locale.ROOT))
+        return Wording.capitalized(Stream.concat(
+                        key.reasons().stream().map(it -> state(it).toLowerCase(Locale.ROOT)),
+                        key.stillWorking().stream())
                 .collect(Collectors.joining(", ")));
     }
 
@@ -131,14 +135,13 @@ public final class KeyFormat {
         return Format.words(Objects.requireNonNullElse(object.objectClass(), "object"));
     }
 
-    /** Whether an operator can give the key this state. */
+    /** Whether an operator can give a version of the key this state. */
     public static boolean mayBecome(KeyDetails details, KeyState next) {
-        KeyState state = details.key().state();
         return details.stateRecord() != null
                 && !List.of("data", "alias", "pending-import")
                         .contains(details.key().kind())
-                && state != null
-                && state.mayBecome(next);
+                && details.key().state() != null
+                && details.versionStates().stream().anyMatch(it -> it.mayBecome(next));
     }
 
     public static String validity(KeyEntry key) {

@@ -71,15 +71,15 @@ public record KeyForms(RouteCaller api, PageWriter writer) implements Area {
             Change.of(KEY + "/rename", KeyApi.RENAME, KEY, ""),
             Change.of(KEY + "/schedule", KeyApi.SCHEDULE_ROTATION, VERSIONS, ""),
             Change.of(KEY + "/unschedule", KeyApi.UNSCHEDULE_ROTATION, VERSIONS, ""),
-            Change.of(KEY + "/suspend", KeyApi.SUSPEND, KEY, "Key suspended."),
-            Change.of(KEY + "/activate", KeyApi.ACTIVATE, KEY, "Key activated."),
+            Change.of(KEY + "/suspend", KeyApi.SUSPEND, KEY, ""),
+            Change.of(KEY + "/activate", KeyApi.ACTIVATE, KEY, ""),
             Change.of(KEY + "/disable", KeyApi.DISABLE, KEY, ""),
             Change.of(KEY + "/enable", KeyApi.ENABLE, KEY, ""),
             Change.of(KEY + "/require-approval", KeyApi.REQUIRE_APPROVAL, KEY, ""),
             Change.of(KEY + "/request-access", KeyApi.REQUEST_ACCESS, "/approvals", ""),
             Change.of(KEY + "/remove-constraint", KeyApi.REMOVE_CONSTRAINT, KEY, ""),
-            Change.of(KEY + "/deactivate", KeyApi.DEACTIVATE, KEY, "Key deactivated."),
-            Change.of(KEY + "/compromise", KeyApi.COMPROMISE, KEY, "Key marked as compromised."));
+            Change.of(KEY + "/deactivate", KeyApi.DEACTIVATE, KEY, ""),
+            Change.of(KEY + "/compromise", KeyApi.COMPROMISE, KEY, ""));
 
     private static final List<BulkChange> BULK_CHANGES = List.of(
             bulk("tags", KeyApi.TAG, "Change tags", "key tags"),

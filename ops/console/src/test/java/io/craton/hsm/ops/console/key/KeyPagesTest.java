@@ -380,13 +380,27 @@ class KeyPagesTest {
         assertThat(post("/slots/{slot}/keys/{key}/rotate", "0", first, "overlap=1d"))
                 .isInstanceOf(FormResult.Done.class);
 
-        assertThat(post(
-                        "/slots/{slot}/selected-keys/suspend",
-                        "0",
-                        "",
-                        "reason=audit&allVersions=true&item[]=" + first + "+tls"))
+        assertThat(post("/slots/{slot}/selected-keys/suspend", "0", "", "reason=audit&item[]=" + first + "+tls"))
                 .isInstanceOf(FormResult.Shown.class);
         assertThat(keys.list(Map.of("state", "suspended")).path("keys")).hasSize(2);
+    }
+
+    @Test
+    void showsAndStopsTheVersionsThatStillWork() {
+        String first = keys.generate("ec", "tls");
+        open();
+        post("/slots/{slot}/keys/{key}/rotate", "0", first, "overlap=1d");
+        post("/slots/{slot}/keys/{key}/compromise", "0", "name:tls", "reason=leak&allVersions=false");
+
+        assertThat(List.of("/slots/{slot}/keys", "/slots/{slot}/keys/{key}", "/inventory"))
+                .allSatisfy(path -> assertThat(page(path, "name:tls", Map.of()))
+                        .contains(">Partly stopped<", "version 1 still works"));
+        assertThat(page("/slots/{slot}/keys/{key}", "name:tls", Map.of())).contains("/suspend\"", "/compromise\"");
+
+        post("/slots/{slot}/keys/{key}/compromise", "0", "name:tls", "reason=leak");
+
+        assertThat(page("/slots/{slot}/keys/{key}", "name:tls", Map.of()))
+                .doesNotContain("Partly stopped", "/suspend\"", "/compromise\"");
     }
 
     @Test
