@@ -42,6 +42,10 @@ public enum KeyRefusal implements Reason.WithFault {
             "The label of the key ends like the suffix of the staged version, which would confuse grants. Rename the"
                     + " key."),
     NO_LIMITS("The staged version lacks usage limits of the current one. Set them, or force the completion."),
+    NO_OWN_ID("The current version has no ID (CKA_ID) of its own, so programs find it only by its name. They would get"
+            + " the new version for their old data, and could decrypt it to wrong bytes. Give it an ID that they use, or"
+            + " force the completion if no old data needs it."),
+    NOT_A_RENEWAL("The new certificate cannot take the place of the valid one that the key has."),
     DISABLED("The key or secret is disabled. Enable it first."),
     DELETED("The key or secret is waiting for its deletion. Recover it, or cancel the deletion."),
     DEVICE_UNAVAILABLE(
@@ -81,8 +85,8 @@ public enum KeyRefusal implements Reason.WithFault {
     FIXED_VALUE("The key was created through the AWS API, whose clients expect that its public key or MAC key never"
             + " changes. Create another key, or have an operator rotate this one."),
     NEEDS_STAGING(
-            "A new version would lack the certificate, the trust, the usage limits or a grant of the current one, and"
-                    + " this interface cannot stage it. Have an operator rotate the key."),
+            "A new version would lack the certificate, the trust, the usage limits or a grant of the current one, or"
+                    + " that has no ID of its own. This interface cannot stage it. Have an operator rotate the key."),
     NOT_UNDOABLE(
             "A rotation can be undone only while the previous version of the key exists and is active. Rotate the key"
                     + " again instead."),

@@ -80,10 +80,12 @@ public final class VersionLabels {
         return !nameOf(object).equals(object.bytes(AttributeType.LABEL).orElse(Octets.EMPTY));
     }
 
-    /** Whether a search has both a label and an ID, so that the label may be the name of another version. */
+    /**
+     * Whether a search has both a label and an ID, so that the label may be the name of another version. An empty ID
+     * counts, because only the first version of a key can have it.
+     */
     public static boolean namesVersion(Attributes wanted) {
-        return wanted.has(AttributeType.LABEL)
-                && wanted.bytes(AttributeType.ID).filter(id -> !id.isEmpty()).isPresent();
+        return wanted.has(AttributeType.LABEL) && wanted.has(AttributeType.ID);
     }
 
     /** Whether an object of this version matches a search once its label has lost the suffix. */

@@ -40,6 +40,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -473,7 +474,39 @@ final class RotationDecisions {
         return Rotation.missing(current, next)
                 .or(() -> limits.withoutOneTimeKeys().tighten(limitsOf(current).withoutOneTimeKeys())
                         ? Optional.empty()
-                        : Optional.of(KeyRefusal.NO_LIMITS));
+                        : Optional.of(KeyRefusal.NO_LIMITS))
+                .or(() -> isFoundById(current) ? Optional.empty() : Optional.of(KeyRefusal.NO_OWN_ID));
+    }
+
+    /**
+     * Whether programs can ask for this version by its ID when it has lost its label. Otherwise they would get its
+     * successor for their old data, and decrypting with the wrong key can succeed with wrong bytes. So a key that decrypts
+     * also needs an ID that no other key has, apart from its copies.
+     */
+    private boolean isFoundById(Member version) {
+        Part main = version.parts().getFirst();
+        Octets id = main.bytes(AttributeType.ID);
+        boolean decrypts = main.decrypts() || main.attributes().flag(AttributeType.UNWRAP);
+        return !main.isKey() || (!id.isEmpty() && !(decrypts && sharesId(main, id)));
+    }
+
+    private boolean sharesId(Part key, Octets id) {
+        return keys.having(AttributeType.ID, id)
+                .limit(TokenKeys.MAX_MATCHES)
+                .filter(other ->
+                        other.attributes().objectClass().equals(key.attributes().objectClass()))
+                .anyMatch(other -> Owner.isSame(other.attributes(), key.attributes()) && !hasSameValue(key, other));
+    }
+
+    private static boolean hasSameValue(Part key, Part other) {
+        Octets info = key.bytes(AttributeType.PUBLIC_KEY_INFO);
+        return (!info.isEmpty() && info.equals(other.bytes(AttributeType.PUBLIC_KEY_INFO)))
+                || !Collections.disjoint(lineOf(key), lineOf(other));
+    }
+
+    private static List<ObjectHandle> lineOf(Part key) {
+        return Stream.concat(Stream.of(key.handle()), KeyCopies.originals(key.attributes()).stream())
+                .toList();
     }
 
     private KeyLimits limitsOf(Member member) {

@@ -302,7 +302,9 @@ final class RotationResource {
 
     /** What the successor of this version must get before it can replace it. */
     private static String needs(Key.Version current) {
+        boolean lacksId = current.id().isEmpty();
         return (current.certificates().isEmpty() ? "" : " It needs a certificate.")
+                + (lacksId ? " The current version has no ID, so programs could not find it for their old data." : "")
                 + (TokenObject.of(current.main()).isTrusted() ? " The security officer must mark it as trusted." : "");
     }
 

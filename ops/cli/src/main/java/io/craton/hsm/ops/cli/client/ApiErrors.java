@@ -22,6 +22,8 @@ final class ApiErrors {
             Map.entry(KeyRefusal.NO_CERTIFICATE, FORCE),
             Map.entry(KeyRefusal.NOT_TRUSTED, FORCE),
             Map.entry(KeyRefusal.NO_LIMITS, FORCE),
+            Map.entry(KeyRefusal.NO_OWN_ID, FORCE),
+            Map.entry(KeyRefusal.NOT_A_RENEWAL, FORCE),
             Map.entry(Problem.Cause.ACCESS_WOULD_END, FORCE),
             Map.entry(
                     KeyRefusal.DELETION_PROTECTED,
