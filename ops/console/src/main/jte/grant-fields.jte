@@ -38,7 +38,7 @@
       @template.ui.check(label = Format.capitalized(right.text()), name = "only[]", value = right.text())
     @endfor
   </details>
-  @template.ui.check(label = "On approval", name = "allow[]", value = "on-approval", hint = "see the key, and ask approvers to use it; without Use")
+  @template.ui.check(label = "On approval", name = "allow[]", value = "on-approval", hint = "each use waits for approvers, even if Use is ticked")
   @template.ui.check(label = "Export", name = "allow[]", value = "export", hint = "read or wrap extractable keys, read data objects")
   @template.ui.check(label = "Create", name = "allow[]", value = "create", hint = "generate and import such keys")
   @template.ui.check(label = "Destroy", name = "allow[]", value = "destroy")

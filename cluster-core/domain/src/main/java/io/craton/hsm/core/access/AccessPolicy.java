@@ -6,6 +6,7 @@ import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,7 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The grants and rate limits of an application. Grants add up, and nothing else is permitted. Immutable. */
+/**
+ * The grants and rate limits of an application. Grants add up, and nothing else is permitted. A grant with {@link
+ * Right#ON_APPROVAL} holds back the use and export of its keys, except by a grant for only some of them. Immutable.
+ */
 public final class AccessPolicy {
     public static final int MAX_GRANTS = 64;
 
@@ -32,6 +36,10 @@ public final class AccessPolicy {
             Rates.UNLIMITED);
 
     private final List<Grant> grants;
+
+    /** Those of the grants that have {@link Right#ON_APPROVAL}. */
+    private final List<Grant> onApproval;
+
     private final Rates rates;
     private final SlotSet slots;
 
@@ -50,6 +58,7 @@ public final class AccessPolicy {
         if (this.grants.size() > MAX_GRANTS) {
             throw new IllegalArgumentException("an application can have at most " + MAX_GRANTS + " grants");
         }
+        this.onApproval = this.grants.stream().filter(Grant::isOnApproval).toList();
         this.rates = rates;
         this.slots = grants.stream().map(Grant::slots).reduce(SlotSet.NONE, SlotSet::or);
         SlotSet any = SlotSet.NONE;
@@ -117,18 +126,43 @@ public final class AccessPolicy {
 
     /** Whether this policy refuses no slot, no operation on a shared object, and no rate. */
     public boolean isUnrestricted() {
-        return unrestrictedSlots.isAll() && rates.isUnlimited();
+        return unrestrictedSlots.isAll() && rates.isUnlimited() && onApproval.isEmpty();
     }
 
     /** Whether a grant permits the operation on a token object. */
     public boolean permits(Right right, SlotId slot, Attributes object) {
         for (int i = 0; i < grants.size(); i++) {
             Grant grant = grants.get(i);
-            if (grant.rights().contains(right) && grant.selects(slot, object)) {
+            if (grant.rights().contains(right)
+                    && grant.selects(slot, object)
+                    && (onApproval.isEmpty() || !isHeldBack(grant, right, slot, object))) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Only private and secret keys are used on approval. An object of unknown class may be one. */
+    private boolean isHeldBack(Grant grant, Right right, SlotId slot, Attributes object) {
+        return right.yieldsToApproval()
+                && object.objectClass().map(ObjectClass::holdsKeyMaterial).orElse(true)
+                && onApproval.stream().anyMatch(it -> it.selects(slot, object) && !grant.isNarrowerThan(it));
+    }
+
+    /** Whether a grant on approval could hold the right back for some key of the slot. */
+    private boolean mayHoldBack(Right right, SlotId slot) {
+        return right.yieldsToApproval() && onApproval.stream().anyMatch(it -> it.covers(slot));
+    }
+
+    /** Whether the application could use or export a key without approval after these rights were taken away. */
+    public boolean isWidenedByRemoving(Grant removed) {
+        return removed.isOnApproval()
+                && grants.stream()
+                        .filter(it -> it.mayOverlap(removed) && !it.isNarrowerThan(removed))
+                        .anyMatch(it -> it.rights().stream()
+                                .filter(Right::yieldsToApproval)
+                                .anyMatch(right -> !it.hasSameKeys(removed)
+                                        || !removed.rights().contains(right)));
     }
 
     /**
@@ -197,8 +231,10 @@ public final class AccessPolicy {
     }
 
     public boolean permitsAllShared(Right right, SlotId slot) {
-        return grants.stream()
-                .anyMatch(grant -> grant.keys().isEmpty() && grant.rights().contains(right) && grant.covers(slot));
+        return !mayHoldBack(right, slot)
+                && grants.stream()
+                        .anyMatch(grant ->
+                                grant.keys().isEmpty() && grant.rights().contains(right) && grant.covers(slot));
     }
 
     /** Whether a grant permits the operation on any object of the slot. */

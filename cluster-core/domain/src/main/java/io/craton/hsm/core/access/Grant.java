@@ -85,6 +85,24 @@ public record Grant(SlotSet slots, List<KeyCondition> keys, Set<Right> rights) {
         return slots.equals(other.slots) && keys.equals(other.keys);
     }
 
+    boolean isOnApproval() {
+        return rights.contains(Right.ON_APPROVAL);
+    }
+
+    /** Whether its conditions show that it is for only some of the keys of another grant, whatever the slots. */
+    boolean isNarrowerThan(Grant other) {
+        return !keys.equals(other.keys)
+                && other.keys.stream().allMatch(wider -> keys.stream().anyMatch(own -> own.implies(wider)));
+    }
+
+    /** False only if no object can be selected by both. */
+    boolean mayOverlap(Grant other) {
+        return !slots.and(other.slots).isEmpty()
+                && keys.stream()
+                        .allMatch(own -> other.keys.stream()
+                                .allMatch(its -> own.type() != its.type() || own.implies(its) || its.implies(own)));
+    }
+
     public boolean covers(SlotId slot) {
         return slots.has(slot);
     }

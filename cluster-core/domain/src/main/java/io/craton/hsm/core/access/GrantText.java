@@ -62,7 +62,10 @@ final class GrantText {
     }
 
     static String describe(Grant grant, IntFunction<String> tokens) {
-        List<String> verbs = Right.words(grant.rights()).stream()
+        Set<Right> effective = grant.rights().stream()
+                .filter(right -> !grant.isOnApproval() || !Right.USE.contains(right))
+                .collect(Collectors.toSet());
+        List<String> verbs = Right.words(effective).stream()
                 .filter(word -> !word.equals(Right.SO.text()))
                 .map(word -> VERBS.getOrDefault(word, word))
                 .toList();

@@ -90,6 +90,16 @@ public record KeyCondition(AttributeType type, AttributeValue value, boolean isP
         return value.equals(actual);
     }
 
+    /** Whether every object that meets this condition meets the other one. */
+    boolean implies(KeyCondition other) {
+        return equals(other)
+                || (type == other.type
+                        && other.isPrefix
+                        && value instanceof AttributeValue.Bytes(Octets own)
+                        && other.value instanceof AttributeValue.Bytes(Octets prefix)
+                        && startsWith(own, prefix));
+    }
+
     /** A label with the capital letters of this condition. Empty unless the condition is on that label in some case. */
     public Optional<Octets> spelling(Octets label) {
         if (type != AttributeType.LABEL

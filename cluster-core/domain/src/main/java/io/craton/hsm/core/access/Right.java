@@ -68,6 +68,11 @@ public enum Right {
         };
     }
 
+    /** Whether {@link #ON_APPROVAL} holds it back, because it would let an application use a key without asking. */
+    public boolean yieldsToApproval() {
+        return this == EXPORT || USE.contains(this);
+    }
+
     /** The name in the text of a grant. */
     public String text() {
         return text;

@@ -60,8 +60,13 @@ record ApplicationAuthority(Operator operator, AdminOperation operation) {
                 yield settings.onlyRestricts() ? impact.only(Effect.STOP) : impact;
             }
             case ApplicationCommand.AddGrant(String name, var grant) -> in(registry, name, Optional.of(grant.slots()));
-            case ApplicationCommand.RemoveGrant(String name, var grant) ->
-                in(registry, name, Optional.of(grant.slots()));
+            case ApplicationCommand.RemoveGrant(String name, var grant) -> {
+                Impact impact = in(registry, name, Optional.of(grant.slots()));
+                boolean endsApproval = registry.find(name)
+                        .filter(it -> it.policy().isWidenedByRemoving(grant))
+                        .isPresent();
+                yield endsApproval ? impact.only(Effect.ACCESS) : impact;
+            }
             case ApplicationCommand.Revoke(String name) -> in(registry, name, Optional.empty());
             case ApplicationCommand.Delete(String name) ->
                 in(registry, name, Optional.of(SlotSet.NONE)).only(Effect.STOP);

@@ -76,7 +76,11 @@ final class RegistryWording {
                                 name,
                                 "Remove a grant from application " + quote(name) + ": "
                                         + GrantedTokens.read(node, List.of(grant))
-                                                .describe(grant))
+                                                .describe(grant)
+                                        + registry.find(name)
+                                                .filter(it -> it.policy().isWidenedByRemoving(grant))
+                                                .map(_ -> "; its other rights then apply without approval")
+                                                .orElse(""))
                         .basedOn(List.of(name, grant.text()))
                         .decidedByBasis();
             case ApplicationCommand.Revoke(String name) ->

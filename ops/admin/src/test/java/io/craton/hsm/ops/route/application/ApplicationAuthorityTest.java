@@ -81,6 +81,17 @@ class ApplicationAuthorityTest {
         assertOpens(1, AdminOperation.APPLICATION_CREATE, creation("empty", "group:visitors"));
     }
 
+    @Test
+    void removingAGrantOnApprovalIsNewAccessIfItHoldsBackAnotherRight() {
+        register("user:alice", "user:bob");
+        Grant onApproval = Grant.parse("slot=1 label=release allow=on-approval");
+        make(new ApplicationCommand.AddGrant("wide", onApproval));
+        make(new ApplicationCommand.AddGrant("narrow", onApproval));
+
+        assertOpens(1, AdminOperation.APPLICATION_UNGRANT, new ApplicationCommand.RemoveGrant("wide", onApproval));
+        assertOnlyStops(AdminOperation.APPLICATION_UNGRANT, new ApplicationCommand.RemoveGrant("narrow", onApproval));
+    }
+
     private void register(String narrow, String wide) {
         for (String issuer : List.of("ci", "alias")) {
             make(new ApplicationCommand.SetIssuer(new JwtIssuer(issuer, "https://ci.example", issuer, "", "", "")));

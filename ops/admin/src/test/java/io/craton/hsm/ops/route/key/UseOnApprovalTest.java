@@ -67,6 +67,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications use keys on approval, on a real node in memory. */
 class UseOnApprovalTest {
@@ -180,6 +182,45 @@ class UseOnApprovalTest {
                 .contains("approval require use");
         keys.node().with(rules);
         done(keys.call(AdminOperation.KEY_REQUIRE_APPROVAL, "" + key.value(), Map.of()));
+    }
+
+    private Application withGrants(String... grants) {
+        keys.grant("ci", grants);
+        return new Application(new Principal.Application(
+                Caller.application("ci", "192.0.2.7"),
+                requireNonNull(keys.node().policies.get("ci"))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "label=release allow=use,on-approval",
+                "label=release allow=sign,on-approval",
+                "keys=all allow=use;label=release allow=on-approval",
+                "label=release allow=on-approval;label=rel* allow=use",
+                "key-type=ec allow=sign;label=release allow=on-approval"
+            })
+    void noWiderRightCancelsTheApproval(String grants) {
+        Application ci = withGrants(grants.split(";"));
+
+        approve(missing(ci.sign(FILE), Denial.APPROVAL_PENDING));
+
+        assertThat(ci.sign(FILE).isDone()).isTrue();
+        assertThat(ci.sign(FILE).isDone()).isFalse();
+    }
+
+    @Test
+    void anApplicationCannotRenameAKeyOutOfItsApproval() {
+        Application ci = withGrants("keys=all allow=use,create,destroy", "label=release allow=on-approval");
+        Template name = Template.of(
+                Attributes.builder().putText(AttributeType.LABEL, "free").build());
+
+        assertThat(ci.ask(new HsmRequest.SetAttributes(ci.session, release, name))
+                        .isDone())
+                .isFalse();
+        assertThat(ci.ask(new HsmRequest.CopyObject(ci.session, release, Template.of(SESSION_OBJECT)))
+                        .isDone())
+                .isFalse();
     }
 
     @Test

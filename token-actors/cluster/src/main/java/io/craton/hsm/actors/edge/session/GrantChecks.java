@@ -223,7 +223,8 @@ public final class GrantChecks {
                 && mayTurnOff
                 && Stream.of(Right.values())
                         .filter(right -> !policy.permits(right, slot, before))
-                        .noneMatch(right -> policy.bringsCloserTo(right, slot, before, after));
+                        .noneMatch(right -> policy.permits(right, slot, after)
+                                || policy.bringsCloserTo(right, slot, before, after));
         if (!isGranted) {
             return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.CHANGE_NOT_GRANTED);
         }
