@@ -25,7 +25,7 @@
       `)
     @endif
     @template.ui.dialog(frame = frame, label = "Use self-signed key", action = "/attestation/certify", danger = active != null,
-        cli = "craton-admin attest certify --self-signed", fields = Map.of("selfSigned", "true"), content = @`
+        cli = "craton-admin attest certify --self-signed", fields = Map.of("selfSigned", "true", "force", Boolean.toString(active != null)), content = @`
       <p>This generates an attestation key with a self-signed certificate for ten years. Give that certificate to your verifiers.</p>
       @if(active != null)
         <p class="loss">The current attestation key is deleted. Its statements stay valid.</p>

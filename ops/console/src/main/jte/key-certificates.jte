@@ -10,6 +10,13 @@
 @param ShownKey shown
 @param boolean loggedIn
 !{KeyEntry key = shown.entry();}
+!{var force = @`
+  @if(shown.details().certificates().stream().anyMatch(it -> it.matchesKey() && !KeyFormat.hasExpired(it)))
+    <p class="loss">This replaces the valid certificate of the key. Programs use the new one at once.</p>
+    @template.ui.check(label = "Force the replacement", name = "force",
+        hint = "even if it is no renewal, such as an expired certificate, or a self-signed one for one from a CA")
+  @endif
+`;}
 <div class="columns">
   @if(shown.details().publicKey() != null)
     @template.ui.section(id = "public-key", title = "Public key", content = @`
@@ -75,12 +82,14 @@
                 hint = "DNS names, IP addresses, email addresses or URIs, one per line.")
             @template.ui.field(label = "Lifetime in days", name = "days", type = "number", value = "365", required = true)
             @template.ui.check(label = "Certificate of a root CA", name = "authority")
+            ${force}
           `)
         @endif
         @template.ui.dialog(frame = frame, requires = AdminOperation.KEY_IMPORT, label = "Add certificate", action = shown.forms() + "/certificates",
             cli = "craton-admin key import" + shown.token() + " FILE", fields = Map.of("key", key.key()), content = @`
           @template.ui.field(label = "PEM", name = "pem", type = "pem", required = true, placeholder = "-----BEGIN CERTIFICATE-----",
               hint = "The certificate of this key. Certificates of its chain become objects of their own.")
+          ${force}
         `)
       </div>
     @endif

@@ -166,7 +166,7 @@ class OwnerContractTest {
 
         assertRefused(
                 () -> new CertificateSigner(operator, planted(), "a request", "CN=web", List.of()).request(),
-                () -> new KeyCertificates(operator).replace(planted().current(), name, List.of()));
+                () -> new KeyCertificates(operator).replace(planted().current(), name, List.of(), false));
     }
 
     @Test

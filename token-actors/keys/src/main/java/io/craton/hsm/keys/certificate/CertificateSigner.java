@@ -111,12 +111,23 @@ public final class CertificateSigner {
         return sign(toBeSigned);
     }
 
+    /** Refuses what {@link #selfSign} would refuse without {@code force}, before anything is signed or approved. */
+    public void requireRenewal(Duration lifetime, boolean isAuthority) {
+        Instant now = keys.time().instant();
+        CertificateTerms terms = new CertificateTerms(requested.subject(), now, now.plus(lifetime), true, isAuthority);
+        new KeyCertificates(keys).requireRenewalBy(version, List.of(terms));
+    }
+
     /**
      * Issues a certificate, which replaces those of the key.
      *
      * @param isAuthority whether it is that of a root CA
+     * @param force even if that is no {@linkplain KeyCertificates#requireRenewal renewal}
      */
-    public Stored selfSign(Duration lifetime, boolean isAuthority) {
+    public Stored selfSign(Duration lifetime, boolean isAuthority, boolean force) {
+        if (!force) {
+            requireRenewal(lifetime, isAuthority);
+        }
         byte[] publicKey = key.publicKey().toByteArray();
         List<Octets> extensions = new ArrayList<>(
                 isAuthority
@@ -135,8 +146,9 @@ public final class CertificateSigner {
         ParsedCertificate certificate = ParsedCertificate.parse(
                         Octets.wrap(sign(writer.toBeSigned(subject, publicKey, extensions))))
                 .orElseThrow(() -> new IllegalStateException("the certificate that was just written is malformed"));
-        List<ObjectHandle> stored =
-                new KeyCertificates(keys).replace(version, KeyCertificates.labelFor(version), List.of(certificate));
+        // The start lies in the past, so a second check could take this for the older certificate.
+        List<ObjectHandle> stored = new KeyCertificates(keys)
+                .replace(version, KeyCertificates.labelFor(version), List.of(certificate), true);
         return new Stored(certificate.pem(), stored.getFirst());
     }
 

@@ -8,6 +8,7 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -15,9 +16,11 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenObject;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -52,9 +55,14 @@ public record KeyCertificates(KeyService keys) {
      * Replaces all certificates of a version in one change, so that programs always find exactly one.
      *
      * @param label for the new certificates
+     * @param force even if that is no {@linkplain #requireRenewal renewal}
      * @return their handles
      */
-    public List<ObjectHandle> replace(Key.Version version, String label, List<ParsedCertificate> certificates) {
+    public List<ObjectHandle> replace(
+            Key.Version version, String label, List<ParsedCertificate> certificates, boolean force) {
+        if (!force) {
+            requireRenewal(version, certificates);
+        }
         return replace(
                 version,
                 certificates.stream()
@@ -63,10 +71,38 @@ public record KeyCertificates(KeyService keys) {
     }
 
     /**
+     * Refuses new certificates for which the version would lose a better one. The token cannot bring that back, and
+     * programs use the new one at once.
+     *
+     * @throws Refusal with {@link KeyRefusal#NOT_A_RENEWAL}
+     */
+    public void requireRenewal(Key.Version version, List<ParsedCertificate> next) {
+        requireRenewalBy(version, next.stream().map(CertificateTerms::of).toList());
+    }
+
+    void requireRenewalBy(Key.Version version, List<CertificateTerms> next) {
+        Instant now = keys.time().instant();
+        for (ParsedCertificate certificate : own(version).toList()) {
+            CertificateTerms present = CertificateTerms.of(certificate);
+            List<String> flaws = next.stream()
+                    .flatMap(it -> it.flawAsRenewalOf(present, now).stream())
+                    .toList();
+            if (!present.hasExpired(now) && flaws.size() == next.size()) {
+                throw Refusal.conflict("This would replace the certificate of " + KeyWording.of(version)
+                                + ", which is valid until " + present.notAfter() + ". That is no renewal: "
+                                + flaws.stream().findFirst().orElse("there is no new one")
+                                + ". Nothing was changed. An operator can force it, or destroy that certificate first.")
+                        .because(KeyRefusal.NOT_A_RENEWAL);
+            }
+        }
+    }
+
+    /**
      * Gives the selected version the first certificate of a chain, in one change. The issuers that the token lacks are
      * stored without an ID, if the caller may create them and {@link #chain} would count them.
      *
-     * @throws Refusal unless the first one is for the key, and each is followed by its issuer
+     * @throws Refusal unless the first one is for the key, each is followed by its issuer, and it is a
+     *     {@linkplain #requireRenewal renewal}
      */
     public void replaceChain(Key key, List<ParsedCertificate> chain) {
         Key.Version version = key.selectedVersion();
@@ -82,6 +118,7 @@ public record KeyCertificates(KeyService keys) {
             throw Refusal.malformed("A chain has at most " + MAX_CHAIN
                     + " certificates for different keys, each followed by its issuer.");
         }
+        requireRenewal(version, List.of(chain.getFirst()));
         List<Template> templates = new ArrayList<>(List.of(chain.getFirst().template(labelFor(version), version.id())));
         templates.addAll(missingIssuers(key, chain));
         replace(version, templates);
@@ -159,14 +196,18 @@ public record KeyCertificates(KeyService keys) {
 
     /** The newest certificate of a version; empty if it has none that is valid X.509 for its key. */
     public Optional<ParsedCertificate> newest(Key.Version version) {
+        return own(version).findFirst();
+    }
+
+    /** Newest first. */
+    private Stream<ParsedCertificate> own(Key.Version version) {
         List<TokenObject> own = of(version);
         // A certificate that states no public key belongs to the key by its ID alone.
         Octets publicKey =
                 own.isEmpty() ? Octets.EMPTY : keys.object(version.handle()).publicKey();
         return own.reversed().stream()
                 .flatMap(object -> ParsedCertificate.of(object).stream())
-                .filter(it -> publicKey.isEmpty() || it.publicKey().equals(publicKey))
-                .findFirst();
+                .filter(it -> publicKey.isEmpty() || it.publicKey().equals(publicKey));
     }
 
     /** The newest certificate of the selected version, and its issuers as far as the token has them. */

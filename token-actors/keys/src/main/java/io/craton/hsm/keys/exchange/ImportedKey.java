@@ -76,7 +76,7 @@ final class ImportedKey {
     }
 
     /** Makes the changes, and adds the new objects to {@code created}. */
-    void store(KeyService service, List<TokenObject> created) {
+    void store(KeyService service, List<TokenObject> created, boolean force) {
         ObjectCreator objects = new ObjectCreator(service.token());
         List<Template> stored =
                 certificates.stream().map(it -> it.template(label, id)).toList();
@@ -91,7 +91,7 @@ final class ImportedKey {
                 .filter(part -> certificates.isEmpty() || !part.is(ObjectClass.CERTIFICATE))
                 .forEach(part -> rename(service.token(), part));
         if (known.isPresent() && !certificates.isEmpty()) {
-            add(new KeyCertificates(service).replace(known.get(), label, certificates), stored, created);
+            add(new KeyCertificates(service).replace(known.get(), label, certificates, force), stored, created);
         }
     }
 

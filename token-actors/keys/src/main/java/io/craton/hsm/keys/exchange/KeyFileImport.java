@@ -87,12 +87,15 @@ public final class KeyFileImport {
         plan.certificates.keySet().stream()
                 .collect(Collectors.groupingBy(ParsedCertificate::publicKey, LinkedHashMap::new, Collectors.toList()))
                 .forEach(plan::certificates);
+        plan.planned.stream()
+                .filter(it -> it.replacesCertificates() && !options.force())
+                .forEach(it -> new KeyCertificates(keys).requireRenewal(it.known.orElseThrow(), it.certificates));
         return plan;
     }
 
     /** Plans only the certificates of other public keys than this one, and returns the rest in {@code own}. */
     static KeyFileImport ofIssuers(KeyService keys, KeyFile file, Octets publicKey, List<ParsedCertificate> own) {
-        ImportOptions none = new ImportOptions(Optional.empty(), KeyProperties.DEFAULT, Optional.empty());
+        ImportOptions none = new ImportOptions(Optional.empty(), KeyProperties.DEFAULT, Optional.empty(), false);
         KeyFileImport plan = new KeyFileImport(keys, none, file);
         plan.all(ObjectClass.CERTIFICATE).forEach(plan::parse);
         for (ParsedCertificate certificate : plan.certificates.keySet()) {
@@ -382,7 +385,7 @@ public final class KeyFileImport {
         try {
             planned.stream()
                     .sorted(Comparator.comparing(it -> it.known.isPresent()))
-                    .forEach(it -> it.store(keys, created));
+                    .forEach(it -> it.store(keys, created, options.force()));
         } catch (Refusal refusal) {
             throw created.isEmpty()
                     ? refusal

@@ -117,7 +117,7 @@ public record PendingCertificate(KeyService keys, Key key) {
 
     public PendingCertificate selfSign(CertificateProfile profile) {
         new CertificateSigner(keys, key, profile)
-                .selfSign(profile.lifetime(keys.time().instant()), false);
+                .selfSign(profile.lifetime(keys.time().instant()), false, false);
         return completed();
     }
 

@@ -16,6 +16,7 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyCreation;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -28,6 +29,8 @@ import io.craton.hsm.formats.statement.StatementVerifier;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.certificate.CertificateText;
+import io.craton.hsm.keys.certificate.KeyCertificates;
+import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenObject;
@@ -116,6 +119,9 @@ public final class IncomingTransfer {
                 .toList();
         List<Attributes> missing =
                 related.stream().filter(it -> find(keys.token(), it).isEmpty()).toList();
+        if (known.isPresent() && missing.stream().anyMatch(IncomingTransfer::isCertificate)) {
+            requireRenewal(keys, key, related);
+        }
         missing.stream()
                 .filter(it -> !isCertificate(it))
                 .forEach(
@@ -133,6 +139,22 @@ public final class IncomingTransfer {
             keys.token().inSession(session -> new KeyRequest.ReplaceCertificates(session, key, certificates));
         }
         return new Stored(key, known.isPresent());
+    }
+
+    /** A transfer cannot be forced, so its refusal has no reason that would suggest that. */
+    private static void requireRenewal(KeyService keys, ObjectHandle key, List<Attributes> related) {
+        List<ParsedCertificate> next = related.stream()
+                .filter(IncomingTransfer::isCertificate)
+                .flatMap(it -> it.bytes(AttributeType.VALUE).flatMap(ParsedCertificate::parse).stream())
+                .toList();
+        try {
+            new KeyCertificates(keys).requireRenewal(keys.find(key).selectedVersion(), next);
+        } catch (Refusal refusal) {
+            throw refusal.is(KeyRefusal.NOT_A_RENEWAL)
+                    ? Refusal.conflict("The token has this key with a valid certificate, which the one in the transfer"
+                            + " does not renew. Nothing was changed. To replace it, destroy that certificate first.")
+                    : refusal;
+        }
     }
 
     private static boolean isCertificate(Attributes object) {

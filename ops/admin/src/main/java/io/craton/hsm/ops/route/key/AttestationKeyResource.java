@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.formats.statement.AttestationKeys;
 import io.craton.hsm.keys.attest.AttestationService;
@@ -69,12 +70,24 @@ public final class AttestationKeyResource {
     }
 
     /** Empty for a self-signed certificate. */
-    private static List<X509Certificate> chain(CertifyRequest request) {
+    private List<X509Certificate> chain(CertifyRequest request) {
         String pem = Objects.requireNonNullElse(request.chain(), "");
         if (pem.isEmpty() != KeyCall.isSet(request.selfSigned())) {
             throw Refusal.malformed("Specify either a chain or selfSigned.");
         }
+        if (pem.isEmpty() && !KeyCall.isSet(request.force())) {
+            requireNoCertificateFromCa(service(node));
+        }
         return CertificateText.certificates(pem, "The chain");
+    }
+
+    private static void requireNoCertificateFromCa(AttestationService service) {
+        List<X509Certificate> present = CertificatesPem.read(service.keys().chain());
+        if (present.size() > 1 && !service.now().isAfter(AttestationService.expiry(present))) {
+            throw Refusal.conflict("The attestation key has a valid certificate from a CA, which verifiers rely on."
+                            + " Nothing was changed. To replace both with a self-signed key, force it.")
+                    .because(KeyRefusal.NOT_A_RENEWAL);
+        }
     }
 
     private Status certify(List<X509Certificate> chain) {

@@ -52,13 +52,19 @@ final class KeyCertificateResource {
         Key key = call.key();
         List<String> names = AlternativeNames.split(request.names());
         CertificateSigner signer = new CertificateSigner(call.keys(), key, "certificate", request.subject(), names);
+        boolean force = KeyCall.isSet(request.force());
+        if (!force) {
+            signer.requireRenewal(Duration.ofDays(days), isAuthority);
+        }
         return new Plan<>(
                 token -> "Issue a self-signed " + (isAuthority ? "CA " : "") + "certificate of "
                         + Wording.count(days, "day") + words(signer, request.subject(), names) + " in " + token
-                        + (key.selectedVersion().certificates().isEmpty() ? "" : "; this replaces its certificate"),
+                        + (key.selectedVersion().certificates().isEmpty()
+                                ? ""
+                                : "; this replaces its certificate" + (force ? " by force" : "")),
                 key.selected(),
                 () -> {
-                    CertificateSigner.Stored stored = signer.selfSign(Duration.ofDays(days), isAuthority);
+                    CertificateSigner.Stored stored = signer.selfSign(Duration.ofDays(days), isAuthority, force);
                     return new Certificates.SelfSigned(stored.pem(), KeyWording.handle(stored.handle()));
                 });
     }

@@ -114,6 +114,9 @@ final class KeyFileResource {
                         || anyGiven(it.password(), it.keyPassword(), it.alias(), isVersion ? null : it.key()))) {
             throw Refusal.malformed("A secret takes only a label and a file.");
         }
+        if ((isSecret || isVersion) && KeyCall.isSet(it.force())) {
+            throw Refusal.malformed("A secret or a new version replaces no certificate, so there is nothing to force.");
+        }
         if ((isSecret || !isVersion) && anyGiven(it.overlap(), it.stage())) {
             throw Refusal.malformed("Only a new version of a key can have an overlap or be staged.");
         }
@@ -132,7 +135,8 @@ final class KeyFileResource {
                                 KeyCall.isSet(request.exportable())
                                         ? KeyProperties.Exposure.READABLE
                                         : KeyProperties.Exposure.NONE),
-                Optional.ofNullable(request.key()).map(KeySelector::parse));
+                Optional.ofNullable(request.key()).map(KeySelector::parse),
+                KeyCall.isSet(request.force()));
         KeyFileImport plan = KeyFileImport.plan(call.keys(), options, file);
         return new Planned(() -> summary(call, file, plan), () -> preview(plan), () -> {
             KeyFileImport.Result result = plan.run();
@@ -195,7 +199,8 @@ final class KeyFileResource {
                 + (label == null ? "" : " as " + Wording.quote(label)) + " into " + token
                 + (KeyCall.isSet(call.request().exportable()) ? "; the keys stay exportable" : "")
                 + plan.renewed()
-                        .map(keys -> "; this replaces the certificate of " + keys)
+                        .map(keys -> "; this replaces the certificate of " + keys
+                                + (KeyCall.isSet(call.request().force()) ? " by force" : ""))
                         .orElse(""));
     }
 

@@ -297,6 +297,30 @@ class KeyCommandsTest {
         assertThat(bom.at("/compositions/0/aggregate").asText()).isEqualTo("complete");
     }
 
+    @Test
+    void stopsAllVersionsUnlessOneIsNamed() {
+        key("generate --type ec --label k");
+        key("rotate k --yes");
+
+        assertThat(key("suspend k --reason test")).contains("is suspended on all nodes, in all versions.");
+        assertThat(key("activate k.v1 --reason test")).contains("in version 1.");
+        assertThat(key("list")).contains("partly stopped (suspended, version 1 still works)");
+        assertThat(key("deactivate k --this-version --reason test --yes")).contains("other active versions: 1.");
+        key(ExitCode.USAGE, "suspend k --this-version --all-versions --reason test");
+        assertThat(key(ExitCode.USAGE, "compromise k --reason test")).contains("in any of its versions");
+        assertThat(key("compromise k --reason test --yes")).contains("in all versions");
+    }
+
+    @Test
+    void replacesTheCertificateOfACaOnlyByForce() {
+        key("generate --type ec --label root");
+        key("self-sign root --subject CN=root --authority");
+
+        assertThat(key(ExitCode.FAILED, "self-sign root --subject CN=root")).contains("no renewal", "Use --force.");
+        key("self-sign root --subject CN=root --authority");
+        key("self-sign root --subject CN=root --force");
+    }
+
     private String key(String command) {
         return key(ExitCode.OK, command);
     }

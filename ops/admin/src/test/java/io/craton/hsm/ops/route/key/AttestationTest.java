@@ -392,6 +392,21 @@ class AttestationTest {
                 .contains("token \"demo\" of \"CN=signer\"");
     }
 
+    @Test
+    void replacesAKeyThatACaHasCertifiedOnlyByForce() throws Exception {
+        Octets key = pendingKey();
+        attestation.service.certify(
+                List.of(issued(SIGNER, key, StatementFormat.issuerExtensions(key)), root(Extensions.ROOT_AUTHORITY)));
+        AdminOperation certify = AdminOperation.ATTESTATION_KEY_CERTIFY;
+
+        assertThat(refusal(keys.asSecurityOfficer(certify, Map.of("selfSigned", true))))
+                .contains("valid certificate from a CA");
+        assertThat(trusted()).hasSize(2);
+
+        done(keys.asSecurityOfficer(certify, Map.of("selfSigned", true, "force", true)));
+        assertThat(trusted()).hasSize(1);
+    }
+
     private static Reply receive(KeyFixture target, String file, String authority) {
         return target.call(AdminOperation.TRANSFER_IMPORT, "", Map.of("transfer", file, "authority", authority));
     }

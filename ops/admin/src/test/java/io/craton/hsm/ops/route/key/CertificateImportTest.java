@@ -25,17 +25,28 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Certificates find their keys, and replace the old ones, in whatever order they arrive. */
 @Tag("full")
 class CertificateImportTest {
-    /** {@code certificate NAME ISSUER [options]} writes NAME.key, unless it exists, and NAME.pem. */
+    /**
+     * {@code certificate NAME ISSUER [options]} writes NAME.key, unless it exists, and NAME.pem. {@code dated FROM UNTIL}
+     * has "ca" issue leaf.pem for a period, in days from now.
+     */
     private static final String FUNCTION = """
             certificate() {
                 issuer="-CA $2.pem -CAkey $2.key"; [ $2 != - ] || issuer=
                 [ -e $1.key ] || openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:${CURVE:-P-256} -out $1.key
                 openssl req -x509 -key $1.key -subj /CN=${SUBJECT:-$1} $issuer -out $1.pem "${@:3}"
+            }
+            dated() {
+                : >index; day() { date -u -d "$1 days" +%Y%m%d%H%M%SZ; }
+                printf '[ca]\\ndefault_ca=c\\n[c]\\ndatabase=index\\nserial=serial\\npolicy=p\\n[p]\\nCN=supplied\\n' >ca.conf
+                openssl req -new -key leaf.key -subj /CN=leaf -out leaf.csr
+                openssl ca -batch -notext -config ca.conf -cert ca.pem -keyfile ca.key -md sha256 -rand_serial -outdir . \\
+                    -startdate $(day $1) -enddate $(day $2) -in leaf.csr -out leaf.pem 2>ca.log
             }
             """;
 
@@ -79,6 +90,53 @@ class CertificateImportTest {
         JsonNode certificates = keys.show("web").path("certificates");
         assertThat(certificates.findValuesAsText("subject")).containsExactly("CN=new");
         assertThat(certificates.at("/0/object")).isEqualTo(made.path("object"));
+    }
+
+    @Test
+    void selfSignsAKeyWithACertificateFromACaOnlyByForce() {
+        store(run("certificate ca -; certificate leaf ca -set_serial 1; cat leaf.key leaf.pem"), "web");
+
+        assertThat(refusal(keys.call(AdminOperation.KEY_SELF_SIGN, "web", Map.of("subject", "CN=leaf"))))
+                .contains("a CA has issued it");
+        assertThat(serials("web")).containsExactly("1");
+
+        done(keys.call(AdminOperation.KEY_SELF_SIGN, "web", Map.of("subject", "CN=leaf", "force", true)));
+        assertThat(serials("web")).hasSize(1).doesNotContain("1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            dated -2 -1                   | has expired
+            dated 1 90                    | is not valid before
+            dated -60 10                  | is older
+            certificate leaf - -days 9999 | is self-signed
+            """)
+    void replacesAValidCertificateWithOneThatIsNoRenewalOnlyByForce(String script, String flaw) {
+        store(run("certificate ca -; certificate leaf ca; dated -1 30; cat leaf.key leaf.pem"), "web");
+        List<String> valid = serials("web");
+        String worse = run(script + "; cat leaf.pem");
+
+        for (AdminOperation operation : List.of(AdminOperation.KEY_IMPORT_CHECK, AdminOperation.KEY_IMPORT)) {
+            assertThat(refusal(keys.call(operation, "", Map.of("pem", worse)))).contains("no renewal", flaw);
+        }
+        assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", Map.of("pem", worse, "key", "web"))))
+                .contains(flaw);
+        assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", Map.of("pem", run("cat leaf.key") + worse))))
+                .contains(flaw);
+        assertThat(serials("web")).isEqualTo(valid);
+
+        done(keys.call(AdminOperation.KEY_IMPORT, "", Map.of("pem", worse, "force", true)));
+        assertThat(serials("web")).hasSize(1).isNotEqualTo(valid);
+    }
+
+    @Test
+    void needsNoForceForAShorterRenewalOrAfterAnExpiredOrSelfSignedCertificate() {
+        store(run("certificate ca -; certificate leaf - -days 3650; cat leaf.key leaf.pem"), "web");
+
+        store(run("dated -30 300; cat leaf.pem"));
+        store(run("dated -1 6; cat leaf.pem"));
+        done(keys.call(AdminOperation.KEY_IMPORT, "", Map.of("pem", run("dated -2 -1; cat leaf.pem"), "force", true)));
+        done(keys.call(AdminOperation.KEY_SELF_SIGN, "web", Map.of("subject", "CN=leaf")));
     }
 
     @Test

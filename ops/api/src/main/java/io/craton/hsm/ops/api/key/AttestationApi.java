@@ -24,9 +24,12 @@ public final class AttestationApi {
      * Has either a chain, or asks for a self-signed certificate.
      *
      * @param chain PEM: the certificate of the attestation key, followed by its CAs up to the root
+     * @param force lets a self-signed key replace one that has a valid certificate from a CA
      */
     public record CertifyRequest(
-            @ShownAsDigest @Nullable String chain, @Nullable Boolean selfSigned) implements AuditedRequest {}
+            @ShownAsDigest @Nullable String chain,
+            @Nullable Boolean selfSigned,
+            @Nullable Boolean force) implements AuditedRequest {}
 
     /**
      * @param active the key that signs statements; absent until one is certified

@@ -19,12 +19,15 @@ public interface Certificates {
      *
      * @param days the lifetime; default 365
      * @param authority whether the certificate is that of a root CA
+     * @param force even if the key has a valid certificate that this one does not renew, such as one from a CA
      */
     record SelfSign(
             String subject,
             @Nullable String names,
             @Nullable Integer days,
-            @Nullable Boolean authority) implements AuditedRequest {}
+            @Nullable Boolean authority,
+            @Nullable Boolean force)
+            implements AuditedRequest {}
 
     /**
      * @param certificate PEM

@@ -26,6 +26,7 @@ public interface KeyFiles {
      * @param overlap of a new version of a key, as for a rotation
      * @param stage of a new version of a key, as for a rotation
      * @param secret stores {@code file} as it is, as the value of a secret
+     * @param force replaces a valid certificate of a key even if the new one does not renew it, such as an expired one
      */
     record Import(
             @Nullable Pin pem,
@@ -41,7 +42,8 @@ public interface KeyFiles {
             @Nullable Boolean newVersion,
             @Nullable String overlap,
             @Nullable Boolean stage,
-            @Nullable Boolean secret) {
+            @Nullable Boolean secret,
+            @Nullable Boolean force) {
         /** Stores the first version of a secret, or the one after the version {@code current}. */
         public static Import ofSecret(Pin value, String name, @Nullable String current) {
             boolean isNew = current == null;
@@ -59,7 +61,8 @@ public interface KeyFiles {
                     !isNew,
                     null,
                     null,
-                    true);
+                    true,
+                    null);
         }
     }
 

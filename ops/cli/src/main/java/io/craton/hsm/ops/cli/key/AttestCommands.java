@@ -159,13 +159,14 @@ public final class AttestCommands {
                         ExitCode.USAGE, "the chain must not exceed " + AttestationKeys.MAX_CHAIN_CHARS + " characters");
             }
             AdminClient client = client();
-            if (selfSigned && status(client).value().active() != null) {
+            boolean replaces = selfSigned && status(client).value().active() != null;
+            if (replaces) {
                 confirmation.require(
                         () ->
                                 "This deletes the current attestation key. Verifiers need the new certificate for new statements.");
             }
             AttestationApi.CertifyRequest request =
-                    new AttestationApi.CertifyRequest(selfSigned ? null : pem, selfSigned);
+                    new AttestationApi.CertifyRequest(selfSigned ? null : pem, selfSigned, replaces ? true : null);
             return show(client.call(AttestationApi.CERTIFY, request), AttestCommands::text);
         }
     }

@@ -71,10 +71,15 @@ final class KeyCertificateCommands {
         @Option(names = "--authority", description = "Create a root CA certificate.")
         private boolean authority;
 
+        @Option(names = "--force", description = "Replace a valid certificate even if this does not renew it.")
+        private boolean force;
+
         @Override
         int run(SelectedKey key) throws CliException {
             return show(
-                    key.call(KeyApi.SELF_SIGN, new Certificates.SelfSign(subject(), names(), days, authority)),
+                    key.call(
+                            KeyApi.SELF_SIGN,
+                            new Certificates.SelfSign(subject(), names(), days, authority, force ? true : null)),
                     Certificates.SelfSigned::certificate);
         }
     }

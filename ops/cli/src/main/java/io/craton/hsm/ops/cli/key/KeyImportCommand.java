@@ -97,6 +97,9 @@ final class KeyImportCommand extends AdminCommand {
     @Mixin
     private RotationCommands.Terms terms = new RotationCommands.Terms();
 
+    @Option(names = "--force", description = "Replace a key's valid certificate even if the new one does not renew it.")
+    private boolean force;
+
     @Option(names = "--dry-run", description = "Only show what would be imported.")
     private boolean dryRun;
 
@@ -111,6 +114,7 @@ final class KeyImportCommand extends AdminCommand {
         }
         if (migration.isWanted()) {
             if (exportable
+                    || force
                     || Stream.of(label, id, usage, alias, passwordFile, keyPasswordFile)
                             .anyMatch(Objects::nonNull)) {
                 throw new CliException(
@@ -141,7 +145,8 @@ final class KeyImportCommand extends AdminCommand {
                         key == null ? null : true,
                         rotation.overlap(),
                         rotation.stage(),
-                        null);
+                        null,
+                        force ? true : null);
                 return show(send(client, token, request, password), this::text);
             }
         });
