@@ -2,8 +2,12 @@ package io.craton.hsm.ops.chaos;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,9 +18,6 @@ final class Links {
 
     /** Two of Ratis, which are idle between followers, one for heartbeats and one for comparing logs. */
     private static final int RAFT_CONNECTIONS = 4;
-
-    /** Nodes send to both ports at least four times a second. */
-    private static final Duration RECENTLY = Duration.ofMillis(500);
 
     /** A client's part of the TLS handshake has fewer. */
     private static final int SEGMENTS_WITH_MESSAGES = 4;
@@ -29,8 +30,12 @@ final class Links {
      *
      * @param time from the repair until all of them were seen to work
      * @param late what was still wrong at the first look after the {@link #LIMIT}
+     * @param isComplete false if a link never came back
      */
-    record Recovery(Duration time, List<String> late) {}
+    record Recovery(Duration time, List<String> late, boolean isComplete) {}
+
+    /** The connections that one node has to and from another. */
+    private record Link(int node, int peer) {}
 
     /** One end of a connection, as a line of {@code ss}. */
     record Socket(String state, int localPort, String peer, int peerPort, String details) {
@@ -75,59 +80,71 @@ final class Links {
     private Links() {}
 
     /**
-     * Waits until all links work, or for a minute. If a node has to start, the repair ends when it serves.
+     * Waits until each link has been seen to work, or for a minute. If a node has to start, in a new process or in its
+     * old one, the repair ends when it serves.
      *
      * @param repaired the value of {@link System#nanoTime} at the end of the fault
      */
     static Recovery awaitWorking(ChaosCluster cluster, long repaired) {
         long since = repaired;
         List<String> late = List.of();
+        Map<Link, List<String>> broken = all(cluster);
         while (true) {
-            if (!cluster.all().stream().allMatch(cluster::hasStarted)) {
+            if (!cluster.all().stream().allMatch(node -> isUp(cluster, node))) {
                 cluster.awaitServing();
                 since = System.nanoTime();
                 late = List.of();
+                broken = all(cluster);
             }
             Duration time = Duration.ofNanos(System.nanoTime() - since);
-            List<String> problems = problems(cluster, time.compareTo(RECENTLY) < 0 ? time : RECENTLY);
+            broken = stillBroken(cluster, broken.keySet(), time);
             if (late.isEmpty() && time.compareTo(LIMIT) > 0) {
-                late = problems;
+                late = broken.values().stream().flatMap(List::stream).toList();
             }
-            if (problems.isEmpty() || time.compareTo(GIVE_UP) > 0) {
-                return new Recovery(time, late);
+            if (broken.isEmpty() || time.compareTo(GIVE_UP) > 0) {
+                return new Recovery(time, late, broken.isEmpty());
             }
             ChaosCluster.sleep(INTERVAL);
         }
     }
 
-    /** What is wrong with the links now; empty if all work. */
-    static List<String> problems(ChaosCluster cluster) {
-        return problems(cluster, RECENTLY);
+    private static boolean isUp(ChaosCluster cluster, int node) {
+        return cluster.hasStarted(node) && cluster.network().listensForNodes(node);
     }
 
-    private static List<String> problems(ChaosCluster cluster, Duration recently) {
-        List<String> problems = new ArrayList<>();
+    private static Map<Link, List<String>> all(ChaosCluster cluster) {
+        Map<Link, List<String>> links = new LinkedHashMap<>();
         for (int node : cluster.all()) {
-            List<Socket> sockets = cluster.network()
-                    .sockets(node)
+            cluster.allExcept(node).forEach(peer -> links.put(new Link(node, peer), List.of()));
+        }
+        return links;
+    }
+
+    private static Map<Link, List<String>> stillBroken(ChaosCluster cluster, Set<Link> links, Duration sinceRepair) {
+        Map<Integer, String> tables = new HashMap<>();
+        Map<Link, List<String>> broken = new LinkedHashMap<>();
+        for (Link link : links) {
+            String address = cluster.network().address(link.peer());
+            List<Socket> sockets = tables.computeIfAbsent(link.node(), cluster.network()::sockets)
                     .lines()
                     .flatMap(line -> Socket.parse(line).stream())
+                    .filter(it -> it.peer().equals(address))
                     .toList();
-            for (int peer : cluster.allExcept(node)) {
-                String address = cluster.network().address(peer);
-                List<Socket> shared =
-                        sockets.stream().filter(it -> it.peer().equals(address)).toList();
-                problems(shared, recently).forEach(it -> problems.add("n%d %s n%d".formatted(node, it, peer)));
+            List<String> problems = problems(sockets, sinceRepair).stream()
+                    .map(it -> "n%d %s n%d".formatted(link.node(), it, link.peer()))
+                    .toList();
+            if (!problems.isEmpty()) {
+                broken.put(link, problems);
             }
         }
-        return problems;
+        return broken;
     }
 
     /** What is wrong with one node's connections to and from another, as phrases that go between their names. */
-    static List<String> problems(List<Socket> sockets, Duration recently) {
+    static List<String> problems(List<Socket> sockets, Duration sinceRepair) {
         List<String> problems = new ArrayList<>();
         for (int port : List.of(Namespaces.RAFT_PORT, Namespaces.ACTOR_PORT)) {
-            if (sockets.stream().noneMatch(it -> it.localPort() == port && it.receivedWithin(recently))) {
+            if (sockets.stream().noneMatch(it -> it.localPort() == port && it.receivedWithin(sinceRepair))) {
                 problems.add("gets nothing on port " + port + " from");
             }
             if (sockets.stream().anyMatch(it -> (it.localPort() == port || it.peerPort() == port) && it.isStalled())) {

@@ -164,6 +164,12 @@ final class Namespaces implements AutoCloseable {
         return Shell.run(command(node, "ss", "-tinoHO").toArray(String[]::new));
     }
 
+    /** Whether the node's Raft port and actor port are open. */
+    boolean listensForNodes(int node) {
+        String listeners = Shell.run(command(node, "ss", "-ltnH").toArray(String[]::new));
+        return IntStream.of(RAFT_PORT, ACTOR_PORT).allMatch(port -> listeners.contains(":" + port + " "));
+    }
+
     /** Drops the packets that {@code from} sends to {@code to}. */
     void cut(int from, int to) {
         drop(to, "-s " + address(from));

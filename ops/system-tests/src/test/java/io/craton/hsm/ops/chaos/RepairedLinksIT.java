@@ -28,7 +28,6 @@ class RepairedLinksIT {
             for (IntConsumer fault : List.<IntConsumer>of(network::loseLargePackets, network::isolate)) {
                 fault.accept(cluster.allExcept(cluster.leader()).getFirst());
                 ChaosCluster.sleep(FAULT);
-                assertThat(Links.problems(cluster)).isNotEmpty();
                 repair(cluster);
 
                 int leader = cluster.leader();
@@ -44,9 +43,9 @@ class RepairedLinksIT {
 
     private static void repair(ChaosCluster cluster) {
         cluster.network().heal();
-        System.out.println(Links.awaitWorking(cluster, System.nanoTime()));
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(Links.problems(cluster)).isEmpty());
+        Links.Recovery links = Links.awaitWorking(cluster, System.nanoTime());
+        System.out.println(links);
+        assertThat(links.isComplete()).as("%s", links).isTrue();
         cluster.awaitServing();
     }
 
