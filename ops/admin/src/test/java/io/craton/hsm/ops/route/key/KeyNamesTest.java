@@ -109,8 +109,7 @@ class KeyNamesTest {
         assertThat(done(keys.call(AdminOperation.KEY_SUSPEND, "web", Map.of("reason", "test")))
                         .path("words")
                         .asText())
-                .isEqualTo(
-                        "The key \"web\" in token \"demo\" is suspended on all nodes. This does not cover its other active versions: 1.");
+                .isEqualTo("The key \"web\" in token \"demo\" is suspended on all nodes, in all versions.");
     }
 
     @Test
