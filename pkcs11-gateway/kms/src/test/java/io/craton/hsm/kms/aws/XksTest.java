@@ -78,7 +78,7 @@ class XksTest {
                         .fails("InvalidCiphertext");
             }
         }
-        assertThat(decrypt(DATA, encrypt(new byte[8_192])::bytes).bytes("plaintext"))
+        assertThat(decrypt(new byte[8_192], encrypt(new byte[8_192])::bytes).bytes("plaintext"))
                 .hasSize(8_192);
         encrypt(new byte[8_193]).fails(501, "UnsupportedOperation");
         assertThat(fixture.requestsOf(() -> {
