@@ -73,7 +73,7 @@ final class SnapshotInstallation {
 
     private static void awaitFlush(RaftLog log) throws IOException {
         long deadline = System.nanoTime() + UnansweredAppends.TIMEOUT.toNanos();
-        while (log.getLastEntryTermIndex() instanceof TermIndex last && log.getFlushIndex() < last.getIndex()) {
+        while (!isFlushed(log)) {
             if (System.nanoTime() - deadline >= 0) {
                 throw new IOException("earlier entries have not been written");
             }
@@ -83,5 +83,10 @@ final class SnapshotInstallation {
                 throw UnansweredAppends.interrupted();
             }
         }
+    }
+
+    private static boolean isFlushed(RaftLog log) {
+        TermIndex last = log.getLastEntryTermIndex();
+        return last == null || log.getFlushIndex() >= last.getIndex();
     }
 }

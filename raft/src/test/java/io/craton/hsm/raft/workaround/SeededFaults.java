@@ -5,6 +5,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Delays the messages between servers. Each request and each answer has its own delay, so they overtake each other.
- * Nothing is lost: what a link has held arrives after the repair. Thread-safe.
+ * Nothing is lost: what a link has held arrives after the repair. One thread at a time may change the faults.
  */
 final class SeededFaults {
     private static final CompletableFuture<Void> AT_ONCE = CompletableFuture.completedFuture(null);
@@ -51,7 +52,9 @@ final class SeededFaults {
     /** Held messages arrive in random order. */
     void repair() {
         longestDelay = Duration.ZERO;
-        held.keySet().forEach(link -> held.remove(link).complete(null));
+        List<CompletableFuture<Void>> links = List.copyOf(held.values());
+        held.clear();
+        links.forEach(link -> link.complete(null));
     }
 
     /** Completes after a random time of at most {@code longest}. */

@@ -119,7 +119,7 @@ final class SeededGroup implements AutoCloseable {
         Node leader = Collections.max(
                 nodes,
                 Comparator.comparing((Node node) -> node.replica().getInfo().isLeader())
-                        .thenComparing(node -> node.replica().getInfo().getCurrentTerm()));
+                        .thenComparingLong(node -> node.replica().getInfo().getCurrentTerm()));
         followers.remove(leader);
         begin(fault, leader, followers.getFirst(), followers.getLast());
         write(random.nextInt(10, 40));
