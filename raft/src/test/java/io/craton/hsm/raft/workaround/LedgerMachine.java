@@ -3,6 +3,7 @@ package io.craton.hsm.raft.workaround;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -88,7 +89,11 @@ final class LedgerMachine extends BaseStateMachine {
     public long takeSnapshot() throws IOException {
         TermIndex at = getLastAppliedTermIndex();
         Path file = snapshots.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
-        Files.writeString(file, snapshotOf(last));
+        // Other threads look for snapshots, and keep the size that they find.
+        Files.move(
+                Files.writeString(file.resolveSibling("unfinished"), snapshotOf(last)),
+                file,
+                StandardCopyOption.ATOMIC_MOVE);
         FileInfo info = new FileInfo(file, MD5FileUtil.computeAndSaveMd5ForFile(file.toFile()));
         snapshots.updateLatestSnapshot(new SingleFileSnapshotInfo(info, at));
         return at.getIndex();
