@@ -37,6 +37,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # bin/lint compares with version 1.0.0, and ReleaseUpgradeIT builds it.
+          fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-java@v5
         with:

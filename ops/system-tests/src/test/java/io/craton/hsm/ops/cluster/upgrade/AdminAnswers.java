@@ -1,0 +1,109 @@
+package io.craton.hsm.ops.cluster.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
+
+/** What the craton-admin of 1.0.0 prints as JSON about everything in the cluster. Scripts rely on it. */
+final class AdminAnswers {
+    /** Text for people, what grows with each release, what moves with the clock, and statistics, which are saved late. */
+    private static final Set<String> CHANGING = Set.of(
+            "words",
+            "meaning",
+            "hints",
+            "title",
+            "contents",
+            "permissions",
+            "day",
+            "next",
+            "completed",
+            "uses",
+            "days",
+            "lastUsedAt",
+            "lastUsedBy",
+            "recentUsers");
+
+    /** An answer leaves out labels and keys while a token is slow to respond, as after a start. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private static final List<String> OF_CLUSTER = List.of(
+            "token list",
+            "token show --token attended",
+            "application list",
+            "application show shop",
+            "application show remote",
+            "application show job",
+            "application jwt-issuer list",
+            "operator roles",
+            "operator certificate list",
+            "operator policy",
+            "approval rules",
+            "approval list",
+            "attest status",
+            "backup schedule",
+            "cluster key status");
+
+    private final Map<String, JsonNode> answers = new LinkedHashMap<>();
+
+    AdminAnswers(OldCluster cluster, OldAdmin admin) throws IOException {
+        List<String> commands = new ArrayList<>(OF_CLUSTER);
+        Stream.of("key list --all", "key list --all --objects", "key limit show limited", "key limit show exhausted")
+                .forEach(command -> commands.add(command + cluster.inToken()));
+        Stream.of(
+                        "suspended",
+                        "compromised",
+                        "on-approval",
+                        "scheduled",
+                        "doomed",
+                        "staged",
+                        "tagged",
+                        "certified",
+                        "transit",
+                        "p11-copy")
+                .flatMap(key -> Stream.of("key show " + key, "key versions " + key))
+                .forEach(command -> commands.add(command + cluster.inToken()));
+        for (String command : commands) {
+            AtomicReference<JsonNode> last = new AtomicReference<>(admin.json(command));
+            eventually().untilAsserted(() -> {
+                JsonNode again = admin.json(command);
+                assertThat(AnswerChanges.between(last.getAndSet(again), again, CHANGING))
+                        .as(command)
+                        .isEmpty();
+            });
+            answers.put(command, last.get());
+        }
+    }
+
+    interface Program {
+        JsonNode json(String command) throws IOException;
+    }
+
+    /** Asks again, and fails with each value that was lost or changed. */
+    void assertSameFrom(Program admin) {
+        assertAll(answers.entrySet().stream()
+                .map(answer -> () -> eventually()
+                        .untilAsserted(() -> assertThat(
+                                        AnswerChanges.between(answer.getValue(), admin.json(answer.getKey()), CHANGING))
+                                .as(answer.getKey())
+                                .isEmpty())));
+    }
+
+    private static ConditionFactory eventually() {
+        return await().atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(2))
+                .pollInSameThread();
+    }
+}
