@@ -30,11 +30,11 @@ class OpenedApplicationsTest {
     private static final List<String> NAMES = List.of("a", "b", "c");
     private static final List<String> ISSUERS = List.of("ci", "alias");
 
-    private interface Client {
+    interface Client {
         Optional<String> applicationIn(AllowList list);
     }
 
-    private record Kind(List<String> credentials, List<Client> clients) {}
+    record Kind(List<String> credentials, List<Client> clients) {}
 
     static Stream<Kind> kinds() {
         return Stream.of(
