@@ -62,6 +62,11 @@ public record HealthReport(
                 .anyMatch(rounds -> rounds == 2 || rounds == 3);
     }
 
+    /** Whether the link to {@code peer} is silent on the actor port, while the small heartbeats of Raft still pass. */
+    public boolean mayLoseLargePackets(String peer) {
+        return linkTo(peer).anyMatch(it -> it.actorRounds() >= it.raftRounds() + 2);
+    }
+
     int stalledRounds() {
         return stalls.stream().mapToInt(Stall::rounds).max().orElse(0);
     }

@@ -24,7 +24,8 @@ public final class HealthExchange {
 
     /**
      * One report in this many is padded, to find links that lose only large packets. So are the reports about new
-     * trouble, so that all such links of a node fail at about the same time.
+     * trouble, so that all such links of a node fail at about the same time. On a link that may have this fault, all are
+     * padded. Otherwise it would seem to work whenever its stalled connection has been replaced.
      */
     private static final int PADDED_EVERY = 16;
 
@@ -62,8 +63,10 @@ public final class HealthExchange {
 
     public void send(HealthReport report) {
         boolean isPadded = sent.incrementAndGet() % PADDED_EVERY == 0 || report.hasNewProblem();
-        Envelope envelope = new Envelope(report, isPadded ? PADDING : Octets.EMPTY);
-        peers().forEach(node -> others.apply(node).tell(envelope));
+        for (String node : peers()) {
+            Octets padding = isPadded || report.mayLoseLargePackets(node) ? PADDING : Octets.EMPTY;
+            others.apply(node).tell(new Envelope(report, padding));
+        }
     }
 
     private List<String> peers() {
