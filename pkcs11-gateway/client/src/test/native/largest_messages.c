@@ -193,7 +193,7 @@ static void try_ciphers(void) {
 }
 
 static void try_huge(void) {
-    struct cipher cipher = {{CKM_AES_GCM, &gcm, sizeof gcm}, CKK_AES, UNBOUNDED, 1, true};
+    struct cipher cipher = {{CKM_AES_GCM, &gcm, sizeof gcm}, CKK_AES, UNBOUNDED, 1, false};
     round_trip(&cipher, cipher_keys(CKK_AES), HUGE_BYTES);
 }
 
