@@ -61,7 +61,7 @@
         <td class="do">@template.ui.menu(about = "the certificate of " + name, content = @`
           @if(may)
             @template.ui.confirm(frame = frame, label = "Revoke", about = "this certificate of " + name, action = path + "/revoke",
-                loss = "It stops working on all nodes, together with its renewals and predecessors, and the sign-ins of " + name + " end. This cannot be undone.",
+                loss = "It and its renewals and predecessors stop working on all nodes, and the sign-ins of " + name + " end. This cannot be undone.",
                 cli = "craton-admin operator certificate revoke NAME --serial " + serial, fields = Map.of("name", name, "serial", serial))
           @endif
         `)</td>

@@ -39,7 +39,9 @@ public record Problem(
         /** The key has no label in its device, so the request needs the field {@code name}. */
         NAME_REQUIRED,
         /** No key has the name, but a secret has. {@code secret:NAME} selects that. */
-        NAME_OF_SECRET
+        NAME_OF_SECRET,
+        /** Backups need the old cluster key. The field {@code oldKeySaved} confirms that there is a copy of it. */
+        OLD_KEY_NEEDED
     }
 
     public static final String CONTENT_TYPE = "application/problem+json";

@@ -8,6 +8,7 @@ import io.craton.hsm.core.keyring.ClusterKeys;
 import io.craton.hsm.core.keyring.ClusterKeys.Added;
 import io.craton.hsm.core.keyring.ClusterKeys.Decision;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
+import io.craton.hsm.ops.api.Problem;
 import io.craton.hsm.ops.api.cluster.ClusterKeyApi;
 import io.craton.hsm.ops.api.cluster.ClusterKeyApi.FinishRequest;
 import io.craton.hsm.ops.api.cluster.ClusterKeyApi.KeyRing;
@@ -73,9 +74,10 @@ public final class ClusterKeyResource {
 
     private void requireOldKeySaved(FinishRequest request) {
         if (!Boolean.TRUE.equals(request.oldKeySaved()) && backups.needOldKey()) {
-            throw Refusal.conflict("The old key was not deleted, because the backups made so far need it. Copy a node's"
-                    + " key file, which has both keys now, to a safe place. Then run 'craton-admin cluster key finish"
-                    + " --old-key-saved'.");
+            throw Refusal.conflict(
+                            "The old key was not deleted, because the backups made so far need it. Copy a node's"
+                                    + " key file, which has both keys now, to a safe place. Then confirm that you have saved it.")
+                    .because(Problem.Cause.OLD_KEY_NEEDED);
         }
     }
 

@@ -32,6 +32,7 @@ final class ApiErrors {
             Map.entry(KeyRefusal.LABEL_REQUIRED, " Give one with --label."),
             Map.entry(Problem.Cause.NAME_REQUIRED, " Give one with --new-label."),
             Map.entry(Problem.Cause.NAME_OF_SECRET, " To select it, add --secret."),
+            Map.entry(Problem.Cause.OLD_KEY_NEEDED, " To do so, add --old-key-saved."),
             Map.entry(Problem.Cause.SIZE_SET_BY_CURVE, " Use --curve."));
 
     private ApiErrors() {}

@@ -217,14 +217,15 @@ public final class GrantChecks {
         boolean mayTurnOff = !policy.permitsOneOf(Right.USE, slot, before)
                 || RequiredRights.toTurnOff(before, after).stream()
                         .allMatch(right -> policy.permits(right, slot, before));
+        Predicate<Right> isGained =
+                right -> policy.permits(right, slot, after) || policy.bringsCloserTo(right, slot, before, after);
         boolean isGranted = policy.permits(Right.DESTROY, slot, before)
                 && policy.permits(Right.CREATE, slot, before)
                 && policy.permits(Right.CREATE, slot, after)
                 && mayTurnOff
                 && Stream.of(Right.values())
                         .filter(right -> !policy.permits(right, slot, before))
-                        .noneMatch(right -> policy.permits(right, slot, after)
-                                || policy.bringsCloserTo(right, slot, before, after));
+                        .noneMatch(isGained);
         if (!isGranted) {
             return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.CHANGE_NOT_GRANTED);
         }
