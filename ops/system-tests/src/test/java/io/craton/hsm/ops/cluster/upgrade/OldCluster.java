@@ -35,7 +35,10 @@ final class OldCluster implements AutoCloseable {
             configure(node, "crypto.pin-iterations = " + PinWrap.MIN_ITERATIONS);
         }
         craton("up");
-        craton("operator-certificate", "--roles=cluster-admin,security-officer,approver", "second-officer");
+        craton(
+                "operator-certificate",
+                "--roles=cluster-admin,security-officer,crypto-officer,approver",
+                "second-officer");
     }
 
     /** Runs the {@code bin/craton} of 1.0.0, and requires success. */
