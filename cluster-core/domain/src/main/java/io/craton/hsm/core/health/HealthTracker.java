@@ -183,11 +183,16 @@ public final class HealthTracker {
         ownPatience = Math.clamp(Math.max(Math.max(decayed, forStall), forLoad), MIN_PATIENCE, MAX_PATIENCE);
     }
 
-    /** A healthy node can lose its leader too, but only until another one is elected. */
+    /**
+     * A healthy node can lose its leader too, but only until another one is elected. Rounds without any known leader do
+     * not restart the count, because a node that loses large packets forgets its leaders again and again.
+     */
     private Optional<String> fault(ClusterHealth cluster, Set<String> leaders) {
-        faultyRounds = count(
-                faultyRounds,
-                cluster.unhealthy().contains(self) || leaders.stream().anyMatch(cluster::hasLost));
+        boolean isFaulty =
+                cluster.unhealthy().contains(self) || leaders.stream().anyMatch(cluster::hasLost);
+        if (isFaulty || !leaders.isEmpty()) {
+            faultyRounds = count(faultyRounds, isFaulty);
+        }
         return faultyRounds >= cluster.prompt()
                 ? cluster.symptom(self).or(() -> Optional.of("it has lost its connection to a leader"))
                 : Optional.empty();

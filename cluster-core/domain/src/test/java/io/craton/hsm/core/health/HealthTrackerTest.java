@@ -36,6 +36,7 @@ class HealthTrackerTest {
     private BiPredicate<String, String> lostOnRaftPort = NOTHING;
     private Duration silenceLimit = Duration.ofMillis(650);
     private String leader = "n1";
+    private boolean knowsLeader = true;
     private Map<String, List<Integer>> rebuilding = Map.of();
 
     /** Every node that any round has found unhealthy, or has chosen as a successor. */
@@ -346,6 +347,20 @@ class HealthTrackerTest {
         return requireNonNull(verdicts.get(node));
     }
 
+    @Test
+    void aNodeThatKeepsForgettingItsLeaderStillNoticesThatItHasLostIt() {
+        run(5);
+        lostOnActorPort = (from, to) -> from.equals("n3") || to.equals("n3");
+
+        for (int round = 0; round < 4 * HealthTracker.MIN_PATIENCE; round++) {
+            knowsLeader = round % 3 != 0;
+            run(1);
+        }
+
+        assertThat(verdict("n3").fault()).isPresent();
+        assertThat(verdict("n2").fault()).isEmpty();
+    }
+
     private void run(int rounds) {
         for (int i = 0; i < rounds; i++) {
             verdicts = nodes.stream().collect(Collectors.toMap(node -> node, this::round));
@@ -369,7 +384,7 @@ class HealthTrackerTest {
                                 .filter(from -> !lostOnRaftPort.test(from, node))
                                 .collect(Collectors.toSet()),
                         Optional.ofNullable(backlogs.get(node)).stream().toList(),
-                        Set.of(leader),
+                        knowsLeader ? Set.of(leader) : Set.of(),
                         silenceLimit,
                         rebuilding.getOrDefault(node, List.of())));
     }
