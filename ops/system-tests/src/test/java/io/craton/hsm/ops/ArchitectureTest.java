@@ -19,6 +19,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.RoundRobinQueue;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.Utf8;
+import io.craton.hsm.core.file.TextInput;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.StageClock;
@@ -297,6 +299,9 @@ class ArchitectureTest {
                         // They only encode certificates.
                         .or(resideInAPackage(ROOT + "core.x509"))
                         .or(equivalentTo(Octets.class))
+                        // All text files have one reader.
+                        .or(equivalentTo(TextInput.class))
+                        .or(equivalentTo(Utf8.class))
                         .or(equivalentTo(TimeOfDay.class)))
                 .check(classes);
     }
