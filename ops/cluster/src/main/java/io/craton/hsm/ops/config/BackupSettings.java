@@ -130,7 +130,10 @@ public record BackupSettings(Path directory, Optional<S3> s3, boolean allowsToke
                 section.flag("path-style", true),
                 section.has("credentials-file")
                         ? Optional.of(NodeConfigurationReader.checked(
-                                section, "credentials-file", section.path("credentials-file"), FileChecks::secret))
+                                section,
+                                "credentials-file",
+                                section.path("credentials-file"),
+                                FileChecks::secretOfSetting))
                         : Optional.empty(),
                 section.has("metadata-url") ? metadataUrl(section) : Optional.empty(),
                 section.has("authorities")

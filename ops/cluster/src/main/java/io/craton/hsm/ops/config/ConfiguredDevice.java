@@ -82,7 +82,7 @@ public record ConfiguredDevice(DeviceBinding binding, Optional<String> wrappingK
         return new DeviceSettings.Local(
                 file(section, "module", FileChecks::file),
                 section.string("token", "the label of a token"),
-                file(section, "pin-file", FileChecks::secret),
+                file(section, "pin-file", FileChecks::secretOfSetting),
                 profile,
                 environment.keys().stream()
                         .collect(Collectors.toMap(

@@ -58,7 +58,7 @@ final class CryptoSection {
     private static Optional<Path> signingKey(Section section) {
         return section.has("signing-key")
                 ? Optional.of(NodeConfigurationReader.checked(
-                        section, "signing-key", section.path("signing-key"), FileChecks::secret))
+                        section, "signing-key", section.path("signing-key"), FileChecks::secretOfSetting))
                 : Optional.empty();
     }
 

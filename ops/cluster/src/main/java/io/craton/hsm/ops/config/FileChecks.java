@@ -42,6 +42,13 @@ public final class FileChecks {
         return privateFile(file);
     }
 
+    /** As {@link #secret}, for a setting in which someone may have written the secret itself. */
+    static Optional<String> secretOfSetting(Path file) {
+        return Files.exists(file)
+                ? secret(file)
+                : Optional.of("file not found: expected the name of a readable file, not the secret itself");
+    }
+
     static Optional<String> privateKey(Path file) {
         return privateFile(file)
                 .or(() -> pem(file, "-----BEGIN PRIVATE KEY-----", "an unencrypted PKCS#8 private key in PEM"));

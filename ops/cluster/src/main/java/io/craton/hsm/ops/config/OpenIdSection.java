@@ -32,7 +32,7 @@ final class OpenIdSection {
         }
         Section client = section.section("client");
         String id = client.string("id", "the client_id of this cluster at the provider");
-        Path secretFile = SignInSection.file(client, "secret-file", FileChecks::secret);
+        Path secretFile = SignInSection.file(client, "secret-file", FileChecks::secretOfSetting);
         URI redirect = redirect(client, name);
         client.refuseUnknownKeys();
         OidcSettings.Claims claims = claims(section.optionalSection("claims"));

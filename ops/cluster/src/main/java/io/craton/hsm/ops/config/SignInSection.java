@@ -113,7 +113,7 @@ final class SignInSection {
         Path authorities = file(section, "authorities", FileChecks::certificate);
         Section account = section.section("account");
         String accountDn = account.string("dn", "the DN of the account used for searches");
-        Path passwordFile = file(account, "password-file", FileChecks::secret);
+        Path passwordFile = file(account, "password-file", FileChecks::secretOfSetting);
         account.refuseUnknownKeys();
         Directory directory = new Directory(
                 name,

@@ -124,7 +124,12 @@ class SignInSectionTest {
         assertOpenIdProblem("name = idp,", "name = idp, key-age-seconds = 3601,", "from 1 to 3600");
         assertOpenIdProblem("name = idp,", "name = idp, claims { scopes = [\"a b\"] },", "claims.scopes");
         assertOpenIdProblem("name = idp,", "name = idp, colour = red,", "unknown key");
-        assertOpenIdProblem("secret-file = idp.secret,", "secret-file = none,", "file not found:");
+    }
+
+    @Test
+    void doesNotRepeatASecretThatStandsInPlaceOfItsFile() {
+        assertOpenIdProblem("secret-file = idp.secret,", "secret-file = hunter2,", "secret-file: file not found:");
+        assertThat(problems()).singleElement().asString().doesNotContain("hunter2");
     }
 
     private void assertOpenIdProblem(String right, String wrong, String words) {
