@@ -130,7 +130,7 @@ class GatewayTlsTest {
     }
 
     private static TrustManager trust() {
-        return TestAuthority.tls(node).trustManager();
+        return TestAuthority.foreign(node).trustManager();
     }
 
     private static GatewayClient connect(RunningGateway gateway, TlsFiles own) throws IOException {
