@@ -78,6 +78,11 @@ public final class AnchorCheck {
         findings.accept(new Finding(node, from, to, words));
     }
 
+    /** Whether the records have passed the last anchor. */
+    public boolean isPastTheEnd() {
+        return anchor.isEmpty() && last > anchored;
+    }
+
     /** The number of the last record that matches its anchor, 0 if none. */
     public long anchored() {
         return anchored;

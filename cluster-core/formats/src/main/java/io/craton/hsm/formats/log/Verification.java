@@ -12,6 +12,7 @@ import io.craton.hsm.core.codec.CorruptRecordException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,9 @@ import java.util.stream.Collectors;
 public final class Verification {
     /** The maximum number of findings listed. All findings are counted. */
     public static final int MAX_LISTED = 1_000;
+
+    /** A node anchors its records within seconds. Older ones without an anchor mean that the tree was cut short. */
+    static final Duration MAX_ANCHOR_DELAY = Duration.ofMinutes(3);
 
     private static final long PROGRESS_EVERY = 1_000_000;
 
@@ -36,6 +40,7 @@ public final class Verification {
      *     by the hash chain
      * @param signed the node's last anchor that the latest checkpoint covers
      * @param omittedUntil the latest time at which the node anchored a record before {@code first}
+     * @param isOverdue whether a record without an anchor is more than {@link #MAX_ANCHOR_DELAY} from the last anchor
      */
     public record Log(
             String node,
@@ -45,7 +50,8 @@ public final class Verification {
             Optional<Octets> head,
             long anchored,
             Optional<Anchor> signed,
-            Instant omittedUntil) {
+            Instant omittedUntil,
+            boolean isOverdue) {
         /** How many of its newest records no anchor covers. Anyone could have written them. */
         public long unanchored() {
             return Math.min(records, last - anchored);
@@ -83,9 +89,12 @@ public final class Verification {
                 return Optional.of("The files contain no signed audit tree.");
             }
             return logs.stream()
-                    .filter(log -> log.anchored() == 0)
+                    .filter(log -> log.anchored() == 0 || log.isOverdue())
                     .findFirst()
-                    .map(log -> "The audit tree in these files covers no record of " + log.node() + ".");
+                    .map(log -> log.anchored() == 0
+                            ? "The audit tree in these files covers no record of " + log.node() + "."
+                            : "The audit tree in these files ends at record " + log.anchored() + " of " + log.node()
+                                    + ", long before its log does. It was cut short, or the node had no majority.");
         }
 
         public long unanchored() {
@@ -122,6 +131,7 @@ public final class Verification {
     private Optional<Anchor> signed = Optional.empty();
 
     private Instant omittedUntil = Instant.MIN;
+    private Instant anchoredAt = Instant.EPOCH;
 
     /**
      * @param keys the nodes' public keys, a majority of which must have signed the latest checkpoint; if empty,
@@ -193,6 +203,7 @@ public final class Verification {
                 signed = Optional.of(leaf.get().signed().anchor());
             }
             Optional<Anchor> anchor = leaf.map(it -> it.signed().anchor());
+            anchor.ifPresent(it -> anchoredAt = it.time());
             anchor.filter(it -> it.first() < first && it.time().isAfter(omittedUntil))
                     .ifPresent(it -> omittedUntil = it.time());
             return anchor;
@@ -206,10 +217,12 @@ public final class Verification {
 
     private Log check(String node, List<LogFiles.Part> parts, AnchorCheck anchors) throws IOException {
         ChainCheck check = new ChainCheck(node, anchors, this::add);
+        boolean isOverdue = false;
         for (LogFiles.Part part : parts) {
             try (Lines lines = Lines.of(part.file())) {
                 for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
                     check.accept(line.get());
+                    isOverdue = isOverdue || (anchors.isPastTheEnd() && !isNearTheLastAnchor(line.get()));
                     read++;
                     if (read % PROGRESS_EVERY == 0) {
                         progress.accept(read);
@@ -229,7 +242,15 @@ public final class Verification {
                 check.head(),
                 anchors.anchored(),
                 signed,
-                omittedUntil);
+                omittedUntil,
+                isOverdue);
+    }
+
+    private boolean isNearTheLastAnchor(byte[] line) {
+        return RecordLine.of(line)
+                .filter(record ->
+                        Duration.between(anchoredAt, record.time()).abs().compareTo(MAX_ANCHOR_DELAY) <= 0)
+                .isPresent();
     }
 
     private void add(Finding finding) {

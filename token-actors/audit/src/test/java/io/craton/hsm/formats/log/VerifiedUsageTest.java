@@ -311,6 +311,17 @@ class VerifiedUsageTest {
     }
 
     @Test
+    void aTreeThatEndsLongBeforeTheLogIsNotVerified() throws IOException {
+        cluster.pass(Verification.MAX_ANCHOR_DELAY.plusSeconds(1));
+        sign("n1");
+
+        Verification.Result result = new Verification(cluster.keys(), _ -> {}).check(List.of(cluster.directory("n1")));
+
+        assertThat(result.isVerified(cluster.keys())).isFalse();
+        assertThat(result.verdict(cluster.keys())).startsWith("NOT VERIFIED").contains("cut short");
+    }
+
+    @Test
     void recordsAfterTheLastAnchorAreNotCalledVerified() throws IOException {
         long anchored = cluster.node("n1").log().head().sequence();
         sign("n1");
