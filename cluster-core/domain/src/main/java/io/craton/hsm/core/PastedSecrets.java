@@ -19,6 +19,8 @@ public final class PastedSecrets {
     /** Begins the secret of an access key, which would otherwise look like a digest. */
     public static final String ACCESS_KEY_PREFIX = "cratonsk";
 
+    private static final String OWN_MARKER = "raton";
+
     /** At least this many characters follow the marker of a secret. Fewer follow in {@code access-key:ID}. */
     private static final int MIN_CHARS_AFTER_MARKER = 22;
 
@@ -46,11 +48,11 @@ public final class PastedSecrets {
     }
 
     private static final List<Form> FORMS = List.of(
-            new Form("an API token", "raton", "(?i)craton_api_(?:[0-9a-f]{16}_)?+([0-9a-f]{8}\\w*+)"),
-            new Form("a sign-in token", "raton", "(?i)craton_signin_([\\w-]{40,}+)"),
-            new Form("a join token", "raton", "(?i)craton1-[0-9a-f]{8}-([0-9a-f]{8}[0-9a-f-]*+)"),
-            new Form("a key share", "raton", "(?i)craton-share1-([0-9a-f\\s-]{24,200}(?<=[0-9a-f])\\b)"),
-            new Form("a secret access key", "raton", "(?i)" + ACCESS_KEY_PREFIX + "([A-Z2-7]{16,}+)"),
+            new Form("an API token", OWN_MARKER, "(?i)craton_api_(?:[0-9a-f]{16}_)?+([0-9a-f]{8}\\w*+)"),
+            new Form("a sign-in token", OWN_MARKER, "(?i)craton_signin_([\\w-]{40,}+)"),
+            new Form("a join token", OWN_MARKER, "(?i)craton1-[0-9a-f]{8}-([0-9a-f]{8}[0-9a-f-]*+)"),
+            new Form("a key share", OWN_MARKER, "(?i)craton-share1-([0-9a-f\\s-]{24,200}(?<=[0-9a-f])\\b)"),
+            new Form("a secret access key", OWN_MARKER, "(?i)" + ACCESS_KEY_PREFIX + "([A-Z2-7]{16,}+)"),
             // Without its prefix, a secret is known only by what precedes it.
             new Form("a secret access key", "rat", "CRAT[A-Z2-7]{16}(?:[:/, ]|%3A)([0-9a-f]{16,}+)"),
             new Form("a secret access key", "t_access", "(?i)secret_access_key *+= *+([\\w/+=]{16,}+)"),
@@ -94,6 +96,11 @@ public final class PastedSecrets {
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether the text has a secret that this product has issued. No ordinary name looks like one of those. */
+    public static boolean hasOwn(String text) {
+        return FORMS.stream().anyMatch(form -> form.marker().equals(OWN_MARKER) && form.isIn(text));
     }
 
     /**

@@ -19,7 +19,7 @@ public final class UnknownArguments {
     public static List<String> masked(List<String> arguments, boolean expectsCommand) {
         String[] masked = arguments.stream().map(UnknownArguments::masked).toArray(String[]::new);
         if (expectsCommand && masked.length > 0 && !arguments.getFirst().startsWith("-")) {
-            masked[0] = arguments.getFirst();
+            masked[0] = PastedSecrets.masked(arguments.getFirst());
         }
         return List.of(masked);
     }

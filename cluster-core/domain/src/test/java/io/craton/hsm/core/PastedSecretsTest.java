@@ -12,6 +12,7 @@ import io.craton.hsm.core.audit.Step;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.NameRules;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,6 +31,21 @@ class PastedSecretsTest {
 
     private static final String HEX = PART.repeat(16);
     private static final String API_TOKEN = "craton_api_0123456789abcdef_" + HEX;
+
+    @Test
+    void noKeyOrSecretGetsACredentialAsItsName() {
+        assertThat(NameRules.isValid(API_TOKEN)).isFalse();
+        assertThat(NameRules.isValid("backup/cratonsk" + PART.repeat(13))).isFalse();
+        assertThat(NameRules.isValid("sessions/token:" + HEX)).isTrue();
+    }
+
+    @Test
+    void aSecretInPlaceOfACommandIsNotRepeated() {
+        assertThat(UnknownArguments.masked(List.of(API_TOKEN), true))
+                .singleElement()
+                .asString()
+                .doesNotContain(PART);
+    }
 
     static Stream<String> secrets() {
         return Stream.of(

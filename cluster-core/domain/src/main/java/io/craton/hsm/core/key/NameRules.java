@@ -1,6 +1,7 @@
 package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.PastedSecrets;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.object.VersionLabels;
@@ -54,6 +55,9 @@ public final class NameRules {
         if (name.endsWith("/") || !VersionLabels.stemOf(label).equals(label)) {
             throw Refusal.malformed(
                     "A name must not end with a slash, or like the label of a version (.v1). Use an ending such as -v1.");
+        }
+        if (PastedSecrets.hasOwn(name)) {
+            throw Refusal.malformed("A name must not contain a credential, because others can read names.");
         }
         if (isReserved(name.toLowerCase(Locale.ROOT))) {
             throw Refusal.malformed("The name " + name + " is reserved. Choose another name.");
