@@ -85,8 +85,8 @@ public enum KeyRefusal implements Reason.WithFault {
     FIXED_VALUE("The key was created through the AWS API, whose clients expect that its public key or MAC key never"
             + " changes. Create another key, or have an operator rotate this one."),
     NEEDS_STAGING(
-            "A new version would lack the certificate, the trust, the usage limits or a grant of the current one, or"
-                    + " that has no ID of its own. This interface cannot stage it. Have an operator rotate the key."),
+            "The key has no ID of its own, or a new version would lack its certificate, trust, usage limits or a grant."
+                    + " This interface cannot stage a new version. Have an operator rotate the key."),
     NOT_UNDOABLE(
             "A rotation can be undone only while the previous version of the key exists and is active. Rotate the key"
                     + " again instead."),

@@ -307,7 +307,8 @@ class KeyCommandsTest {
         assertThat(key("list")).contains("partly stopped (suspended, version 1 still works)");
         assertThat(key("deactivate k --this-version --reason test --yes")).contains("other active versions: 1.");
         key(ExitCode.USAGE, "suspend k --this-version --all-versions --reason test");
-        assertThat(key(ExitCode.USAGE, "compromise k --reason test")).contains("in any of its versions");
+        assertThat(key(ExitCode.USAGE, "compromise k --reason test"))
+                .contains("ALL its other versions", "--this-version");
         assertThat(key("compromise k --reason test --yes")).contains("in all versions");
     }
 

@@ -69,7 +69,7 @@ public record AvailabilityView(
     /** A sentence for each reason, and one that names the refused operations. Empty if there is no reason. */
     public String explanation() {
         return Stream.of(
-                        stillWorking().stream().map(it -> "The current version is stopped, but " + it + "."),
+                        stillWorking().stream().map(it -> "Although " + it + ", the current one is stopped."),
                         reasons.stream()
                                 .flatMap(it -> Obstacle.named(it).stream())
                                 .map(Obstacle::text),

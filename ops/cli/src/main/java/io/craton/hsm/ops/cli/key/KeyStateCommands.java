@@ -141,8 +141,11 @@ final class KeyStateCommands {
         }
 
         final String finalWarning(Target target) throws CliException {
-            return "After this, " + target.state().name() + " will never sign or encrypt again"
-                    + (isForAll(target) ? ", in any of its versions." : ". Its other versions stay as they are.");
+            String name = target.state().name();
+            return isForAll(target)
+                    ? "After this, " + name + " and ALL its other versions will never sign or encrypt again."
+                            + " To stop only this version, use --this-version."
+                    : "After this, " + name + " will never sign or encrypt again. Its other versions stay as they are.";
         }
 
         final int change(Endpoint<StateRequest, StateChanged> endpoint, Target target) throws CliException {
