@@ -107,7 +107,8 @@ class LostKeyCheckTest {
             assertThat(it.detail()).contains("(handle " + lost + ")").doesNotContain("invoices");
         });
         assertThat(availability(lost))
-                .isEqualTo("{\"level\":\"disabled\",\"reasons\":[\"lost-in-device\"],\"refused\":[\"sign\"],\"workingVersions\":[]}");
+                .isEqualTo(
+                        "{\"level\":\"disabled\",\"reasons\":[\"lost-in-device\"],\"refused\":[\"sign\"],\"workingVersions\":[]}");
         assertThat(List.of(signs(lost), signs(kept))).containsExactly(false, true);
         assertThat(keys.list(Map.of("state", "enabled")).findValuesAsText("label"))
                 .containsExactly("web");

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 
@@ -34,6 +35,9 @@ final class AdminAnswers {
             "lastUsedAt",
             "lastUsedBy",
             "recentUsers");
+
+    /** In the list of tokens, these count who is connected now. */
+    private static final Set<String> CONNECTED = Set.of("applications", "sessions", "readWriteSessions", "logins");
 
     /** An answer leaves out labels and keys while a token is slow to respond, as after a start. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -78,7 +82,7 @@ final class AdminAnswers {
             AtomicReference<JsonNode> last = new AtomicReference<>(admin.json(command));
             eventually().untilAsserted(() -> {
                 JsonNode again = admin.json(command);
-                assertThat(AnswerChanges.between(last.getAndSet(again), again, CHANGING))
+                assertThat(AnswerChanges.between(last.getAndSet(again), again, ignored(command)))
                         .as(command)
                         .isEmpty();
             });
@@ -94,10 +98,16 @@ final class AdminAnswers {
     void assertSameFrom(Program admin) {
         assertAll(answers.entrySet().stream()
                 .map(answer -> () -> eventually()
-                        .untilAsserted(() -> assertThat(
-                                        AnswerChanges.between(answer.getValue(), admin.json(answer.getKey()), CHANGING))
+                        .untilAsserted(() -> assertThat(AnswerChanges.between(
+                                        answer.getValue(), admin.json(answer.getKey()), ignored(answer.getKey())))
                                 .as(answer.getKey())
                                 .isEmpty())));
+    }
+
+    private static Set<String> ignored(String command) {
+        return command.startsWith("token ")
+                ? Stream.concat(CHANGING.stream(), CONNECTED.stream()).collect(Collectors.toSet())
+                : CHANGING;
     }
 
     private static ConditionFactory eventually() {

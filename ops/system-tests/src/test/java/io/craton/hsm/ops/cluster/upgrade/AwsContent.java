@@ -53,6 +53,15 @@ final class AwsContent implements Content {
 
     @Override
     public void check(String node) throws Exception {
+        check(node, Set.of());
+    }
+
+    @Override
+    public void checkAsImported(String node) throws Exception {
+        check(node, Set.of("Origin"));
+    }
+
+    private void check(String node, Set<String> changed) throws Exception {
         try (Signer.Aws aws = new Signer.Aws(shop.https(node), shop.accessKey())) {
             for (Map.Entry<String, String> known : plaintexts.entrySet()) {
                 JsonNode decrypted =
@@ -62,7 +71,7 @@ final class AwsContent implements Content {
             }
             for (Map.Entry<String, JsonNode> answer : answers.entrySet()) {
                 assertThat(AnswerChanges.between(
-                                answer.getValue(), aws.call(answer.getKey(), Map.of("KeyId", arn)), Set.of()))
+                                answer.getValue(), aws.call(answer.getKey(), Map.of("KeyId", arn)), changed))
                         .as(answer.getKey())
                         .isEmpty();
             }

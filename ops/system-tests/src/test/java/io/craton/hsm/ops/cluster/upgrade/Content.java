@@ -9,4 +9,9 @@ interface Content {
 
     /** Can be repeated. */
     void check(String node) throws Exception;
+
+    /** The same after the restore of a token backup, whose keys count as imported. */
+    default void checkAsImported(String node) throws Exception {
+        check(node);
+    }
 }

@@ -68,9 +68,10 @@ class ReleaseUpgradeIT {
                 new AwsContent(shop),
                 new AzureContent(shop),
                 new KeyRulesContent(cluster, oldAdmin, shop));
+        // Applications come first, because the rules for keys make every later grant wait for approval.
         everything = Stream.concat(
-                        keys.stream(),
-                        Stream.of(new SignatureContent(cluster, oldAdmin, shop), new AccessContent(cluster, oldAdmin)))
+                        Stream.of(new SignatureContent(cluster, oldAdmin, shop), new AccessContent(cluster, oldAdmin)),
+                        keys.stream())
                 .toList();
         for (int i = 0; i < everything.size(); i++) {
             everything.get(i).create(NODES.get(i % NODES.size()));
@@ -171,7 +172,7 @@ class ReleaseUpgradeIT {
             admin.doneApproved(nodes, "application grant " + application + token + Shop.RIGHTS);
         }
 
-        assertKept(keys, "n1");
+        assertAll(keys.stream().map(content -> () -> content.checkAsImported("n1")));
     }
 
     @Test

@@ -54,6 +54,15 @@ final class VaultContent implements Content {
 
     @Override
     public void check(String node) throws Exception {
+        check(node, Set.of());
+    }
+
+    @Override
+    public void checkAsImported(String node) throws Exception {
+        check(node, Set.of("imported_key"));
+    }
+
+    private void check(String node, Set<String> changed) throws Exception {
         BearerClient vault = shop.at(node);
         for (String ciphertext : ciphertexts.subList(1, ciphertexts.size())) {
             assertDecrypts(vault, "transit", Map.of("ciphertext", ciphertext));
@@ -68,7 +77,7 @@ final class VaultContent implements Content {
                 .isEqualTo(404);
         for (Map.Entry<String, JsonNode> answer : answers.entrySet()) {
             assertThat(AnswerChanges.between(
-                            answer.getValue(), vault.get(answer.getKey()).required("data"), Set.of()))
+                            answer.getValue(), vault.get(answer.getKey()).required("data"), changed))
                     .as(answer.getKey())
                     .isEmpty();
         }
