@@ -130,7 +130,7 @@ final class KeyImportCommand extends AdminCommand {
                     key == null || dryRun ? new Rotations.Rotate(null, null) : terms.confirmed(this, key);
             try (Pin password = password(passwordFile, "Password of the file", "--password-file");
                     Pin keyPassword = password(keyPasswordFile, "Password of the keys", "--key-password-file");
-                    Pin content = content(file, MAX_BYTES)) {
+                    Pin content = content(file, MAX_BYTES, e -> file + ": " + FileErrors.reason(e))) {
                 Function<@Nullable Pin, KeyFiles.Import> request = given -> new KeyFiles.Import(
                         null,
                         content,
@@ -179,9 +179,13 @@ final class KeyImportCommand extends AdminCommand {
         return from == null ? null : new Pin(SecretSource.read(from, name, option));
     }
 
-    /** Reads a file, or standard input for {@code -}, into Base64. */
-    static Pin content(String file, int maxBytes) throws CliException {
-        byte[] content = read(file, maxBytes);
+    /**
+     * Reads a file, or standard input for {@code -}, into Base64.
+     *
+     * @param failure names the file and the reason
+     */
+    static Pin content(String file, int maxBytes, Function<IOException, String> failure) throws CliException {
+        byte[] content = read(file, maxBytes, failure);
         try {
             return RequestFields.base64(content);
         } finally {
@@ -189,7 +193,7 @@ final class KeyImportCommand extends AdminCommand {
         }
     }
 
-    private static byte[] read(String file, int maxBytes) throws CliException {
+    private static byte[] read(String file, int maxBytes, Function<IOException, String> failure) throws CliException {
         byte[] bytes = new byte[maxBytes + 1];
         try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
             int length = in.readNBytes(bytes, 0, bytes.length);
@@ -198,8 +202,7 @@ final class KeyImportCommand extends AdminCommand {
             }
             return Arrays.copyOf(bytes, length);
         } catch (IOException e) {
-            throw new CliException(
-                    ExitCode.USAGE, "cannot read " + FileErrors.describeSecret("the argument FILE", Path.of(file), e));
+            throw new CliException(ExitCode.USAGE, "cannot read " + failure.apply(e));
         } finally {
             Arrays.fill(bytes, (byte) 0);
         }

@@ -13,6 +13,7 @@ import io.craton.hsm.ops.cli.command.OutputFormat;
 import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
+import io.craton.hsm.ops.program.FileErrors;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
@@ -56,7 +57,10 @@ public final class SecretCommands {
         @Override
         public Integer call() throws CliException {
             return login.within(client(), (client, token) -> {
-                try (Pin value = KeyImportCommand.content(file, ObjectLimits.MAX_SECRET_BYTES)) {
+                try (Pin value = KeyImportCommand.content(
+                        file,
+                        ObjectLimits.MAX_SECRET_BYTES,
+                        e -> FileErrors.describeSecret("the secret", Path.of(file), e))) {
                     KeyFiles.Import request = KeyFiles.Import.ofSecret(value, name, current(client, token));
                     return report(client.call(KeyApi.IMPORT, request, token), KeyFiles.Imported::words);
                 }
