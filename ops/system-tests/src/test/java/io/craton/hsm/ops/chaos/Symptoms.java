@@ -114,6 +114,10 @@ final class Symptoms implements AutoCloseable {
                     "alert at n" + node + " about " + names,
                     () -> alerts(probes, node).stream()
                             .filter(Symptoms::isAboutHealth)
+                            // What an earlier fault has left about another node can mention a suspect too.
+                            .filter(alert -> !alert.path("id").asText().equals("node-unhealthy")
+                                    || named.matcher(alert.path("subject").asText())
+                                            .find())
                             .map(Symptoms::text)
                             .filter(named.asPredicate())
                             .collect(Collectors.joining("; ")));
