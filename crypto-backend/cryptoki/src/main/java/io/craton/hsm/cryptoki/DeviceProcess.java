@@ -127,7 +127,7 @@ public final class DeviceProcess implements DeviceTransport {
         return jar(DeviceProcess.class) + ":" + jar(Octets.class);
     }
 
-    private static Path jar(Class<?> type) {
+    static Path jar(Class<?> type) {
         return Path.of(URI.create(
                 type.getProtectionDomain().getCodeSource().getLocation().toString()));
     }

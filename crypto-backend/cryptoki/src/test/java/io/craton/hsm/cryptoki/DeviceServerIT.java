@@ -32,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 @Tag("full")
 class DeviceServerIT {
@@ -83,7 +84,7 @@ class DeviceServerIT {
                 "@" + Repository.resolve("ops/packaging/jvm/base.args"),
                 "@" + Repository.resolve("ops/packaging/jvm/device.args"),
                 "-cp",
-                DeviceProcess.classPath(),
+                DeviceProcess.classPath() + ":" + DeviceProcess.jar(UnicodeReader.class),
                 DeviceServer.class.getName(),
                 "--config",
                 file(changes).toString());
