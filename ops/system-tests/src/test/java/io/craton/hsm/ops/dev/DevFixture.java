@@ -65,11 +65,7 @@ public final class DevFixture extends KmsFixture {
     /** @param stop completing it ends the server, and the future that {@code stopped} gets then completes */
     public static DevFixture start(CompletableFuture<?> stop, CompletableFuture<Boolean> stopped) {
         DevOptions options = CommandLine.populateCommand(
-                new DevOptions(),
-                "--port=0",
-                "--plain-http",
-                "--token-label=" + TOKEN,
-                "--tls-name=kms.example.org,demo.kms.example.org");
+                new DevOptions(), "--port=0", "--plain-http", "--token-label=" + TOKEN, "--tls-name=kms.example.org");
         System.setProperty(
                 NodeConfiguration.BACKENDS_PROPERTY,
                 Repository.resolve("crypto-backend/module/target/backends").toString());

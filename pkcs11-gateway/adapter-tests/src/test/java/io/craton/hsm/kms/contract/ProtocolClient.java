@@ -32,7 +32,7 @@ public interface ProtocolClient {
                             new NativeClient(fixture, NativeClient.Encoding.valueOf(name()), credential, token));
                 case AWS ->
                     new AwsProtocol(new AwsClient(fixture, credential.replace("-token", ""), token, Duration.ZERO));
-                case AZURE -> new AzureProtocol(new AzureClient(fixture, credential, token + ".example.org"));
+                case AZURE -> new AzureProtocol(new AzureClient(fixture, credential, token + ".localhost"));
                 case VAULT -> new VaultProtocol(fixture, credential, token);
             };
         }

@@ -145,7 +145,9 @@ class ConsoleMaintenanceIT {
     private void deleteTheOldClusterKey() {
         open("/nodes/cluster-key");
         reloadUntil("No data depends on it");
-        assertThat(confirm("Delete")).contains("Old keys deleted");
+        button(page, "Delete").click();
+        page.getByLabel("I have a copy of the old key").check();
+        assertThat(submit(page)).contains("Old keys deleted");
         assertThat(admin.json("cluster key status").path("keys")).hasSize(1);
     }
 
