@@ -111,11 +111,14 @@ public final class ClusterHealth {
                 .findFirst();
     }
 
-    /** The links on which not even a few messages are missing. Each is listed in both directions. */
+    /**
+     * The links on which not even a few messages are missing, as reported. Each is listed in both directions. The age
+     * of a report does not count: it grows when this node loses the sender, which says nothing about its other links.
+     */
     List<Link> promptLinks() {
         return voters.stream()
                 .flatMap(from -> voters.stream().map(to -> new Link(from, to)))
-                .filter(link -> isLinked(link.from(), link.to()))
+                .filter(link -> silences(link.from(), link.to()).findAny().isPresent())
                 .filter(link -> silences(link.from(), link.to()).allMatch(it -> it.rounds() < patience / 2))
                 .toList();
     }

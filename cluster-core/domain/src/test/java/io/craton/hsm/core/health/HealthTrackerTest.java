@@ -154,6 +154,19 @@ class HealthTrackerTest {
     }
 
     @Test
+    void handsOverAsSoonIfTheLastReportOfTheLostNodeHadMissedOneMessage() {
+        run(HealthTracker.STEADY_ROUNDS);
+        lostOnRaftPort = (from, to) -> from.equals("n3") && to.equals("n1");
+        run(1);
+        lostOnRaftPort = NOTHING;
+        run(1);
+        cut((a, b) -> Set.of("n1", "n2").containsAll(List.of(a, b)));
+        run(2 * MIN_PATIENCE);
+
+        assertThat(verdict("n2").successor()).contains("n3");
+    }
+
+    @Test
     void keepsTheLeaderWhileAFlappingNodeReturnsToOneNodeFirst() {
         run(MINUTE);
         for (int flap = 0; flap < 5; flap++) {
