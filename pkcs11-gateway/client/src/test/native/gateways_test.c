@@ -119,6 +119,16 @@ static void leaves_a_node_that_reports_that_it_is_cut_off(void) {
     OK(p11->C_Finalize(NULL));
 }
 
+static void leaves_a_node_that_is_cut_off_past_gateways_that_are_down(void) {
+    char lines[512];
+    start_node(0, "silent=4 cut-off=3");
+    start_node(6, NULL);
+    snprintf(lines, sizeof lines, "%s\nattempt_timeout_ms = 6000", with_log());
+    OK(sign(begin(7, lines)));
+    CHECK(logged("is cut off") == 1 && logged("skipped") == 5 && seen(6, CH_TYPE_SIGN) == 1);
+    OK(p11->C_Finalize(NULL));
+}
+
 /* A node with a hanging disk answers probes, and learns only after seconds that it is unhealthy. */
 static void leaves_a_node_that_is_cut_off_late_in_a_call(void) {
     start_node(0, "silent=4 cut-off=7");
@@ -299,6 +309,7 @@ const struct test gateways_tests[] = {
     {"waits_for_a_silent_node_while_an_operation_cannot_move", waits_for_a_silent_node_while_an_operation_cannot_move},
     {"stays_with_a_slow_node_that_answers_probes", stays_with_a_slow_node_that_answers_probes},
     {"leaves_a_node_that_reports_that_it_is_cut_off", leaves_a_node_that_reports_that_it_is_cut_off},
+    {"leaves_a_node_that_is_cut_off_past_gateways_that_are_down", leaves_a_node_that_is_cut_off_past_gateways_that_are_down},
     {"leaves_a_node_that_is_cut_off_late_in_a_call", leaves_a_node_that_is_cut_off_late_in_a_call},
     {"stays_if_all_nodes_are_cut_off", stays_if_all_nodes_are_cut_off},
     {"moves_all_threads_past_silent_and_dead_tls_gateways", moves_all_threads_past_silent_and_dead_tls_gateways},

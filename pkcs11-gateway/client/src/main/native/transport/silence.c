@@ -8,8 +8,6 @@
 #define MIN_STEP_MS 250
 /* The interval at which a waiting thread looks at the probes. */
 #define POLL_MS 10
-/* The next gateway may be down, or another address of the same node. */
-#define MAX_ALTERNATIVES 4
 
 struct wait {
     struct ch_transport *transport;
@@ -59,19 +57,21 @@ static bool ignores_probe(struct wait *wait, struct ch_socket probes[2], unsigne
 /*
  * Returns how many places after the suspect the first gateway that answers is, or 0. If all are slow, the cause is
  * probably the network or a shared machine, and a move would not help. A node that is cut off still answers some calls,
- * and is left only for one that reports within a step that it is not.
+ * and is left only for one that reports within a step of its probe that it is not. Any number of gateways in between may
+ * be down.
  */
 static unsigned find_alternative(struct wait *wait, bool is_cut_off) {
     uint64_t end = ch_now() + wait->step_ms;
-    struct ch_socket probes[MAX_ALTERNATIVES];
+    struct ch_socket probes[CH_MAX_KNOWN];
     unsigned node = wait->connection->node;
     unsigned count = 0;
     unsigned distance = 0;
     do {
-        if (count < MAX_ALTERNATIVES && count + 1 < ch_gateways_count(wait->transport)) {
+        if (count + 1 < ch_gateways_count(wait->transport)) {
             node = ch_gateway_after(wait->transport, node);
             probes[count] = (struct ch_socket)CH_SOCKET_CLOSED;
             start_probe(wait, &probes[count++], node);
+            end = ch_now() + wait->step_ms;
         }
         if (is_cut_off ? !stays_unanswered(wait) || ch_now() >= end : !stays_suspected(wait)) {
             break;
