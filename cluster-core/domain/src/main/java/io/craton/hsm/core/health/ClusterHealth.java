@@ -2,6 +2,7 @@ package io.craton.hsm.core.health;
 
 import io.craton.hsm.core.health.HealthReport.Silence;
 import io.craton.hsm.core.health.HealthReport.Stall;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -126,6 +127,16 @@ public final class ClusterHealth {
     /** Whether this node's link to {@code node} is broken. */
     public boolean hasLost(String node) {
         return isBroken(own.node(), node);
+    }
+
+    /** Whether this node has lost so many links that the rest is no majority. No election can mend that. */
+    boolean isCutOff() {
+        return !isMajority(voters.stream().filter(node -> !hasLost(node)).count());
+    }
+
+    /** The time after which a stall or a silence is a fault. */
+    public Duration limit() {
+        return HealthTracker.ROUND.multipliedBy(patience);
     }
 
     /**

@@ -88,6 +88,7 @@ public final class HealthTracker {
     private int faultyRounds;
     private int outreachedRounds;
     private long calmRounds;
+    private boolean isCutOff;
 
     public HealthTracker(String self) {
         this.self = self;
@@ -98,7 +99,8 @@ public final class HealthTracker {
         seen.reports().forEach(report -> reports.put(report.node(), report));
         reports.keySet().retainAll(seen.voters());
         countSilences(seen);
-        adaptTimeout(countStalls(seen.backlogs()), seen);
+        int endedStall = countStalls(seen.backlogs());
+        adaptTimeout(isCutOff ? 0 : endedStall, seen);
         HealthReport report = new HealthReport(
                 self,
                 List.copyOf(silences.values()),
@@ -109,6 +111,7 @@ public final class HealthTracker {
                 seen.rebuilding());
         ClusterHealth cluster = new ClusterHealth(report, reports.values(), seen.voters());
         sharedPatience = cluster.patience();
+        isCutOff = cluster.isCutOff();
         return new Verdict(
                 report, cluster, fault(cluster, seen.leaders()), successor(cluster), fit(cluster, seen.voters()));
     }
@@ -169,7 +172,7 @@ public final class HealthTracker {
     }
 
     /**
-     * A stall that ends was slowness. It can at most double the patience, so that a long fault is soon forgotten. The
+     * A stall that ends was slowness, unless the node was cut off. It can at most double the patience, so that a long fault is soon forgotten. The
      * patience does not fall while another node has such a stall: work that is slow on every leader then finishes after
      * a few elections. It also stays above the limit for heartbeats, which follows the load of the processor.
      */
@@ -193,7 +196,7 @@ public final class HealthTracker {
         if (isFaulty || !leaders.isEmpty()) {
             faultyRounds = count(faultyRounds, isFaulty);
         }
-        return faultyRounds >= cluster.prompt()
+        return faultyRounds >= cluster.prompt() || (isCutOff && !leaders.isEmpty())
                 ? cluster.symptom(self).or(() -> Optional.of("it has lost its connection to a leader"))
                 : Optional.empty();
     }

@@ -91,6 +91,23 @@ class HealthTrackerTest {
     }
 
     @Test
+    void aLeaderThatNobodyHearsKnowsItWhenTheOthersDoAndLearnsNoPatienceFromIt() {
+        run(FOUND);
+        backlogs.put("n1", new Backlog(Work.COMMIT, "g1", 7));
+        lostOnActorPort = (from, _) -> from.equals("n1");
+
+        run(FOUND);
+        assertThat(verdict("n2").cluster().unhealthy()).containsExactly("n1");
+        assertThat(verdict("n1").fault()).isPresent();
+
+        leader = "n2";
+        backlogs.clear();
+        run(1);
+        assertThat(verdict("n1").fault()).isPresent();
+        assertThat(verdict("n1").report().patience()).isEqualTo(MIN_PATIENCE);
+    }
+
+    @Test
     void findsANodeThatSendsNoReports() {
         run(FOUND);
         lostOnActorPort = (from, _) -> from.equals("n1");

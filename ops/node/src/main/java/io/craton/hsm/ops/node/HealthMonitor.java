@@ -102,9 +102,10 @@ final class HealthMonitor implements AutoCloseable {
         for (String node : now.cluster().unhealthy()) {
             if (!before.cluster().unhealthy().contains(node)) {
                 LOG.info(
-                        "{} must not lead: {}",
+                        "{} must not lead: {}; the limit is {} ms",
                         node,
-                        now.cluster().symptom(node).orElse("it does not respond"));
+                        now.cluster().symptom(node).orElse("it does not respond"),
+                        now.cluster().limit().toMillis());
             }
         }
         if (!now.fault().equals(before.fault())) {
