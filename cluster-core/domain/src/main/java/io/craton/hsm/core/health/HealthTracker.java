@@ -210,7 +210,7 @@ public final class HealthTracker {
                 .filter(link -> linkRounds.getOrDefault(link, 0) >= STEADY_ROUNDS)
                 .collect(Collectors.toSet()));
         outreachedRounds = count(outreachedRounds, better.isPresent());
-        return better.filter(_ -> outreachedRounds >= cluster.prompt());
+        return better.filter(_ -> outreachedRounds >= cluster.prompt() / 2);
     }
 
     private Set<String> fit(ClusterHealth cluster, List<String> voters) {

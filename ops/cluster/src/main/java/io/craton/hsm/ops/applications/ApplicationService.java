@@ -83,6 +83,9 @@ public final class ApplicationService implements AutoCloseable {
     /** How long a change waits for a node to confirm it. A healthy node needs milliseconds. */
     private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(2);
 
+    /** The same for a node whose link is known to be broken. It may still learn of the change from the leader. */
+    private static final Duration LOST_NODE_TIMEOUT = Duration.ofMillis(500);
+
     /** Keeps one change small. The replacement of the cluster key repeats it until nothing is left. */
     static final int MAX_RESEALED = 64;
 
@@ -105,6 +108,7 @@ public final class ApplicationService implements AutoCloseable {
     }
 
     private final AgreedState<ApplicationRegistry, ApplicationEvent> state;
+    private final Consensus consensus;
     private final RegistryFollower follower;
     private final RevisionActor revisions;
     private final Runnable unsubscribe;
@@ -128,6 +132,7 @@ public final class ApplicationService implements AutoCloseable {
             Consumer<String> refused,
             Clock clock) {
         this.state = agreed.state(KIND);
+        this.consensus = consensus;
         this.key = key;
         Sealer sealer = key.sealer(Purpose.ACCESS_KEY);
         this.accessKeys = new AccessKeys(sealer::seal, sealer::open);
@@ -257,8 +262,12 @@ public final class ApplicationService implements AutoCloseable {
             throws UnavailableException {
         Result result = commit(command, operator, isAllowed);
         return result instanceof Result.Changed(ApplicationRegistry registry, List<String> _)
-                ? new Result.Changed(registry, revisions.unconfirmed(registry.revision(), CONFIRMATION_TIMEOUT))
+                ? new Result.Changed(registry, revisions.unconfirmed(registry.revision(), this::confirmationTimeout))
                 : result;
+    }
+
+    private Duration confirmationTimeout(String node) {
+        return consensus.hasLost(node) ? LOST_NODE_TIMEOUT : CONFIRMATION_TIMEOUT;
     }
 
     /** Does not wait for the other nodes. */

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
@@ -40,10 +41,11 @@ public final class RevisionActor {
         }));
     }
 
-    /** Asks all members, and returns the names of those that have not confirmed within {@code timeout}. */
-    public List<String> unconfirmed(long revision, Duration timeout) {
+    /** Asks all members, and returns the names of those that have not confirmed within their timeouts. */
+    public List<String> unconfirmed(long revision, Function<String, Duration> timeouts) {
         Map<String, CompletableFuture<Boolean>> confirmations = new TreeMap<>();
         for (String node : system.settings().names()) {
+            Duration timeout = timeouts.apply(node);
             CompletionStage<Reached> reply =
                     Asks.ask(actor(node), replyTo -> new Await(revision, replyTo), timeout, system.system());
             confirmations.put(
