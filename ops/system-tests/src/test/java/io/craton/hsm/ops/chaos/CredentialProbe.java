@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Removes the credential of an application and adds it again, at one node. Both changes go through {@code meta}. A step
- * ends when the node acts on the change, because the reply also waits two seconds for the sick nodes to confirm it.
+ * ends when the node acts on the change, because the reply also waits for the sick nodes to confirm it.
  *
  * @param guest the KMS listener, for a client that presents the credential
  */
