@@ -4,10 +4,20 @@ import static io.craton.hsm.core.audit.AuditAction.detail;
 
 import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditAction.Detail;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.RequestDescription;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyReport;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.SecretChange;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
@@ -16,23 +26,142 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** How the audit log names the changes of keys. A restore repeats revocations from these records. */
 final class KeyAuditDetails {
+    private static final String CREATE = "CreateObject";
+    private static final String ADD_VERSION = "AddKeyVersion";
+
     private KeyAuditDetails() {}
 
-    static AuditAction of(KeyRequest.Changing request, String action) {
-        AuditAction act = switch (request) {
-            case KeyRequest.Change it -> of(it.change());
-            case KeyRequest.Rotate it -> of(action, it.options()).with(given(it));
+    /** What the request asks for, as far as that is known before the leader has answered. */
+    static AuditAction of(KeyRequest.Changing request, String action, RecordNames names) {
+        return switch (request) {
+            case KeyRequest.Change _, KeyRequest.ChangeSecret _ ->
+                asked(request, KeyReport.NONE, names).stream()
+                        .findFirst()
+                        .orElseGet(() -> about(AuditAction.of(action), request, KeyReport.NONE, names));
+            case KeyRequest.Rotate it ->
+                about(of(action, it.options()).with(given(it)), it.scope().slot(), it.key());
             case KeyRequest.AddVersion it ->
-                of(action, new VersionOptions(it.ifVersion(), it.overlapMillis(), it.staging(), it.edits()));
-            case KeyRequest.RotateIfDue _, KeyRequest.ReplaceCertificates _ -> AuditAction.of(action);
+                about(
+                        of(action, new VersionOptions(it.ifVersion(), it.overlapMillis(), it.staging(), it.edits())),
+                        it.scope().slot(),
+                        it.key());
+            case KeyRequest.ChangingKnown it ->
+                about(AuditAction.of(action), it.scope().slot(), it.key());
         };
-        return act.with(List.of(detail("slot", request.scope().slot().value()), detail("key", request.key())));
     }
 
-    private static AuditAction of(KeyChange change) {
+    /**
+     * The records of a request that the leader has answered or may have carried out, one for each step. Never empty.
+     *
+     * @param whole describes the request with its result
+     */
+    static List<AuditAction> steps(
+            HsmRequest<?> request, AuditAction whole, Outcome<?> outcome, KeyReport report, RecordNames names) {
+        if (!(request instanceof KeyRequest.Change || request instanceof KeyRequest.ChangeSecret)) {
+            SlotId slot = RequestDescription.of(request).slot();
+            return slot == null || !outcome.isDone()
+                    ? List.of(whole)
+                    : Stream.concat(Stream.of(whole), report.steps().stream().map(it -> of(it, slot)))
+                            .toList();
+        }
+        KeyRequest.Changing changing = (KeyRequest.Changing) request;
+        SlotId slot = changing.scope().slot();
+        if (outcome.isDone() && !report.steps().isEmpty()) {
+            return report.steps().stream().map(it -> of(it, slot)).toList();
+        }
+        if (!outcome.isDone() && report.refused().orElse(null) instanceof KeyReport.Refused refused) {
+            return List.of(about(of(refused.change()), slot, refused.key()));
+        }
+        List<ObjectHandle> objects =
+                outcome instanceof Outcome.Done<?>(KeyChangeResult result) ? result.objects() : List.of();
+        List<AuditAction> asked = asked(changing, report, names).stream()
+                .map(it -> it.with(objects(objects)))
+                .toList();
+        return asked.isEmpty() ? List.of(whole) : asked;
+    }
+
+    private static List<AuditAction> asked(KeyRequest.Changing request, KeyReport report, RecordNames names) {
+        if (request instanceof KeyRequest.ChangeSecret it && it.change() instanceof SecretChange.Write write) {
+            AuditAction act = report.key().isPresent()
+                    ? of(ADD_VERSION, new VersionOptions(0, 0, Staging.NEVER, write.edits()))
+                    : AuditAction.of(CREATE).with(EditDetail.of(write.edits()));
+            return List.of(about(act, request, report, names));
+        }
+        Stream<KeyChange> changes = switch (request) {
+            case KeyRequest.Change it -> Stream.of(it.change());
+            case KeyRequest.ChangeSecret it -> it.change().changes();
+            case KeyRequest.ChangingKnown _ -> Stream.empty();
+        };
+        return changes.flatMap(change -> asked(change, request, report, names)).toList();
+    }
+
+    private static Stream<AuditAction> asked(
+            KeyChange change, KeyRequest.Changing request, KeyReport report, RecordNames names) {
+        SlotId slot = request.scope().slot();
+        return switch (change) {
+            case KeyChange.Single it -> Stream.of(about(of(it), request, report, names));
+            case KeyChange.All it -> it.changes().stream().flatMap(each -> asked(each, request, report, names));
+            // The selected version is not the one that changes, so the record names the key without a handle.
+            case KeyChange.OfVersions it ->
+                it.change()
+                        .steps()
+                        .map(step ->
+                                about(of(step), slot, request.target(), names).with(List.of(versions(it))));
+            case KeyChange.OfOther it -> it.change().steps().map(step -> about(of(step), slot, it.target(), names));
+        };
+    }
+
+    private static Detail versions(KeyChange.OfVersions change) {
+        return detail(
+                "versions",
+                change.numbers().stream()
+                        .distinct()
+                        .limit(VersionLedger.MAX_VERSIONS)
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(" ")));
+    }
+
+    private static AuditAction of(KeyReport.Step step, SlotId slot) {
+        return switch (step) {
+            case KeyReport.Changed it -> about(of(it.change()), slot, it.key()).with(objects(it.objects()));
+            case KeyReport.Created it ->
+                AuditAction.of(CREATE, detail("slot", slot.value()))
+                        .with(EditDetail.of(it.edits()))
+                        .with(List.of(detail("object", it.objects().getFirst())));
+            case KeyReport.Added it ->
+                about(of(ADD_VERSION, it.options()), slot, it.key())
+                        .with(objects(it.objects()))
+                        .with(List.of(detail("version", it.version()), detail("staged", false)));
+        };
+    }
+
+    private static AuditAction about(
+            AuditAction act, KeyRequest.Changing request, KeyReport report, RecordNames names) {
+        SlotId slot = request.scope().slot();
+        return report.key()
+                .or(request.target()::handle)
+                .map(key -> about(act, slot, key))
+                .orElseGet(() -> about(act, slot, request.target(), names));
+    }
+
+    private static AuditAction about(AuditAction act, SlotId slot, ObjectHandle key) {
+        return act.with(List.of(detail("slot", slot.value()), detail("key", key)));
+    }
+
+    private static AuditAction about(AuditAction act, SlotId slot, KeyTarget target, RecordNames names) {
+        return act.with(List.of(detail("slot", slot.value()))).with(names.selectedBy(target.selector()));
+    }
+
+    private static List<Detail> objects(List<ObjectHandle> objects) {
+        return objects.isEmpty() ? List.of() : List.of(detail("objects", new AuditAction.Handles(objects)));
+    }
+
+    private static AuditAction of(KeyChange.Single change) {
         return switch (change) {
             case KeyChange.SetState it ->
                 AuditAction.of(
@@ -109,11 +238,8 @@ final class KeyAuditDetails {
 
     /** What the record of a successful change adds. */
     static List<Detail> result(KeyRequest.Changing request, KeyChangeResult changed) {
-        List<Detail> details = new ArrayList<>();
-        if (!changed.objects().isEmpty()) {
-            details.add(detail("objects", new AuditAction.Handles(changed.objects())));
-        }
-        if (!(request instanceof KeyRequest.Change || request instanceof KeyRequest.ReplaceCertificates)) {
+        List<Detail> details = new ArrayList<>(objects(changed.objects()));
+        if (request instanceof KeyRequest.ChangingKnown && !(request instanceof KeyRequest.ReplaceCertificates)) {
             changed.key().map(key -> key.versions().getLast()).ifPresent(newest -> {
                 details.add(detail("version", newest.number()));
                 details.add(detail("staged", newest.stage() == Key.Stage.STAGED));

@@ -9,6 +9,8 @@ import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.Rotation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.formats.record.AuditRecord;
@@ -25,6 +27,9 @@ import java.util.function.Function;
  * @param withKeyLabels whether the labels and IDs of objects may be written to the log
  */
 public record RecordNames(Function<SlotId, String> tokens, boolean withKeyLabels) {
+    /** Enough for the longest name in hexadecimal. */
+    private static final int MAX_SELECTOR_CHARS = 2 * Rotation.MAX_LABEL_BYTES + 16;
+
     AuditAction add(Call call, AuditAction act) {
         List<Detail> all = new ArrayList<>(act.details().size() + 3);
         for (Detail detail : act.details()) {
@@ -89,6 +94,15 @@ public record RecordNames(Function<SlotId, String> tokens, boolean withKeyLabels
             details.add(AuditAction.detail("new_id", name.id()));
         }
         return details;
+    }
+
+    /** How a request has named a key whose handle this node does not know. */
+    List<Detail> selectedBy(KeySelector selector) {
+        boolean isName = !(selector instanceof KeySelector.WithHandle || selector instanceof KeySelector.WithUid);
+        String text = selector.text();
+        return (isName && !withKeyLabels) || text.length() > MAX_SELECTOR_CHARS
+                ? List.of()
+                : List.of(AuditAction.detail("selector", text));
     }
 
     /** The names by which an adoption selects a key in a device. It may get others in the token. */

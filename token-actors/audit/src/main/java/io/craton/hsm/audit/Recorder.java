@@ -16,11 +16,13 @@ import io.craton.hsm.core.fault.NodeRefusal;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.RequestDescription.Recording;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Caller;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.object.rules.ModeRefusal;
 import java.time.Clock;
 import java.time.Instant;
@@ -65,21 +67,33 @@ public final class Recorder implements RequestTrace.Log {
             return Outcome.refused(NodeRefusal.AUDIT_LOG_FAILED);
         }
         Outcome<T> outcome = attempt(call, act, Kind.CHANGE, work);
-        AuditAction asked = outcome.isDone() ? act : act.with(names.changedBy(RequestAuditDetails.toCreate(request)));
-        if (recordedAsDenied(call, () -> asked, outcome)
-                || (isPartOfRequest(call) && isHousekeeping(request, recording, outcome))) {
+        AuditAction whole = act.with(
+                outcome instanceof Outcome.Done<T>(T value)
+                        ? RequestAuditDetails.ofResult(request, value)
+                        : names.changedBy(RequestAuditDetails.toCreate(request)));
+        List<AuditAction> steps =
+                KeyAuditDetails.steps(request, whole, outcome, call.names().report(), names);
+        if (recordedAsDenied(call, steps::getFirst, outcome)
+                || (isPartOfRequest(call)
+                        && (isHousekeeping(request, recording, outcome) || isMiss(request, outcome)))) {
             return outcome;
         }
-        AuditAction done = call.retry().isSet() ? asked.with(List.of(AuditAction.detail("retry", true))) : asked;
-        boolean recorded = outcome instanceof Outcome.Done<T>(T value)
-                ? write(
-                        call,
-                        entry(call, done.with(RequestAuditDetails.ofResult(request, value)), outcome),
-                        Kind.CHANGE,
-                        recording == Recording.OBJECT_CHANGE
-                                && RequestAuditDetails.changedOnlySessionObjects(request, value))
-                : write(call, unsuccessful(call, done, outcome), Kind.CHANGE, false);
+        boolean mayLag = recording == Recording.OBJECT_CHANGE
+                && outcome instanceof Outcome.Done<T>(T value)
+                && RequestAuditDetails.changedOnlySessionObjects(request, value);
+        boolean recorded = true;
+        for (AuditAction step : steps) {
+            AuditAction marked = call.retry().isSet() ? step.with(List.of(AuditAction.detail("retry", true))) : step;
+            recorded &= write(call, ofChange(call, marked, outcome), Kind.CHANGE, mayLag);
+        }
         return recorded ? outcome : Outcome.refused(NodeRefusal.AUDIT_LOG_FAILED);
+    }
+
+    /** A name that means no key is recorded like a search that finds nothing: by its request, and within a limit. */
+    private static boolean isMiss(HsmRequest<?> request, Outcome<?> outcome) {
+        return request instanceof KeyRequest.Changing it
+                && it.target().handle().isEmpty()
+                && outcome.isRefused(KeyRefusal.NO_SUCH_KEY);
     }
 
     /** An operator's session can end after the request that it has served. */
@@ -95,7 +109,7 @@ public final class Recorder implements RequestTrace.Log {
     }
 
     /** A change that the cluster did not answer may have been made. The client's retry records whether it was. */
-    private AuditEntry unsuccessful(Call call, AuditAction act, Outcome<?> outcome) {
+    private AuditEntry ofChange(Call call, AuditAction act, Outcome<?> outcome) {
         return outcome instanceof Outcome.Refused<?>(Fault fault, var _)
                         && (fault == Fault.DEVICE_ERROR || fault == Fault.NO_MAJORITY)
                 ? entry(call, act.with(List.of(AuditAction.detail("reason", fault.name()))), AuditEntry.UNKNOWN)

@@ -46,7 +46,7 @@ final class RequestAuditDetails {
             return act.with(ofKeyUse(it));
         }
         if (request instanceof KeyRequest.Changing it) {
-            return KeyAuditDetails.of(it, description.action());
+            return KeyAuditDetails.of(it, description.action(), names);
         }
         SessionHandle session = description.session();
         SlotId slot = session == null ? description.slot() : session.slot();

@@ -41,6 +41,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.Staging;
@@ -273,7 +274,8 @@ class AuditedHsmTest {
                     HsmRequest.Logout _ -> Outcome.OK;
             case HsmRequest.WrapKey _ -> Outcome.done(new byte[1]);
             case KeyRequest.StatefulSigning _ -> Outcome.done(true);
-            case KeyRequest.Changing _ -> Outcome.done(new KeyChangeResult(Optional.empty(), List.of(object)));
+            case KeyRequest.Changing _ ->
+                Outcome.done(new KeyChangeResult(Optional.empty(), List.of(object), KeyReport.NONE));
             case HsmRequest.GetAttributes _ -> Outcome.done(List.of());
             default -> Outcome.done(object);
         };

@@ -16,6 +16,7 @@ import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.AvailabilityRules;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyPage;
@@ -23,6 +24,7 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
@@ -275,6 +277,25 @@ public final class KeyService {
 
     public KeyGrants grants() {
         return grants;
+    }
+
+    /**
+     * Finds the key, checks it and makes the change, all in one decision of the token's leader.
+     *
+     * @throws Refusal as {@link #find}, or with the reason of the precondition or step that has failed
+     */
+    public KeyChangeResult change(KeyTarget key, KeyChange change) {
+        return access.send(key, change);
+    }
+
+    /** As {@link #change}, but empty if there is no such key. */
+    public Optional<KeyChangeResult> changeIfPresent(KeyTarget key, KeyChange change) {
+        return access.sendIfPresent(new KeyRequest.Change(token.scope(), key, change));
+    }
+
+    /** As {@link #change}, for a change that leaves the key. Returns it as this change has left it. */
+    public Key changed(KeyTarget key, KeyChange change) {
+        return access.change(key, change);
     }
 
     /** Renames all versions and their parts in one change. Only for operators. */

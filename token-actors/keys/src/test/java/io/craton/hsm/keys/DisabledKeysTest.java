@@ -204,7 +204,7 @@ class DisabledKeysTest {
         VersionedSecrets secrets = keys.secrets();
         Key first = secrets.create("s", Octets.copyOf(DATA));
         secrets.configure("s", List.of(new KeyEdit.SetTags(Map.of("owner", "x".repeat(200)), true)));
-        secrets.delete(secrets.lookUp("s").orElseThrow(), List.of(1));
+        secrets.delete("s", List.of(1));
         secrets.addVersion(first, Octets.copyOf(DATA));
 
         Key.Version deleted = secrets.lookUp("s").orElseThrow().key().versions().getFirst();

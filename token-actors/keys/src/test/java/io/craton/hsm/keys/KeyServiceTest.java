@@ -69,17 +69,12 @@ class KeyServiceTest {
     }
 
     @Test
-    void makesOneSecretOfTwoSpellingsThatAreCreatedAtTheSameTime() {
+    void makesOneSecretOfTwoSpellings() {
         KeyService other = as("other", "slot=0 keys=all allow=create").ignoringCase();
+        other.secrets().create("Db-Password", Octets.ofHex("01"));
 
-        VersionedSecrets.Written written = keys.ignoringCase()
-                .secrets()
-                .put("db-password", OptionalInt.empty(), seen -> {
-                    if (seen.isEmpty()) {
-                        other.secrets().create("Db-Password", Octets.ofHex("01"));
-                    }
-                    return Octets.ofHex("02");
-                });
+        VersionedSecrets.Written written =
+                keys.ignoringCase().secrets().put("db-password", OptionalInt.empty(), Octets.ofHex("02"));
 
         assertThat(written.secret().key().name()).isEqualTo("Db-Password");
         assertThat(written.version().number()).isEqualTo(2);

@@ -4,6 +4,8 @@ import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.lifecycle.KeyState;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallNames {
     /** More than any request names, except a derivation from many keys. Further objects stay without a name. */
-    static final int MAX_OBJECTS = 16;
+    public static final int MAX_OBJECTS = 16;
 
     /** What the answers to a read of attributes do not show. */
     public enum ValueAccess {
@@ -38,6 +40,7 @@ public final class CallNames {
     private volatile @Nullable KeyState keyState;
     private volatile @Nullable ValueAccess valueAccess;
     private volatile List<AuditAction.Detail> approval = List.of();
+    private volatile @Nullable KeyChangeResult change;
 
     public CallNames(Caller caller) {
         this.caller = caller;
@@ -54,6 +57,21 @@ public final class CallNames {
         if (count < MAX_OBJECTS && of(handle).isEmpty()) {
             latest = new Named(handle, name, count + 1, before);
         }
+    }
+
+    /** Notes the leader's answer to the call's change of a key, also if that is a refusal. */
+    public void noteChange(KeyChangeResult answer) {
+        answer.report().names().forEach(it -> note(it.object(), it.name()));
+        change = answer;
+    }
+
+    /** Empty if the call changes no key, or if the leader has not answered. */
+    public Optional<KeyChangeResult> change() {
+        return Optional.ofNullable(change);
+    }
+
+    public KeyReport report() {
+        return change().map(KeyChangeResult::report).orElse(KeyReport.NONE);
     }
 
     /** Notes the state of a key that the call uses. */

@@ -51,16 +51,16 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         long operationNumber();
     }
 
-    /** A request that can create a whole key, instead of objects that may repeat any name. */
+    /**
+     * A request that can create a whole key, instead of objects that may repeat any name. {@link CallNames#change} then
+     * has the new key.
+     */
     interface Creating<R> {
         /** Empty for the objects of PKCS#11. */
         Optional<KeyCreation> creation();
 
         /** The same request with this {@link #creation}. It shares the secrets of this one. */
         HsmRequest<R> asKey(KeyCreation given);
-
-        /** The secret or private key among the objects of a result, or else the first of them. */
-        ObjectHandle mainPart(R result);
     }
 
     /** Admits the requests of {@link KeyRequest}, which are declared in their own file. */
@@ -157,11 +157,6 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         }
 
         @Override
-        public ObjectHandle mainPart(ObjectHandle result) {
-            return result;
-        }
-
-        @Override
         public void close() {
             template.close();
         }
@@ -184,11 +179,6 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         @Override
         public CreateObjects asKey(KeyCreation given) {
             return new CreateObjects(session, templates, Optional.of(given));
-        }
-
-        @Override
-        public ObjectHandle mainPart(List<ObjectHandle> result) {
-            return result.getFirst();
         }
 
         @Override
@@ -274,11 +264,6 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         }
 
         @Override
-        public ObjectHandle mainPart(ObjectHandle result) {
-            return result;
-        }
-
-        @Override
         public void close() {
             template.close();
         }
@@ -316,11 +301,6 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         }
 
         @Override
-        public ObjectHandle mainPart(KeyPairHandles result) {
-            return result.privateKey();
-        }
-
-        @Override
         public void close() {
             publicTemplate.close();
             privateTemplate.close();
@@ -347,11 +327,6 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         }
 
         @Override
-        public ObjectHandle mainPart(ObjectHandle result) {
-            return result;
-        }
-
-        @Override
         public void close() {
             template.close();
         }
@@ -370,11 +345,6 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         @Override
         public DeriveKey asKey(KeyCreation given) {
             return new DeriveKey(session, use, template, Optional.of(given));
-        }
-
-        @Override
-        public ObjectHandle mainPart(ObjectHandle result) {
-            return result;
         }
 
         @Override

@@ -15,9 +15,11 @@ import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.SearchPage;
+import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyStatus;
@@ -28,7 +30,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A request about whole {@linkplain Key keys}. It names a key by the handle of any of its parts. The token checks the
+ * A request about whole {@linkplain Key keys}. It names a key by a selector, or by the handle of any part. The token checks the
  * caller's grants; a key that they hide does not exist. A refusal may have a {@link KeyRefusal} as its reason.
  *
  * <p>A change in a session needs a read-write session, and the user's login if a part of the key is private. Like every
@@ -40,7 +42,17 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
 
     /** A request that changes one key. */
     sealed interface Changing extends KeyRequest<KeyChangeResult> {
+        KeyTarget target();
+    }
+
+    /** A request that changes a key which the caller has read. */
+    sealed interface ChangingKnown extends Changing {
         ObjectHandle key();
+
+        @Override
+        default KeyTarget target() {
+            return KeyTarget.of(key());
+        }
     }
 
     /**
@@ -59,9 +71,7 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
          * The caller is about to use the key. The counts and schedules of a key that is found can be out of date, and a
          * namesake that was created since the token's stamp last changed can be missed.
          */
-        FOR_USE,
-        /** The caller has just created the object that it selects by its handle. Any state since then will do. */
-        SINCE_CREATION
+        FOR_USE
     }
 
     /**
@@ -97,12 +107,25 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      * Answered when the change is in force on every node. Without a session, an operator can only change the state and
      * the limits.
      */
-    record Change(KeyScope scope, ObjectHandle key, KeyChange change) implements Changing {}
+    record Change(KeyScope scope, KeyTarget target, KeyChange change) implements Changing {
+        public Change(KeyScope scope, ObjectHandle key, KeyChange change) {
+            this(scope, KeyTarget.of(key), change);
+        }
+    }
+
+    /** @param object the data object that the change may store, with the label that a new secret gets */
+    record ChangeSecret(SessionHandle session, KeyTarget target, SecretChange change, Attributes object)
+            implements Changing {
+        @Override
+        public KeyScope scope() {
+            return KeyScope.of(session);
+        }
+    }
 
     /** Generates the next version. See {@link io.craton.hsm.core.key.Successor#with} for the attributes. */
     record Rotate(
             SessionHandle session, ObjectHandle key, VersionOptions options, Attributes ofKey, Attributes ofPublicKey)
-            implements Changing {
+            implements ChangingKnown {
         public Rotate(SessionHandle session, ObjectHandle key, int ifVersion, long overlapMillis, Staging staging) {
             this(session, key, new VersionOptions(ifVersion, overlapMillis, staging), Attributes.NONE, Attributes.NONE);
         }
@@ -126,7 +149,7 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
             Staging staging,
             List<Template> templates,
             List<KeyEdit> edits)
-            implements Changing {
+            implements ChangingKnown {
         public AddVersion(
                 SessionHandle session,
                 ObjectHandle key,
@@ -185,11 +208,6 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
         }
 
         @Override
-        public ObjectHandle mainPart(List<ObjectHandle> result) {
-            return result.getFirst();
-        }
-
-        @Override
         public KeyScope scope() {
             return KeyScope.of(session);
         }
@@ -215,11 +233,6 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
         }
 
         @Override
-        public ObjectHandle mainPart(List<ObjectHandle> result) {
-            return result.getFirst();
-        }
-
-        @Override
         public KeyScope scope() {
             return KeyScope.of(session);
         }
@@ -235,7 +248,7 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      *     certificate or the key. The others are stored as issuers. Empty to remove the certificates.
      */
     record ReplaceCertificates(SessionHandle session, ObjectHandle key, List<Template> certificates)
-            implements Changing {
+            implements ChangingKnown {
         @Override
         public KeyScope scope() {
             return KeyScope.of(session);
@@ -252,7 +265,7 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      *
      * @param isStaged whether to stage the version whatever the schedule says
      */
-    record RotateIfDue(SlotId slot, ObjectHandle key, boolean isStaged) implements Changing {
+    record RotateIfDue(SlotId slot, ObjectHandle key, boolean isStaged) implements ChangingKnown {
         public RotateIfDue(SlotId slot, ObjectHandle key) {
             this(slot, key, false);
         }

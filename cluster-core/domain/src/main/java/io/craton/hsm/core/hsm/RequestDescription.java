@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
@@ -166,6 +167,10 @@ public record RequestDescription(
             // The audit log has a name for each kind of KeyChange instead of this one.
             case KeyRequest.Change r ->
                 r.change().destroys() ? keyChange("ChangeKey", scope).serving() : keyChange("ChangeKey", scope);
+            case KeyRequest.ChangeSecret r ->
+                r.change() instanceof SecretChange.Configure
+                        ? keyChange("ChangeKey", scope)
+                        : keyChange("ChangeKey", scope).serving();
             case KeyRequest.Rotate _, KeyRequest.RotateIfDue _ ->
                 keyChange("RotateKey", scope).serving();
             case KeyRequest.AddVersion _ -> keyChange("AddKeyVersion", scope).serving();

@@ -8,13 +8,45 @@ import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** A change of a key that stores no new object. The request names the key by the handle of one of its parts. */
+/** A change of a key that stores no new object. The request's {@link KeyTarget} names the key and one of its versions. */
 public sealed interface KeyChange {
     /** Whether it destroys objects at once. */
     default boolean destroys() {
-        return this instanceof Destroy || this instanceof Purge || this instanceof DestroyIfDue;
+        return steps().anyMatch(it -> it instanceof Destroy || it instanceof Purge || it instanceof DestroyIfDue);
     }
+
+    /** What it consists of, in order. */
+    default Stream<Single> steps() {
+        return switch (this) {
+            case All it -> it.changes().stream().flatMap(KeyChange::steps);
+            case OfVersions it -> it.change().steps();
+            case OfOther it -> it.change().steps();
+            case Single it -> Stream.of(it);
+        };
+    }
+
+    /** A change that is not composed of others. */
+    sealed interface Single extends KeyChange {}
+
+    /** Makes these changes one after another, or none of them. Nobody sees a state in between. */
+    record All(List<KeyChange> changes) implements KeyChange {
+        public static final int MAX_CHANGES = 64;
+
+        public All(KeyChange... changes) {
+            this(List.of(changes));
+        }
+    }
+
+    /** Changes each of these versions, oldest first, or none. Numbers without a value are skipped. */
+    record OfVersions(List<Integer> numbers, KeyChange change) implements KeyChange {
+        /** Stands for the number of the current version. */
+        public static final int CURRENT = 0;
+    }
+
+    /** Changes another key, as a part of the same command. */
+    record OfOther(KeyTarget target, KeyChange change) implements KeyChange {}
 
     /**
      * Changes the state of the named version, and of all keys that share its value. Idempotent. Refused with
@@ -29,7 +61,7 @@ public sealed interface KeyChange {
      *     the suspensions up to {@code liftsMillis}, and is refused if there is a later one.
      */
     record SetState(KeyState to, String reason, long liftsMillis, boolean isForPart, boolean allVersions)
-            implements KeyChange {
+            implements Single {
         public SetState(KeyState to, String reason, long liftsMillis) {
             this(to, reason, liftsMillis, false, false);
         }
@@ -47,13 +79,13 @@ public sealed interface KeyChange {
      * Changes the usage limits of exactly the named part. Refused with ARGUMENTS_BAD if the change has a {@link
      * LimitChange#problem}, and with DEVICE_MEMORY if too many keys have limits.
      */
-    record SetLimits(LimitChange change) implements KeyChange {}
+    record SetLimits(LimitChange change) implements Single {}
 
     /**
      * Takes uses from a limit of exactly the named part, for a caller that applies the key itself. It needs a right with
      * which the caller could use up the limit or stop the key anyway. The key must be active. Refused with KEY_EXHAUSTED if fewer are left.
      */
-    record AllocateUses(LimitedOperation operation, long units) implements KeyChange {}
+    record AllocateUses(LimitedOperation operation, long units) implements Single {}
 
     /**
      * Announces one use of exactly the named part, which a temporary copy is going to make. The token applies the grants,
@@ -61,7 +93,7 @@ public sealed interface KeyChange {
      *
      * @param bytes the length of the data
      */
-    record UseCopy(Operation operation, Mechanism mechanism, int bytes) implements KeyChange {}
+    record UseCopy(Operation operation, Mechanism mechanism, int bytes) implements Single {}
 
     /**
      * Makes the named, staged version current. Idempotent.
@@ -69,7 +101,7 @@ public sealed interface KeyChange {
      * @param overlapMillis how long the previous version stays active
      * @param force even if it lacks the certificate, the trust or the limits of the current version
      */
-    record CompleteRotation(long overlapMillis, boolean force) implements KeyChange {}
+    record CompleteRotation(long overlapMillis, boolean force) implements Single {}
 
     /**
      * Makes the named, previous version current again, if it is still active. The version that it replaces becomes a
@@ -78,26 +110,26 @@ public sealed interface KeyChange {
      * @param ifVersion the number that the current version must have
      * @param overlapMillis how long that version stays active
      */
-    record UndoRotation(int ifVersion, long overlapMillis) implements KeyChange {}
+    record UndoRotation(int ifVersion, long overlapMillis) implements Single {}
 
     /** Gives all versions and parts of the key another name. Idempotent. Only for operators, because grants select by name. */
-    record Rename(String name) implements KeyChange {}
+    record Rename(String name) implements Single {}
 
     /**
      * Rotates the key regularly. The named version must be the current one.
      *
      * @param firstMillis the time until the first rotation
      */
-    record SetSchedule(long everyMillis, long overlapMillis, boolean isStaged, long firstMillis) implements KeyChange {}
+    record SetSchedule(long everyMillis, long overlapMillis, boolean isStaged, long firstMillis) implements Single {}
 
     /** Idempotent. */
-    record RemoveSchedule() implements KeyChange {}
+    record RemoveSchedule() implements Single {}
 
     /**
      * Places or lifts a hold on the named version, or on the {@linkplain KeyHold#isOnWholeKey whole key}. Idempotent. The
      * result lists the main parts that it covers. {@link KeyHold#DELETION} changes only with a deletion.
      */
-    record SetHold(KeyHold hold, boolean isPlaced) implements KeyChange {}
+    record SetHold(KeyHold hold, boolean isPlaced) implements Single {}
 
     /**
      * Destroys all versions after a delay, and replaces an earlier schedule. Only an operator may shorten that.
@@ -105,7 +137,7 @@ public sealed interface KeyChange {
      * @param disables whether to place {@link KeyHold#DELETION}; otherwise the key works as before until then
      * @param isPurgeable whether {@link Purge} may end the waiting period
      */
-    record ScheduleDeletion(long delayMillis, boolean disables, boolean isPurgeable) implements KeyChange {
+    record ScheduleDeletion(long delayMillis, boolean disables, boolean isPurgeable) implements Single {
         public ScheduleDeletion(long delayMillis, boolean disables) {
             this(delayMillis, disables, false);
         }
@@ -118,7 +150,7 @@ public sealed interface KeyChange {
      *     and an operator both.
      * @param disables whether {@link KeyHold#APPLICATION} takes the place of the deletion
      */
-    record CancelDeletion(boolean isRecovery, boolean disables) implements KeyChange {
+    record CancelDeletion(boolean isRecovery, boolean disables) implements Single {
         public CancelDeletion() {
             this(false);
         }
@@ -134,27 +166,27 @@ public sealed interface KeyChange {
      *
      * @param describesVersion whether texts change in the named version, rather than in the current and the staged one
      */
-    record Edit(List<KeyEdit> edits, boolean describesVersion) implements KeyChange {}
+    record Edit(List<KeyEdit> edits, boolean describesVersion) implements Single {}
 
     /** Repeats an edit that a restore has undone, if it restricts the key further. Only a node may ask for it. */
-    record RepeatEdit(KeyEdit edit) implements KeyChange {}
+    record RepeatEdit(KeyEdit edit) implements Single {}
 
     /**
      * Only an operator may destroy a key that waits for its deletion.
      *
      * @param allVersions false to destroy only the parts of the named version, which must not be the current one of several
      */
-    record Destroy(boolean allVersions) implements KeyChange {}
+    record Destroy(boolean allVersions) implements Single {}
 
     /** Destroys all versions of a key that waits for a {@linkplain ScheduledDeletion#isPurgeable purgeable} deletion. */
-    record Purge() implements KeyChange {}
+    record Purge() implements Single {}
 
     /** Carries out the scheduled deletion of the key. Only a node may ask for it. */
-    record DestroyIfDue() implements KeyChange {}
+    record DestroyIfDue() implements Single {}
 
     /**
      * Repeats a change of state that a restore has undone, for exactly the named object. Does nothing if that is newer
      * than the backup, or cannot take the state. Only a node may ask for it.
      */
-    record RepeatState(StateChange change) implements KeyChange {}
+    record RepeatState(StateChange change) implements Single {}
 }

@@ -10,8 +10,9 @@ import java.util.List;
  *     end like that of the version.
  * @param edits the constraints that it has from the start; its texts are among the attributes of its main part
  * @param ignoresCase whether the label is also taken if another key has it with other capital letters
+ * @param then changes of the new key that are made together with its creation, with the rights that they need
  */
-public record KeyCreation(int firstVersion, List<KeyEdit> edits, boolean ignoresCase) {
+public record KeyCreation(int firstVersion, List<KeyEdit> edits, boolean ignoresCase, List<KeyChange> then) {
     /** A key that begins with version 1. */
     public static final KeyCreation DEFAULT = new KeyCreation(1);
 
@@ -20,7 +21,7 @@ public record KeyCreation(int firstVersion, List<KeyEdit> edits, boolean ignores
     }
 
     public KeyCreation(int firstVersion, List<KeyEdit> edits) {
-        this(firstVersion, edits, false);
+        this(firstVersion, edits, false, List.of());
     }
 
     public KeyCreation {
@@ -31,10 +32,14 @@ public record KeyCreation(int firstVersion, List<KeyEdit> edits, boolean ignores
     }
 
     public KeyCreation with(List<KeyEdit> chosen) {
-        return new KeyCreation(firstVersion, chosen, ignoresCase);
+        return new KeyCreation(firstVersion, chosen, ignoresCase, then);
     }
 
     public KeyCreation ignoringCase(boolean chosen) {
-        return new KeyCreation(firstVersion, edits, chosen);
+        return new KeyCreation(firstVersion, edits, chosen, then);
+    }
+
+    public KeyCreation followedBy(List<KeyChange> chosen) {
+        return new KeyCreation(firstVersion, edits, ignoresCase, chosen);
     }
 }

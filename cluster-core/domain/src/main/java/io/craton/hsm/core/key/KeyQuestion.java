@@ -10,12 +10,7 @@ import java.util.Optional;
 
 /** A question about the keys of a token. */
 public sealed interface KeyQuestion {
-    /** @param isJustCreated whether the selector has the handle of an object that the same request has created */
-    record Find(KeySelector selector, boolean isJustCreated) implements KeyQuestion {
-        public Find(KeySelector selector) {
-            this(selector, false);
-        }
-    }
+    record Find(KeySelector selector) implements KeyQuestion {}
 
     /** @param labelPart text that a label must contain, ignoring case, or a whole ID in hexadecimal; empty for all keys */
     record ListPage(String labelPart, ObjectHandle after, int limit) implements KeyQuestion {}

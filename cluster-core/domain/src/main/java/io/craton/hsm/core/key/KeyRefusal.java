@@ -107,7 +107,12 @@ public enum KeyRefusal implements Reason.WithFault {
             "The key is disabled, suspended, deactivated or compromised, or has dates, permitted operations, usage"
                     + " limits or a scheduled deletion. An import would undo that. Lift the restriction, or schedule the"
                     + " deletion of the key."),
-    LABEL_REQUIRED(Fault.TEMPLATE_INCOMPLETE, "A new key needs a label, and the file has none for it.");
+    LABEL_REQUIRED(Fault.TEMPLATE_INCOMPLETE, "A new key needs a label, and the file has none for it."),
+    CREATION_NOT_GRANTED("The grants of the application do not allow creating this secret or a version of it."),
+    REPLACEMENT_NOT_GRANTED("The grants of the application do not allow replacing the current version of the secret."),
+    VERSION_MISSING(Fault.ARGUMENTS_BAD, "A write to this secret must name its current version."),
+    VERSION_OUTDATED(
+            "The secret has another current version. If you are repeating a request, it may have taken effect.");
 
     private final Fault fault;
     private final String text;

@@ -46,7 +46,7 @@ public final class ReadSet {
                 question instanceof KeyQuestion.Find
                         || (question instanceof KeyQuestion.Search it
                                 && !it.term().isEmpty()));
-        if (question instanceof KeyQuestion.Find(KeySelector.WithHandle(ObjectHandle handle), var _)) {
+        if (question instanceof KeyQuestion.Find(KeySelector.WithHandle(ObjectHandle handle))) {
             readSet.objects.add(handle);
         }
         return readSet;

@@ -3,7 +3,6 @@ package io.craton.hsm.core.leader;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lease.Revocation;
-import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
@@ -114,21 +113,6 @@ public final class RevokedAccess {
             Stream.of(before, after).flatMap(it -> ReadSet.marksOf(object, it)).forEach(marks::add);
         }
         return !(event instanceof TokenEvent.LoggedIn);
-    }
-
-    boolean concernsAnythingDestroyedBy(Decision<TokenEvent> decision) {
-        return decision instanceof Decision.Accepted<TokenEvent> accepted
-                && accepted.events().stream()
-                        .flatMap(RevokedAccess::destroyedBy)
-                        .anyMatch(objects::contains);
-    }
-
-    private static Stream<ObjectHandle> destroyedBy(TokenEvent event) {
-        return switch (event) {
-            case TokenEvent.ObjectDestroyed it -> Stream.of(it.object());
-            case TokenEvent.KeyEvent it -> it.destroyed().stream();
-            case TokenEvent _ -> Stream.empty();
-        };
     }
 
     private void out(ApplicationId application) {

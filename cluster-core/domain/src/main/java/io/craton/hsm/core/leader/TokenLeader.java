@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -65,11 +66,11 @@ public final class TokenLeader {
         void write(List<AppliedEvent> events);
     }
 
-    /** A change waiting to be decided, and the step to run after its commit. */
+    /** A change waiting to be decided. From the state that it leaves, {@code next} makes the step after its commit. */
     private record Change(
             RequestQueue.@Nullable Ticket ticket,
             Function<TokenState, Decision<TokenEvent>> decide,
-            BiConsumer<TokenState, ChangeOutcome> next) {}
+            BiFunction<TokenState, ChangeOutcome, Consumer<TokenState>> next) {}
 
     /** The changes of one write. */
     private static final class Batch {
@@ -155,7 +156,21 @@ public final class TokenLeader {
      * @param next runs after the commit, or after a leadership check if the batch changes nothing
      */
     public void change(Function<TokenState, Decision<TokenEvent>> decide, BiConsumer<TokenState, ChangeOutcome> next) {
-        enqueue(new Change(queue.hold(), decide, next));
+        enqueue(new Change(queue.hold(), decide, (_, decided) -> now -> next.accept(now, decided)));
+    }
+
+    /**
+     * Like {@link #change}, for a change whose answer describes the state that it leaves.
+     *
+     * @param describe gets that state before the next change is decided, and returns what to run after the commit
+     */
+    public void changeAndDescribe(
+            Function<TokenState, Decision<TokenEvent>> decide,
+            BiFunction<TokenState, ChangeOutcome, Runnable> describe) {
+        enqueue(new Change(queue.hold(), decide, (left, decided) -> {
+            Runnable answer = describe.apply(left, decided);
+            return _ -> answer.run();
+        }));
     }
 
     private void enqueue(Change change) {
@@ -262,11 +277,6 @@ public final class TokenLeader {
             Change change = changes.remove();
             Decision<TokenEvent> wanted =
                     host.complete(batch.folded, change.decide().apply(batch.folded));
-            // The answer to an earlier change describes its key after the write, so the key must survive the write.
-            if (batch.revoked.concernsAnythingDestroyedBy(wanted)) {
-                changes.addFirst(change);
-                break;
-            }
             admit(change, wanted, batch);
         }
         if (!batch.events.isEmpty()) {
@@ -297,9 +307,8 @@ public final class TokenLeader {
                 revoked |= batch.revoked.add(it.before(), it.event(), it.after());
             }
         }
-        ChangeOutcome decided = new ChangeOutcome(admitted.get(), revoked);
-        batch.continuations.add(
-                () -> queue.run(change.ticket(), () -> change.next().accept(state(), decided)));
+        Consumer<TokenState> next = change.next().apply(batch.folded, new ChangeOutcome(admitted.get(), revoked));
+        batch.continuations.add(() -> queue.run(change.ticket(), () -> next.accept(state())));
     }
 
     /** A check can also fail by a timeout. A step that releases something, such as a turn at a PIN, must still run. */

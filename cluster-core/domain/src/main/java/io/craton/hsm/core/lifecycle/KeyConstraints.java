@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * What applications and operators have set for a whole key or secret. The token records it with every version. Immutable.
  *
- * @param minDecryptionVersion older versions are not used at all; at least 1
+ * @param minDecryptionVersion older versions are not used at all; at least 1. Writes to a secret raise it as they destroy them.
  * @param minEncryptionVersion older versions only decrypt, verify and unwrap; 0 for no minimum
  * @param isDeletionProtected whether nobody can destroy a version that is still in use, or schedule the deletion
  * @param isImportOnly whether the token refuses to generate a version

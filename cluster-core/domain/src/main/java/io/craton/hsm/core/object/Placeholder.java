@@ -35,6 +35,11 @@ public enum Placeholder {
         return ALIAS.marks(object) || IMPORT.marks(object);
     }
 
+    /** Whether the object is a version of a secret that has no value. */
+    public static boolean standsForValue(Attributes object) {
+        return UNWRITTEN_SECRET.marks(object) || DESTROYED_SECRET.marks(object);
+    }
+
     /** Empty unless the object is a placeholder of this kind. */
     public Optional<String> subject(Attributes object) {
         return marks(object) ? Optional.of(object.text(AttributeType.VENDOR_SUBJECT)) : Optional.empty();

@@ -203,6 +203,17 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
         return new Decision.Accepted<>(event(entries, true).toList(), Result.NOTHING);
     }
 
+    /** Records in a new version of a secret that the versions before {@code oldest} are gone. */
+    Decision<TokenEvent> beginningAt(ObjectHandle newest, int oldest) {
+        Constraints before = states().of(newest).constraints();
+        KeyConstraints lowest =
+                KeyEdits.applied(List.of(new KeyEdit.MinDecryptionVersion(oldest)), KeyConstraints.NONE);
+        Constraints after =
+                new Constraints(before.ofKey().tightenedBy(lowest), before.ofVersion(), before.editedMillis());
+        return new Decision.Accepted<>(
+                event(entries(newest, after).toList(), false).toList(), Result.NOTHING);
+    }
+
     /** @param isNamed whether the edits of a single version apply to this one */
     private Constraints edited(ObjectHandle main, List<KeyEdit> edits, boolean isNamed) {
         Constraints before = states().of(main).constraints();

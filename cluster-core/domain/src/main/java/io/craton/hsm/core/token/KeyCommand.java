@@ -2,7 +2,10 @@ package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -10,6 +13,7 @@ import io.craton.hsm.core.limit.LimitChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A change of a key, which {@link TokenMachine#decide} decides. The result lists the objects that it has created or
@@ -18,47 +22,85 @@ import java.util.function.UnaryOperator;
 public sealed interface KeyCommand {
     Requester by();
 
-    /** Any part of the key. */
-    ObjectHandle key();
-
     /** The objects that the command stores. */
     List<NewObject> objects();
+
+    /** The changes that it may make besides storing them. */
+    default Stream<KeyChange> changes() {
+        return switch (this) {
+            case Apply it -> Stream.of(it.change());
+            case Create it -> it.creation().then().stream();
+            case AddVersion it -> it.options().stream().flatMap(options -> options.then().stream());
+            case ChangeSecret it -> it.change().changes();
+            case ReplaceCertificates _ -> Stream.empty();
+        };
+    }
 
     /** The command with its objects in another sealed form. */
     KeyCommand resealed(UnaryOperator<NewObject> reseal);
 
     /** Whether the decision must wait until the nodes agree on the time. Stopping a key never waits. */
     default boolean needsTime() {
-        return switch (this) {
-            case AddVersion _ -> true;
-            case ReplaceCertificates _ -> false;
-            case Apply it ->
-                switch (it.change()) {
-                    case KeyChange.SetState change -> change.to() == KeyState.ACTIVE;
-                    case KeyChange.SetLimits(LimitChange change) ->
-                        change instanceof LimitChange.SetLimits set
-                                && set.usedToday().isPresent();
-                    case KeyChange.CompleteRotation _,
-                            KeyChange.AllocateUses _,
-                            KeyChange.UseCopy _,
-                            KeyChange.UndoRotation _,
-                            KeyChange.SetSchedule _,
-                            KeyChange.ScheduleDeletion _,
-                            KeyChange.DestroyIfDue _ -> true;
-                    case KeyChange.RemoveSchedule _,
-                            KeyChange.SetHold _,
-                            KeyChange.CancelDeletion _,
-                            KeyChange.Destroy _,
-                            KeyChange.Purge _,
-                            KeyChange.Rename _,
-                            KeyChange.Edit _,
-                            KeyChange.RepeatEdit _,
-                            KeyChange.RepeatState _ -> false;
-                };
+        return this instanceof AddVersion
+                || (this instanceof ChangeSecret it && it.change() instanceof SecretChange.Write)
+                || changes().flatMap(KeyChange::steps).anyMatch(KeyCommand::needsTime);
+    }
+
+    private static boolean needsTime(KeyChange.Single step) {
+        return switch (step) {
+            case KeyChange.SetState change -> change.to() == KeyState.ACTIVE;
+            case KeyChange.SetLimits(LimitChange change) ->
+                change instanceof LimitChange.SetLimits set && set.usedToday().isPresent();
+            case KeyChange.CompleteRotation _,
+                    KeyChange.AllocateUses _,
+                    KeyChange.UseCopy _,
+                    KeyChange.UndoRotation _,
+                    KeyChange.SetSchedule _,
+                    KeyChange.ScheduleDeletion _,
+                    KeyChange.DestroyIfDue _ -> true;
+            case KeyChange.RemoveSchedule _,
+                    KeyChange.SetHold _,
+                    KeyChange.CancelDeletion _,
+                    KeyChange.Destroy _,
+                    KeyChange.Purge _,
+                    KeyChange.Rename _,
+                    KeyChange.Edit _,
+                    KeyChange.RepeatEdit _,
+                    KeyChange.RepeatState _ -> false;
         };
     }
 
-    record Apply(Requester by, ObjectHandle key, KeyChange change) implements KeyCommand {
+    /** A command that names a key. */
+    sealed interface OfKey extends KeyCommand {
+        KeyTarget target();
+    }
+
+    /** Stores the first version of a key, unless another key has its name or ID. Needs a session. */
+    record Create(Requester by, List<NewObject> objects, KeyCreation creation) implements KeyCommand {
+        @Override
+        public KeyCommand resealed(UnaryOperator<NewObject> reseal) {
+            return new Create(by, objects.stream().map(reseal).toList(), creation);
+        }
+    }
+
+    /**
+     * Needs a session.
+     *
+     * @param objects the data object that the change may store; none if the requester may not create it
+     */
+    record ChangeSecret(Requester by, KeyTarget target, SecretChange change, List<NewObject> objects) implements OfKey {
+        @Override
+        public KeyCommand resealed(UnaryOperator<NewObject> reseal) {
+            return new ChangeSecret(
+                    by, target, change, objects.stream().map(reseal).toList());
+        }
+    }
+
+    record Apply(Requester by, KeyTarget target, KeyChange change) implements OfKey {
+        public Apply(Requester by, ObjectHandle key, KeyChange change) {
+            this(by, KeyTarget.of(key), change);
+        }
+
         @Override
         public List<NewObject> objects() {
             return List.of();
@@ -80,19 +122,19 @@ public sealed interface KeyCommand {
      */
     record AddVersion(
             Requester by,
-            ObjectHandle key,
+            KeyTarget target,
             Optional<VersionOptions> options,
             Optional<Successor> plan,
             List<NewObject> objects,
             boolean isStaged)
-            implements KeyCommand {
+            implements OfKey {
         public AddVersion(
                 Requester by,
                 ObjectHandle key,
                 Optional<VersionOptions> options,
                 Optional<Successor> plan,
                 List<NewObject> objects) {
-            this(by, key, options, plan, objects, false);
+            this(by, KeyTarget.of(key), options, plan, objects, false);
         }
 
         List<KeyEdit> edits() {
@@ -102,7 +144,7 @@ public sealed interface KeyCommand {
         @Override
         public KeyCommand resealed(UnaryOperator<NewObject> reseal) {
             return new AddVersion(
-                    by, key, options, plan, objects.stream().map(reseal).toList(), isStaged);
+                    by, target, options, plan, objects.stream().map(reseal).toList(), isStaged);
         }
     }
 
@@ -111,10 +153,11 @@ public sealed interface KeyCommand {
      *
      * @param objects certificates of the key, and of its issuers
      */
-    record ReplaceCertificates(Requester by, ObjectHandle key, List<NewObject> objects) implements KeyCommand {
+    record ReplaceCertificates(Requester by, KeyTarget target, List<NewObject> objects) implements OfKey {
         @Override
         public KeyCommand resealed(UnaryOperator<NewObject> reseal) {
-            return new ReplaceCertificates(by, key, objects.stream().map(reseal).toList());
+            return new ReplaceCertificates(
+                    by, target, objects.stream().map(reseal).toList());
         }
     }
 }

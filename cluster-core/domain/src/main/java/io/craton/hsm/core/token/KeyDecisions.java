@@ -24,67 +24,22 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Decides a {@link KeyCommand}. All its events are written together. Pure. */
+/** Decides one step of a {@link KeyCommand}. Pure. */
 final class KeyDecisions {
     private final TokenKeys keys;
     private final KeyAccess access;
     private final KeyClock clock;
     private final ObjectHandle key;
 
-    private KeyDecisions(TokenKeys keys, KeyCommand command, KeyClock clock) {
-        this.keys = keys;
-        this.access = new KeyAccess(keys, command.by());
+    /** @param key a part that the requester sees */
+    KeyDecisions(KeyAccess access, ObjectHandle key, KeyClock clock) {
+        this.keys = access.keys();
+        this.access = access;
         this.clock = clock;
-        this.key = command.key();
+        this.key = key;
     }
 
-    /** A command in a session also records its result, which a retry gets. */
-    static Decision<TokenEvent> decide(TokenKeys keys, KeyCommand command, KeyClock clock) {
-        Optional<Requester.InSession> session = command.by().session();
-        if (session.isEmpty()) {
-            return new KeyDecisions(keys, command, clock).decide(command);
-        }
-        TokenEvent.Cause cause = session.get().cause();
-        Decision<TokenEvent> earlier = TokenMachine.decide(keys.state(), new TokenCommand.FindResult(cause));
-        if (!(earlier instanceof Decision.Accepted<TokenEvent>)) {
-            return earlier;
-        }
-        boolean isPrivate = command.objects().stream().anyMatch(NewObject::isPrivate);
-        return TokenMachine.mayWrite(
-                        keys.state(), session.get().application(), session.get().handle(), isPrivate)
-                .map(Decision::<TokenEvent>refused)
-                .orElseGet(() -> recorded(new KeyDecisions(keys, command, clock).decide(command), cause));
-    }
-
-    private static Decision<TokenEvent> recorded(Decision<TokenEvent> decision, TokenEvent.Cause cause) {
-        if (!(decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result result))) {
-            return decision;
-        }
-        List<ObjectHandle> objects = result instanceof Result.Objects(List<ObjectHandle> handles) ? handles : List.of();
-        TokenEvent done = new TokenEvent.KeyRequestDone(
-                cause, objects.stream().limit(TokenLimits.MAX_OBJECTS_AT_ONCE).toList());
-        return new Decision.Accepted<>(
-                Stream.concat(events.stream(), Stream.of(done)).toList(), new Result.Objects(objects));
-    }
-
-    private Decision<TokenEvent> decide(KeyCommand command) {
-        if (command instanceof KeyCommand.Apply(Requester _, ObjectHandle _, KeyChange.RepeatState it)) {
-            return new KeyStateDecisions(keys).repeat(key, it.change());
-        }
-        if (keys.state().identity().isEmpty() || !access.sees(key)) {
-            return Decision.refused(KeyRefusal.NO_SUCH_KEY);
-        }
-        return switch (command) {
-            case KeyCommand.Apply it -> apply(it.change());
-            case KeyCommand.AddVersion it -> rotation().add(it);
-            case KeyCommand.ReplaceCertificates it ->
-                access.refusal(version(), Right.CREATE, Right.DESTROY)
-                        .or(() -> access.ownerRefusal(keys.mainOf(key)))
-                        .orElseGet(() -> replaceCertificates(it));
-        };
-    }
-
-    private Decision<TokenEvent> apply(KeyChange change) {
+    Decision<TokenEvent> apply(KeyChange.Single change) {
         return switch (change) {
             case KeyChange.SetState it ->
                 access.refusal(it.allVersions() ? allVersions() : version(), Right.LIFECYCLE)
@@ -334,7 +289,13 @@ final class KeyDecisions {
                 .allMatch(part -> ObjectRules.destroyable(part.attributes()).isDone());
     }
 
-    private Decision<TokenEvent> replaceCertificates(KeyCommand.ReplaceCertificates it) {
+    Decision<TokenEvent> replaceCertificates(KeyCommand.ReplaceCertificates it) {
+        return access.refusal(version(), Right.CREATE, Right.DESTROY)
+                .or(() -> access.ownerRefusal(keys.mainOf(key)))
+                .orElseGet(() -> withCertificates(it));
+    }
+
+    private Decision<TokenEvent> withCertificates(KeyCommand.ReplaceCertificates it) {
         Part main = keys.part(keys.mainOf(key)).orElse(null);
         List<StoredObject> objects = keys.numbered(it.objects());
         List<Part> added = keys.read(objects);

@@ -199,32 +199,47 @@ final class RotationDecisions {
                 || (present == KeyState.PRE_ACTIVE && (!successorWaits || validity.recorded() != KeyState.ACTIVE));
     }
 
-    Decision<TokenEvent> add(KeyCommand.AddVersion it) {
+    Decision<TokenEvent> add(ObjectHandle key, KeyCommand.AddVersion it) {
         if (it.objects().isEmpty() || it.objects().size() > Key.MAX_PARTS) {
             return Decision.refused(Fault.ARGUMENTS_BAD);
         }
         Octets uid = it.objects().getFirst().uid();
-        for (VersionRecord version : keys.seriesOf(it.key())) {
+        for (VersionRecord version : keys.seriesOf(key)) {
             if (state.outline(version.key()).orElseThrow().uid().equals(uid)) {
                 return new Decision.Accepted<>(List.of(), new Result.Objects(keys.partsOf(version.key())));
             }
         }
-        return refusal(it.key(), it.options(), it.plan().isPresent()).orElseGet(() -> {
-            Member current = keys.inStage(it.key(), Key.Stage.CURRENT)
-                    .flatMap(keys::member)
-                    .orElseThrow();
+        return refusal(key, it.options(), it.plan().isPresent()).orElseGet(() -> {
+            Member current =
+                    keys.inStage(key, Key.Stage.CURRENT).flatMap(keys::member).orElseThrow();
             List<StoredObject> created = keys.numbered(it.objects());
-            List<Part> parts = keys.read(created);
+            List<Part> parts = keys.read(created).stream()
+                    .map(part -> ownedLike(current, part))
+                    .toList();
             if (parts.size() < created.size()) {
                 return Decision.refused(KeyRefusal.NO_LOGIN);
             }
-            return (it.plan().isPresent() ? outdated(it.key(), it.plan().get(), it.options()) : unfit(current, parts))
+            return (it.plan().isPresent() ? outdated(key, it.plan().get(), it.options()) : unfit(current, parts))
                     .map(Decision::<TokenEvent>refused)
                     .orElseGet(() -> withPeriod(
                             constrained(current, named(current, parts).identifiedAs(current), created, it),
-                            it.key(),
+                            key,
                             it.edits()));
         });
+    }
+
+    /** A version of a secret is made without knowing the secret. */
+    private static Part ownedLike(Member current, Part part) {
+        if (!part.is(ObjectClass.DATA)) {
+            return part;
+        }
+        Attributes.Builder owned = part.attributes().toBuilder().remove(AttributeType.VENDOR_OWNER);
+        current.parts()
+                .getFirst()
+                .attributes()
+                .get(AttributeType.VENDOR_OWNER)
+                .ifPresent(it -> owned.put(AttributeType.VENDOR_OWNER, it));
+        return part.with(owned.build());
     }
 
     private Optional<KeyRefusal> outdated(ObjectHandle key, Successor plan, Optional<VersionOptions> options) {

@@ -94,11 +94,7 @@ public final class TokenMachine {
             case TokenCommand.FindResult _ -> Decision.unchanged();
             case TokenCommand.CreateObjects it ->
                 DeviceDecisions.admitted(state, it.objects(), createObjects(new TokenKeys(state, reader), it));
-            case TokenCommand.ChangeKey it ->
-                DeviceDecisions.admitted(
-                        state,
-                        it.command().objects(),
-                        KeyDecisions.decide(new TokenKeys(state, reader), it.command(), it.clock()));
+            case TokenCommand.ChangeKey it -> decideKey(state, it, reader).decision();
             case TokenCommand.Duplicate it -> KeyStateDecisions.duplicate(state, it.object(), it.isBackup());
             case TokenCommand.ReportUses it ->
                 state.identity().isEmpty() || state.usage().has(it.report())
@@ -107,6 +103,11 @@ public final class TokenMachine {
             case TokenCommand.ChangeObject it -> changeObject(new TokenKeys(state, reader), it);
             case TokenCommand.DestroyObject it -> destroyObject(new TokenKeys(state, reader), it);
         };
+    }
+
+    /** As {@link #decide}, with what the answer to the command needs. */
+    public static KeyDecision decideKey(TokenState state, TokenCommand.ChangeKey command, ObjectReader reader) {
+        return KeyTransaction.decide(new TokenKeys(state, reader), command.command(), command.clock());
     }
 
     /**
@@ -383,7 +384,7 @@ public final class TokenMachine {
         return new Decision.Accepted<>(events, Result.NOTHING);
     }
 
-    private static Decision<TokenEvent> createObjects(TokenKeys keys, TokenCommand.CreateObjects it) {
+    static Decision<TokenEvent> createObjects(TokenKeys keys, TokenCommand.CreateObjects it) {
         TokenState state = keys.state();
         boolean anyPrivate = it.objects().stream().anyMatch(NewObject::isPrivate);
         Optional<Fault> fault = mayWrite(state, it.application(), it.session(), anyPrivate);

@@ -106,23 +106,20 @@ class TokenLeaderTest {
     }
 
     @Test
-    void destroysAnObjectOnlyAfterTheWriteThatHasChangedIt() {
+    void describesWhatEachChangeOfAWriteLeavesAndAnswersAfterTheCommit() {
         List<ObjectHandle> changed = List.of(ObjectHandle.ofToken(1));
         leader.recovered(STATE);
-        List.of(
-                        new TokenEvent.HoldChanged(changed, KeyHold.OPERATOR, false),
-                        new TokenEvent.PartsDestroyed(List.of(ObjectHandle.ofToken(2))),
-                        new TokenEvent.PartsDestroyed(changed),
-                        new TokenEvent.PartsDestroyed(List.of(ObjectHandle.ofToken(3))))
-                .forEach(event -> leader.change(_ -> Decision.accepted(event, Result.NOTHING), (_, _) -> done.add("")));
+        List.of(new TokenEvent.HoldChanged(changed, KeyHold.OPERATOR, false), new TokenEvent.PartsDestroyed(changed))
+                .forEach(event -> leader.changeAndDescribe(
+                        _ -> Decision.accepted(event, Result.NOTHING),
+                        (left, _) -> () -> done.add("stamp +" + (left.stamp() - STATE.stamp()))));
 
         run();
         assertThat(writes).containsExactly(2);
-        commit();
-        commit();
+        assertThat(done).isEmpty();
 
-        assertThat(writes).containsExactly(2, 2);
-        assertThat(done).hasSize(4);
+        commit();
+        assertThat(done).containsExactly("stamp +1", "stamp +2");
     }
 
     @Test

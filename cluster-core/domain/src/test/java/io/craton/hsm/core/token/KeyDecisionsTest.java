@@ -25,6 +25,7 @@ import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.PartLedger;
 import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.ScheduledDeletion;
@@ -400,10 +401,11 @@ final class KeyDecisionsTest {
         ObjectHandle key = create(privateKey("www"));
         ObjectHandle former = create(certificate("www"));
 
-        assertThat(done(new KeyCommand.ReplaceCertificates(inSession(), key, sealed(certificate("other")))))
+        assertThat(done(new KeyCommand.ReplaceCertificates(
+                        inSession(), KeyTarget.of(key), sealed(certificate("other")))))
                 .isEqualTo(refused(KeyRefusal.WRONG_CERTIFICATE));
         List<ObjectHandle> added = ((Result.Objects) done(new KeyCommand.ReplaceCertificates(
-                        inSession(), key, sealed(certificate("ca"), certificate("www")))))
+                        inSession(), KeyTarget.of(key), sealed(certificate("ca"), certificate("www")))))
                 .handles();
 
         assertThat(key(key).handles()).containsExactly(key, added.getLast());

@@ -3,9 +3,8 @@ package io.craton.hsm.kms.azure;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.keys.exchange.PendingCertificate;
-import io.craton.hsm.keys.secret.VersionedSecrets;
 
 /** The collections of a vault. A key with a certificate appears in all three. */
 enum ItemKind {
@@ -49,7 +48,7 @@ enum ItemKind {
     boolean includes(Key key) {
         return switch (this) {
             case KEY -> key.main().isKey();
-            case SECRET -> VersionedSecrets.isSecret(key) && !NameRules.isSetting(key.name());
+            case SECRET -> KindOfKey.SECRET.includes(key);
             case CERTIFICATE, CERTIFICATE_FILE ->
                 key.main().isKey()
                         && (!key.current().certificates().isEmpty()

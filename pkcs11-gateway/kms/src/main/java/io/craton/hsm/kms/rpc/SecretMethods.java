@@ -23,10 +23,7 @@ final class SecretMethods {
     private static Message put(RpcCall call, PutSecretRequest request) {
         VersionedSecrets.Written written = call.keys()
                 .secrets()
-                .put(
-                        request.getName(),
-                        OptionalInt.of(request.getCurrentVersion()),
-                        _ -> Octets.of(request.getValue()));
+                .put(request.getName(), OptionalInt.of(request.getCurrentVersion()), Octets.of(request.getValue()));
         return KeyMessages.of(call.keys(), written.secret().key());
     }
 

@@ -2,6 +2,7 @@ package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.device.Devices;
+import io.craton.hsm.actors.edge.object.KeyCommandSender;
 import io.craton.hsm.actors.edge.object.KeyEncapsulation;
 import io.craton.hsm.actors.edge.object.KeyMaterialFactory;
 import io.craton.hsm.actors.edge.object.KeyPairFactory;
@@ -207,7 +208,8 @@ public final class Edge implements AutoCloseable {
                 new EncryptionBudget(client),
                 limits,
                 approvals);
-        ObjectPlacement placement = new ObjectPlacement(registry, sessions, crypto, transit, kept, time);
+        ObjectPlacement placement = new ObjectPlacement(
+                registry, sessions, new KeyCommandSender(client, sessions), crypto, transit, kept, time);
         ObjectFactory factory =
                 new ObjectFactory(registry, sessions, access, crypto, custodians, custodian, maker, placement);
         KeyTransport transport = new KeyTransport(access, data, factory, custodians);

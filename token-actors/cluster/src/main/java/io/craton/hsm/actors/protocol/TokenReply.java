@@ -115,7 +115,8 @@ public sealed interface TokenReply extends ClusterMessage {
 
     record Busiest(TokenUsage usage) implements TokenReply {}
 
-    record KeyDone(KeyChangeResult change) implements TokenReply {}
+    /** @param change has only its report if the command was refused */
+    record KeyDone(KeyChangeResult change, Optional<Refusal> refusal) implements TokenReply {}
 
     /** An answer to a question about keys. */
     sealed interface KeyReply extends TokenReply {

@@ -7,11 +7,14 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.SearchDigests;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.Decision;
+import io.craton.hsm.core.token.KeyCommand;
+import io.craton.hsm.core.token.KeyDecision;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.ObjectReader;
 import io.craton.hsm.core.token.StoredObject;
@@ -79,13 +82,17 @@ final class ObjectVault implements AutoCloseable {
 
     /** Decides a command, with its new objects sealed for storage. */
     Decision<TokenEvent> decide(TokenState state, TokenCommand command) {
-        TokenCommand sealed = switch (command) {
-            case TokenCommand.CreateObjects it -> it.resealed(object -> reseal(object, state));
-            case TokenCommand.ChangeKey it ->
-                new TokenCommand.ChangeKey(it.command().resealed(object -> reseal(object, state)), it.clock());
-            case TokenCommand other -> other;
-        };
+        TokenCommand sealed = command instanceof TokenCommand.CreateObjects it
+                ? it.resealed(object -> reseal(object, state))
+                : command;
         return TokenMachine.decide(state, sealed, keys(state).reader());
+    }
+
+    /** The same for a change of a key. */
+    KeyDecision decide(TokenState state, KeyCommand command, KeyClock clock) {
+        TokenCommand.ChangeKey sealed =
+                new TokenCommand.ChangeKey(command.resealed(object -> reseal(object, state)), clock);
+        return TokenMachine.decideKey(state, sealed, keys(state).reader());
     }
 
     /** Reseals a new object from its transit form for storage. */

@@ -75,8 +75,6 @@ final class ReadHandler {
             case TokenMessage.AskAboutKeys it
             when it.query() instanceof KeyQuestion.ListDue due
                     && it.by().session().isEmpty() -> inSteps(reader.due(due), it.replyTo());
-            case TokenMessage.AskAboutKeys it
-            when it.query() instanceof KeyQuestion.Find find && find.isJustCreated() -> created(state, it);
             case TokenMessage.AskAboutKeys it -> keys(it);
             case TokenMessage.LookUp it ->
                 it.by().session().ifPresentOrElse(session -> lookUp(state, it, session), () -> keys(it.plain()));
@@ -133,18 +131,6 @@ final class ReadHandler {
         if (!defers(session.application(), found, later -> answer(later, question))) {
             replyTo.tell(found.reply());
         }
-    }
-
-    /**
-     * A new key is sent immediately. Handles are never used again, so a state that has the key is at least as recent as
-     * its creation, and was the latest one at some instant of the request that has created it.
-     */
-    private void created(TokenState state, TokenMessage.AskAboutKeys it) {
-        TokenReader.Read found = reader.keys(state, it);
-        it.by()
-                .session()
-                .filter(_ -> found.reply() instanceof TokenReply.KeysRead(KeyQuestion.Found _))
-                .ifPresentOrElse(session -> tellNow(session, found, it, it.replyTo()), () -> keys(it));
     }
 
     private void keys(TokenMessage.AskAboutKeys it) {

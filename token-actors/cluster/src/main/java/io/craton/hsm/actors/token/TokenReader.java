@@ -33,7 +33,7 @@ import io.craton.hsm.core.token.ContextLogins;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.DueScan;
 import io.craton.hsm.core.token.EncryptionLedger;
-import io.craton.hsm.core.token.KeyCommand;
+import io.craton.hsm.core.token.KeyDecision;
 import io.craton.hsm.core.token.KeyViews;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.Requester;
@@ -286,16 +286,19 @@ final class TokenReader {
         };
     }
 
-    /** @param state includes the change */
-    TokenReply keyChanged(TokenState state, KeyCommand command, Decision<TokenEvent> decision) {
-        TokenReply plain = TokenReplies.of(decision);
+    /**
+     * @param state includes the change, and no later one
+     * @param admitted the decision, or the refusal that the node has put in its place
+     */
+    TokenReply keyChanged(TokenState state, KeyDecision decided, Decision<TokenEvent> admitted) {
+        TokenReply plain = TokenReplies.of(admitted);
         TokenReply first = plain instanceof TokenReply.Repeated it ? it.first() : plain;
-        if (!(first instanceof TokenReply.Answer(Result result))) {
-            return plain;
+        if (first instanceof TokenReply.Refusal refusal) {
+            KeyChangeResult nothing = new KeyChangeResult(Optional.empty(), List.of(), decided.report());
+            return new TokenReply.KeyDone(nothing, Optional.of(refusal));
         }
-        TokenReply done = new TokenReply.KeyDone(new KeyChangeResult(
-                new KeyViews(vault.keys(state), command.by(), clock()).key(command.key()),
-                result instanceof Result.Objects it ? it.handles() : List.of()));
+        List<ObjectHandle> objects = first instanceof TokenReply.Answer(Result.Objects it) ? it.handles() : List.of();
+        TokenReply done = new TokenReply.KeyDone(decided.result(vault.keys(state), objects), Optional.empty());
         return plain instanceof TokenReply.Repeated ? new TokenReply.Repeated(done) : done;
     }
 

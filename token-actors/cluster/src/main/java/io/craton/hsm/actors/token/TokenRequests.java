@@ -16,6 +16,8 @@ import io.craton.hsm.core.leader.TokenLeader;
 import io.craton.hsm.core.leader.WrittenObjects;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.DeviceDecisions;
+import io.craton.hsm.core.token.KeyCommand;
+import io.craton.hsm.core.token.KeyDecision;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.SessionNumbering;
 import io.craton.hsm.core.token.TokenCommand;
@@ -25,7 +27,9 @@ import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -181,12 +185,35 @@ final class TokenRequests implements AutoCloseable {
                 (now, decided) -> it.replyTo().tell(reader.reserved(now, decided.decision())));
     }
 
-    /** Even a change that is already recorded is answered only when no lease holder can ignore it. */
     private void changeKey(TokenMessage.ChangeKey it) {
-        change(new TokenCommand.ChangeKey(it.command(), reader.clock()), (now, decided) -> {
-            TokenReply reply = reader.keyChanged(now, it.command(), decided.decision());
-            leader.whenSafe(true, () -> it.replyTo().tell(reply));
-        });
+        KeyClock clock = reader.clock();
+        AtomicReference<KeyDecision> latest = new AtomicReference<>();
+        leader.changeAndDescribe(
+                now -> {
+                    latest.set(vault.decide(now, it.command(), clock));
+                    return Objects.requireNonNull(latest.get()).decision();
+                },
+                (left, decided) -> {
+                    TokenReply reply =
+                            reader.keyChanged(left, Objects.requireNonNull(latest.get()), decided.decision());
+                    return () ->
+                            answer(it.command(), decided, () -> it.replyTo().tell(reply));
+                });
+    }
+
+    /**
+     * Even a change that is already recorded is answered only when no lease holder can ignore it. A new key or secret does
+     * not wait for the revocations of others.
+     */
+    private void answer(KeyCommand command, ChangeOutcome decided, Runnable reply) {
+        boolean isNew = decided.decision() instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, var _)
+                && !events.isEmpty()
+                && events.getFirst() instanceof TokenEvent.ObjectsCreated;
+        if (isNew || command instanceof KeyCommand.Create) {
+            leader.answer(decided, command.changes().findAny().isPresent(), reply);
+        } else {
+            leader.whenSafe(true, reply);
+        }
     }
 
     private void reseal(TokenState state, TokenMessage.Reseal it) {

@@ -34,6 +34,7 @@ import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.actors.view.TokenUsage;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Owner;
+import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.device.Arrangement;
 import io.craton.hsm.core.device.DeviceBinding;
@@ -63,12 +64,16 @@ import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.SearchPage;
+import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionOptions;
@@ -525,6 +530,26 @@ public final class MessageRegistry {
             new Entry(1205, KeyEdit.RotationPeriod.class),
             new Entry(1271, KeyEdit.ApprovalRequired.class));
 
+    /** 1300 to 1339: commands about keys, and their reports. */
+    private static final List<Entry> KEY_COMMANDS = List.of(
+            new Entry(1300, KeyTarget.class),
+            new Entry(1301, KindOfKey.class),
+            new Entry(1302, KeyCommand.Create.class),
+            new Entry(1303, KeyCommand.ChangeSecret.class),
+            new Entry(1304, SecretChange.Write.class),
+            new Entry(1305, SecretChange.Configure.class),
+            new Entry(1306, SecretChange.Destroy.class),
+            new Entry(1307, KeyChange.All.class),
+            new Entry(1308, KeyChange.OfVersions.class),
+            new Entry(1309, KeyChange.OfOther.class),
+            new Entry(1310, KeyReport.class),
+            new Entry(1311, KeyReport.Name.class),
+            new Entry(1312, KeyReport.Changed.class),
+            new Entry(1313, KeyReport.Created.class),
+            new Entry(1314, KeyReport.Added.class),
+            new Entry(1315, KeyReport.Refused.class),
+            new Entry(1316, ObjectName.class));
+
     private static final MessageRegistry STANDARD = new MessageRegistry(Stream.of(
                     VALUES,
                     ROUTING,
@@ -535,6 +560,7 @@ public final class MessageRegistry {
                     KEY_STATES,
                     LIMITS,
                     KEYS,
+                    KEY_COMMANDS,
                     EDITS,
                     BACKUPS,
                     DEVICE_KEYS,

@@ -17,7 +17,6 @@ import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lease.LeaseDurations;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -29,7 +28,6 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -282,22 +280,17 @@ class RevocationTest {
     }
 
     @Test
-    void aDeposedLeaderDescribesOnlyAKeyThatWasJustCreatedAndThatItHas() {
+    void aDeposedLeaderDescribesNoKey() {
         TestApplication onOldLeader = new TestApplication(cluster, "n1");
         SessionHandle session = onOldLeader.openLoggedIn(slot);
-        BiFunction<ObjectHandle, KeyRequest.Freshness, Outcome<Key>> find = (part, freshness) -> onOldLeader
-                .at()
-                .ask(
-                        onOldLeader.call(Duration.ofSeconds(1)),
-                        new KeyRequest.Find(KeyScope.of(session), new KeySelector.WithHandle(part), freshness));
-        ObjectHandle before = onOldLeader.hmacKey(session, true);
+        KeySelector key = new KeySelector.WithHandle(onOldLeader.hmacKey(session, true));
         cluster.consensus().leadBehindTheBackOfTheOldOne("n2");
-        ObjectHandle after = owner.hmacKey(owning, true);
 
-        assertThat(done(find.apply(before, KeyRequest.Freshness.SINCE_CREATION)).selected())
-                .isEqualTo(before);
-        assertRefused(find.apply(after, KeyRequest.Freshness.SINCE_CREATION), Fault.DEVICE_ERROR);
-        assertRefused(find.apply(before, KeyRequest.Freshness.LATEST), Fault.DEVICE_ERROR);
+        assertRefused(
+                onOldLeader
+                        .at()
+                        .ask(onOldLeader.call(Duration.ofSeconds(1)), new KeyRequest.Find(KeyScope.of(session), key)),
+                Fault.DEVICE_ERROR);
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.actors.view.TokenUsage;
 import io.craton.hsm.actors.wire.Cases;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.device.Arrangement;
 import io.craton.hsm.core.device.DeviceBinding;
@@ -37,17 +38,22 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyDependencies;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.SearchPage;
+import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionOptions;
@@ -109,6 +115,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -254,6 +261,9 @@ class TravellingMessagesTest {
                 new KeyChange.Rename("web"),
                 new KeyChange.UndoRotation(2, 1),
                 new KeyChange.DestroyIfDue(),
+                new KeyChange.All(new KeyChange.Purge(), new KeyChange.RemoveSchedule()),
+                new KeyChange.OfVersions(List.of(1, 3), new KeyChange.Destroy(false)),
+                new KeyChange.OfOther(KeyTarget.of(KeySelector.name("web"), KindOfKey.KEY), new KeyChange.Purge()),
                 new KeyChange.RepeatState(SUSPENSION));
         List<NewObject> objects = List.of(new NewObject(BLOB, true, BLOB, Optional.empty()));
         List<KeyCommand> commands = new ArrayList<>(List.of(
@@ -263,7 +273,14 @@ class TravellingMessagesTest {
                         Optional.of(new VersionOptions(1, 2, Staging.NEVER)),
                         Optional.of(PLAN),
                         objects),
-                new KeyCommand.ReplaceCertificates(REQUESTER, OBJECT, objects)));
+                new KeyCommand.Create(REQUESTER, objects, KeyCreation.DEFAULT.followedBy(changes)),
+                new KeyCommand.ReplaceCertificates(REQUESTER, KeyTarget.of(OBJECT), objects)));
+        Stream.of(
+                        new SecretChange.Write(Optional.of(3), List.of(), List.of(), changes),
+                        new SecretChange.Configure(List.of(new KeyEdit.KeptVersions(2)), List.of()),
+                        new SecretChange.Destroy(List.of(1, 2)))
+                .forEach(change ->
+                        commands.add(new KeyCommand.ChangeSecret(REQUESTER, KeyTarget.of(OBJECT), change, objects)));
         changes.forEach(change -> commands.add(new KeyCommand.Apply(REQUESTER, OBJECT, change)));
 
         commands.forEach(command -> assertTravels(new TokenMessage.ChangeKey(command, replyTo)));
@@ -476,7 +493,27 @@ class TravellingMessagesTest {
                         21),
                 new TokenReply.Refusal(Fault.ACTION_PROHIBITED, Optional.of(KeyRefusal.NOT_DUE)),
                 new TokenReply.Refusal(Fault.ATTRIBUTE_READ_ONLY, Optional.of(KeyRule.KEY_GAINS_USE)),
-                new TokenReply.KeyDone(new KeyChangeResult(Optional.of(KEY), List.of(OBJECT))),
+                new TokenReply.KeyDone(
+                        new KeyChangeResult(
+                                Optional.of(KEY),
+                                List.of(OBJECT),
+                                new KeyReport(
+                                        Optional.of(OBJECT),
+                                        List.of(new KeyReport.Name(OBJECT, new ObjectName("web", "01"))),
+                                        List.of(
+                                                new KeyReport.Created(List.of(), List.of(OBJECT)),
+                                                new KeyReport.Added(
+                                                        OBJECT,
+                                                        new VersionOptions(1, 0, Staging.NEVER),
+                                                        2,
+                                                        List.of(OBJECT)),
+                                                new KeyReport.Changed(OBJECT, new KeyChange.Purge(), List.of(OBJECT))),
+                                        Optional.of(new KeyReport.Refused(
+                                                OBJECT,
+                                                new KeyChange.Purge(),
+                                                Fault.ACTION_PROHIBITED,
+                                                Optional.of(KeyRefusal.NOT_GRANTED))))),
+                        Optional.of(new TokenReply.Refusal(Fault.DEVICE_MEMORY))),
                 new TokenReply.KeysRead(new KeyQuestion.Found(KEY)),
                 new TokenReply.LeasedKeyState(OBJECT, KeyValidity.UNRESTRICTED, true, 3, 4),
                 new TokenReply.Resealed(3),

@@ -5,7 +5,6 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
-import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.HsmRequest;
@@ -18,8 +17,12 @@ import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.KeyHold;
@@ -37,15 +40,12 @@ import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import io.craton.hsm.keys.token.TokenRefusals;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Secrets such as passwords, which applications store and read back. A secret is a {@link Key} whose versions are private
@@ -56,17 +56,13 @@ public final class VersionedSecrets {
     /** In Base64, it fits into one request of every protocol. */
     public static final int MAX_BYTES = ObjectLimits.MAX_SECRET_BYTES;
 
-    /** Why a write is refused that has to name the current version. */
-    public enum VersionRefusal implements Reason {
-        VERSION_MISSING,
-        VERSION_OUTDATED
-    }
-
     /** Each failed attempt means that another write has succeeded. */
-    private static final int MAX_ATTEMPTS = 32;
+    private static final int MAX_PATCH_ATTEMPTS = 32;
 
-    private static final Set<ProblemKind> LOST_RACE =
-            Set.of(ProblemKind.CONFLICT, ProblemKind.NAME_TAKEN, ProblemKind.NOT_FOUND);
+    /** Far more than a secret has, because clients name whole ranges. */
+    private static final int MAX_NAMED_VERSIONS = 50_000;
+
+    private static final KeySelector.Named DEFAULTS = KeySelector.secret(NameRules.SECRET_DEFAULTS);
 
     /** @param notTrimmed why versions beyond the limit were not destroyed; the next write tries again */
     public record Written(StoredSecret secret, SecretVersion version, Optional<Refusal> notTrimmed) {}
@@ -98,19 +94,14 @@ public final class VersionedSecrets {
 
     /** Empty also for the name of a setting, and for the label of a single version. */
     public Optional<StoredSecret> lookUp(String name) {
-        return stored(name).filter(it -> !NameRules.isSetting(it.key().name()));
-    }
-
-    private Optional<StoredSecret> stored(String name) {
-        // Only the exact label of a setting needs the right to destroy.
-        return keys.lookUpWhole(
-                        NameRules.isSetting(name) ? KeySelector.secret(name) : token.named(NameKind.SECRET, name))
-                .filter(VersionedSecrets::isSecret)
+        return keys.lookUpWhole(token.named(NameKind.SECRET, name))
+                .filter(KindOfKey.SECRET::includes)
                 .map(StoredSecret::new);
     }
 
-    public static boolean isSecret(Key key) {
-        return key.main().kind() == NameKind.SECRET && key.current().stage() == Key.Stage.CURRENT;
+    /** What a name means in a change, as in {@link #lookUp}. */
+    public KeyTarget target(String name) {
+        return KeyTarget.of(token.named(NameKind.SECRET, name), KindOfKey.SECRET);
     }
 
     /**
@@ -121,7 +112,7 @@ public final class VersionedSecrets {
     public void list(String prefix, Consumer<StoredSecret> each) {
         boolean isComplete = keys.list(prefix, key -> {
             String name = key.name();
-            if (isSecret(key) && name.startsWith(prefix) && !name.equals(prefix) && !NameRules.isSetting(name)) {
+            if (KindOfKey.SECRET.includes(key) && name.startsWith(prefix) && !name.equals(prefix)) {
                 each.accept(new StoredSecret(key));
             }
         });
@@ -168,22 +159,22 @@ public final class VersionedSecrets {
     }
 
     private Key create(String name, Attributes content, List<KeyEdit> edits) {
-        Template first = template(spelling.apply(name), KeyEdits.applied(edits, content));
+        Template first = Template.of(object(name, KeyEdits.applied(edits, content)));
         try {
             return token.createKey(
-                    name,
-                    KeyCreation.DEFAULT.with(
-                            Stream.concat(ofNewSecret.stream(), edits.stream()).toList()),
-                    session -> new HsmRequest.CreateObject(session, first));
+                    name, KeyCreation.DEFAULT.with(edits), session -> new HsmRequest.CreateObject(session, first));
         } catch (Refusal refusal) {
-            throw refusal.is(KeyRefusal.NAME_TAKEN) && !Placeholder.standsForKey(content)
-                    ? new Refusal(
-                                    ProblemKind.NAME_TAKEN,
-                                    "Token " + token.name() + " already has a secret named " + Wording.quote(name)
-                                            + ".")
-                            .because(KeyRefusal.NAME_TAKEN)
-                    : refusal;
+            throw Placeholder.standsForKey(content) ? refusal : explained(refusal, name);
         }
+    }
+
+    private Refusal explained(Refusal refusal, String name) {
+        return refusal.is(KeyRefusal.NAME_TAKEN)
+                ? new Refusal(
+                                ProblemKind.NAME_TAKEN,
+                                "Token " + token.name() + " already has a secret named " + Wording.quote(name) + ".")
+                        .because(KeyRefusal.NAME_TAKEN)
+                : refusal;
     }
 
     /**
@@ -193,131 +184,88 @@ public final class VersionedSecrets {
      */
     public Key addVersion(Key secret, Octets value) {
         checkSize(value.length());
-        return add(secret, value(value), List.of());
-    }
-
-    private Key add(Key secret, Attributes content, List<KeyEdit> edits) {
         Key.Version seen = requireSecret(secret.selectedVersion());
-        boolean replaces = SecretVersion.of(seen).isNotWritten() || Placeholder.DESTROYED_SECRET.marks(content);
-        Template next = template(secret.name(), content);
-        KeyChangeResult added = token.inSession(session -> new KeyRequest.AddVersion(
-                session,
-                seen.handle(),
-                seen.number(),
-                0,
-                replaces ? Staging.REPLACE : Staging.NEVER,
-                List.of(next),
-                edits));
-        ObjectHandle handle = added.objects().getFirst();
-        return added.key()
-                .flatMap(key -> key.versions().stream()
-                        .filter(it -> it.handle().equals(handle))
-                        .findFirst()
-                        .map(key::selecting))
-                .orElseGet(() -> keys.find(handle));
+        Staging staging = SecretVersion.of(seen).isNotWritten() ? Staging.REPLACE : Staging.NEVER;
+        List<Template> next = List.of(Template.of(object(secret.name(), value(value))));
+        Key added = TokenKeyAccess.keyOf(
+                keys.send(new KeyRequest.AddVersion(token.session(), seen.handle(), seen.number(), 0, staging, next)));
+        return added.selecting(added.current());
     }
 
     /**
-     * Stores the first or the next version under the settings of the secret and the {@link #defaults}.
+     * Stores the first or the next version under the settings of the secret and the {@link #defaults}, and destroys the
+     * versions that these do not keep.
      *
      * @param ifVersion the version that must be current, or 0 if the secret must have none; with it, this is safe to repeat
-     * @param value makes the value from the present secret; called again if another write came first
+     * @throws Refusal with {@link KeyRefusal#VERSION_MISSING} or {@link KeyRefusal#VERSION_OUTDATED} as its reason
      */
-    public Written put(String name, OptionalInt ifVersion, Function<Optional<StoredSecret>, Octets> value) {
-        return put(name, ifVersion, value, List.of());
+    public Written put(String name, OptionalInt ifVersion, Octets value) {
+        return write(name, target(name), ifVersion, value, List.of(), List.of());
     }
 
     /**
-     * As {@link #put}, for a version with its own texts and constraints. Selects it.
+     * As {@link #put}, with a value that is made from the present one. Only the caller may read that, so this reads first.
      *
-     * @param isEnabled if false, a second change disables the version
+     * @param value is called again if another write came first
      */
-    public Key putDescribed(String name, Octets value, List<KeyEdit> edits, boolean isEnabled) {
-        if (!isEnabled
-                && !token.permits(
-                        Right.LIFECYCLE,
-                        template(spelling.apply(name), Attributes.NONE).attributes())) {
-            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, "disable a secret", Right.LIFECYCLE.text());
-        }
-
-        Key written = put(name, OptionalInt.empty(), _ -> value, edits).secret().key();
-        return isEnabled ? written : keys.change(written.selected(), new KeyChange.SetHold(KeyHold.VERSION, true));
-    }
-
-    private Written put(
-            String name, OptionalInt ifVersion, Function<Optional<StoredSecret>, Octets> value, List<KeyEdit> edits) {
-        NameRules.check(name);
-        KeyConstraints defaults = defaults();
-        List<KeyEdit> all = new ArrayList<>(edits);
-        if (defaults.versionLifetimeMillis() > 0) {
-            all.add(new KeyEdit.SoftDeletionAt(keys.time().millis() + defaults.versionLifetimeMillis()));
-        }
-        StoredSecret written = new StoredSecret(retrying(name, present -> {
-            checkVersion(
-                    present,
-                    defaults.needsCheckAndSet() || constraintsOf(present).needsCheckAndSet(),
-                    ifVersion);
-            Octets next = value.apply(present);
-            checkSize(next.length());
-            return present.isEmpty()
-                    ? create(name, value(next), all)
-                    : add(present.get().key(), value(next), List.copyOf(all));
-        }));
-        return new Written(
-                written,
-                SecretVersion.of(written.key().selectedVersion()),
-                trim(written.key(), written.kept(defaults)));
-    }
-
-    private static void checkVersion(Optional<StoredSecret> present, boolean isRequired, OptionalInt ifVersion) {
-        if (ifVersion.isEmpty() && isRequired) {
-            throw Refusal.malformed("A write to this secret must name its current version.")
-                    .because(VersionRefusal.VERSION_MISSING);
-        }
-        int current = present.map(StoredSecret::currentVersion).orElse(0);
-        if (ifVersion.orElse(current) != current) {
-            throw Refusal.conflict(
-                            "The secret has another current version. If you are repeating a request, it may have taken effect.")
-                    .because(VersionRefusal.VERSION_OUTDATED);
-        }
-    }
-
-    private Optional<Refusal> trim(Key secret, int kept) {
-        List<Key.Version> surplus = secret.versions().stream()
-                .filter(it -> it.number() <= secret.selectedVersion().number() - kept)
-                .toList();
-        // The caller has not asked for this, so it must not count as a denied request.
-        if (!surplus.isEmpty() && !token.permits(Right.DESTROY, secret.main().attributes())) {
-            return Optional.of(
-                    TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, "destroy versions", Right.DESTROY.text()));
-        }
-        try {
-            surplus.forEach(it -> destroyObject(secret.selecting(it)));
-            return Optional.empty();
-        } catch (Refusal refusal) {
-            return Optional.of(refusal);
-        }
-    }
-
-    /** Repeats a change that was refused while another request changed the current version. */
-    private <T> T retrying(String name, Function<Optional<StoredSecret>, T> change) {
-        Optional<StoredSecret> present = stored(name);
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+    public Written patch(StoredSecret secret, OptionalInt ifVersion, Function<StoredSecret, Octets> value) {
+        String name = secret.key().name();
+        StoredSecret present = secret;
+        for (int attempt = 0; attempt < MAX_PATCH_ATTEMPTS; attempt++) {
+            ObjectHandle seen = present.key().current().handle();
             try {
-                return change.apply(present);
+                return write(name, KeyTarget.of(seen), ifVersion, value.apply(present), List.of(), List.of());
             } catch (Refusal refusal) {
-                Optional<StoredSecret> now = LOST_RACE.contains(refusal.kind()) ? stored(name) : present;
-                if (currentHandle(now).equals(currentHandle(present))) {
+                if (!refusal.is(KeyRefusal.NOT_CURRENT) && !refusal.is(Fault.OBJECT_HANDLE_INVALID)) {
                     throw refusal;
                 }
-                present = now;
+                present = lookUp(name).orElseThrow(() -> Refusal.conflict("The secret has just been deleted."));
             }
         }
         throw new Refusal(ProblemKind.TOO_MANY_REQUESTS, "Other requests keep changing the secret. Try again.");
     }
 
-    private static Optional<ObjectHandle> currentHandle(Optional<StoredSecret> secret) {
-        return secret.map(it -> it.key().current().handle());
+    /** As {@link #put}, for a version with its own texts and constraints. Selects it. */
+    public Key putDescribed(String name, Octets value, List<KeyEdit> edits, boolean isEnabled) {
+        List<KeyChange> then = isEnabled ? List.of() : List.of(new KeyChange.SetHold(KeyHold.VERSION, true));
+        return write(name, target(name), OptionalInt.empty(), value, edits, then)
+                .secret()
+                .key();
+    }
+
+    private Written write(
+            String name,
+            KeyTarget target,
+            OptionalInt ifVersion,
+            Octets value,
+            List<KeyEdit> edits,
+            List<KeyChange> then) {
+        NameRules.check(name);
+        checkSize(value.length());
+        SecretChange write = new SecretChange.Write(ifVersion.stream().boxed().findAny(), edits, ofNewSecret, then);
+        KeyChangeResult result = send(name, target, write, KeyEdits.applied(edits, value(value)));
+        Key written = TokenKeyAccess.keyOf(result);
+        return new Written(
+                new StoredSecret(written),
+                SecretVersion.of(written.selectedVersion()),
+                result.report().refused().map(VersionedSecrets::notTrimmed));
+    }
+
+    private static Refusal notTrimmed(KeyReport.Refused step) {
+        return switch (step.reason().orElse(null)) {
+            case KeyRefusal.NOT_GRANTED ->
+                TokenRefusals.notGranted(step.fault(), "destroy versions", Right.DESTROY.text());
+            case KeyRefusal reason -> TokenAccess.refusal(reason);
+            case null, default -> Refusal.of(step.fault());
+        };
+    }
+
+    private KeyChangeResult send(String name, KeyTarget target, SecretChange change, Attributes content) {
+        try {
+            return keys.send(new KeyRequest.ChangeSecret(token.session(), target, change, object(name, content)));
+        } catch (Refusal refusal) {
+            throw explained(refusal, name);
+        }
     }
 
     /** @throws Refusal CONFLICT if the version has no value or is out of use; KEY_DISABLED or KEY_DELETED if it has a hold */
@@ -346,78 +294,60 @@ public final class VersionedSecrets {
                 : TokenRefusals.notGranted(Fault.ATTRIBUTE_SENSITIVE, "read this secret", Right.EXPORT.text());
     }
 
-    /** Marks versions as deleted, so that nobody can read them. Unknown numbers are skipped. */
-    public void delete(StoredSecret secret, List<Integer> numbers) {
-        setDeleted(secret, numbers, true);
+    /**
+     * Marks versions as deleted, so that nobody can read them. Unknown names and numbers are skipped.
+     *
+     * @param numbers may have {@link KeyChange.OfVersions#CURRENT}
+     */
+    public void delete(String name, List<Integer> numbers) {
+        setDeleted(name, numbers, true);
     }
 
     /** Undoes {@link #delete}, and also a deletion that is still to come. */
-    public void undelete(StoredSecret secret, List<Integer> numbers) {
-        setDeleted(secret, numbers, false);
+    public void undelete(String name, List<Integer> numbers) {
+        setDeleted(name, numbers, false);
     }
 
-    private void setDeleted(StoredSecret secret, List<Integer> numbers, boolean isDeleted) {
-        for (Key.Version version : secret.withValues(numbers)) {
-            keys.editVersion(secret.key().selecting(version), List.of(new KeyEdit.SoftDeletion(isDeleted)));
-        }
+    private void setDeleted(String name, List<Integer> numbers, boolean isDeleted) {
+        KeyChange edit = new KeyChange.Edit(List.of(new KeyEdit.SoftDeletion(isDeleted)), true);
+        keys.sendIfPresent(
+                new KeyRequest.Change(token.scope(), target(name), new KeyChange.OfVersions(bounded(numbers), edit)));
     }
 
     /** Destroys versions. An object without a value replaces the current one, so that its number is not used again. */
     public void destroy(String name, List<Integer> numbers) {
-        retrying(name, present -> {
-            present.filter(it -> !NameRules.isSetting(it.key().name())).ifPresent(secret -> destroy(secret, numbers));
-            return present;
-        });
+        Attributes replacement = object(name, Placeholder.DESTROYED_SECRET.attributes(""));
+        keys.sendIfPresent(new KeyRequest.ChangeSecret(
+                token.session(), target(name), new SecretChange.Destroy(bounded(numbers)), replacement));
     }
 
-    private void destroy(StoredSecret secret, List<Integer> numbers) {
-        // The current version needs more rights, so it goes first.
-        for (Key.Version version : secret.withValues(numbers).reversed()) {
-            Key selected = secret.key().selecting(version);
-            if (version.stage() == Key.Stage.CURRENT) {
-                add(selected, Placeholder.DESTROYED_SECRET.attributes(""), List.of());
-            } else {
-                destroyObject(selected);
-            }
+    private static List<Integer> bounded(List<Integer> numbers) {
+        List<Integer> distinct = numbers.stream().distinct().toList();
+        if (distinct.size() > MAX_NAMED_VERSIONS) {
+            throw Refusal.malformed("A request can name at most " + MAX_NAMED_VERSIONS + " versions.");
         }
-    }
-
-    private void destroyObject(Key selected) {
-        try {
-            keys.destroy(selected, false);
-        } catch (Refusal refusal) {
-            if (!refusal.is(Fault.OBJECT_HANDLE_INVALID)) {
-                throw refusal;
-            }
-        }
+        return distinct;
     }
 
     /** Changes the settings of a secret, and creates it without a value if it does not exist. */
     public void configure(String name, List<KeyEdit> edits) {
         NameRules.check(name);
-        store(name, edits);
+        configure(name, target(name), edits);
     }
 
     /** The settings of all secrets of the token. They do not apply to a caller whose grants hide their object. */
     public KeyConstraints defaults() {
-        return constraintsOf(stored(NameRules.SECRET_DEFAULTS));
+        return keys.lookUpWhole(DEFAULTS).map(Key::constraints).orElse(KeyConstraints.NONE);
     }
 
     /** They make other applications destroy versions, so even the first ones need the right to destroy. */
     public void configureDefaults(List<KeyEdit> edits) {
-        store(NameRules.SECRET_DEFAULTS, edits);
+        configure(NameRules.SECRET_DEFAULTS, KeyTarget.of(DEFAULTS), edits);
     }
 
-    private void store(String name, List<KeyEdit> edits) {
-        retrying(
-                name,
-                present -> present.isEmpty()
-                        ? create(name, Placeholder.UNWRITTEN_SECRET.attributes(""), edits)
-                        : keys.edit(present.get().key(), edits));
-    }
-
-    private static KeyConstraints constraintsOf(Optional<StoredSecret> secret) {
-        return secret.map(it -> it.key().constraints()).orElse(KeyConstraints.NONE);
+    private void configure(String name, KeyTarget target, List<KeyEdit> edits) {
+        Attributes unwritten = KeyEdits.applied(edits, Placeholder.UNWRITTEN_SECRET.attributes(""));
+        send(name, target, new SecretChange.Configure(edits, ofNewSecret), unwritten);
     }
 
     /** @throws Refusal unless a secret can have this many bytes */
@@ -440,12 +370,12 @@ public final class VersionedSecrets {
         return Attributes.builder().put(AttributeType.VALUE, value).build();
     }
 
-    private static Template template(String name, Attributes content) {
-        return Template.of(content.toBuilder()
+    private Attributes object(String name, Attributes content) {
+        return content.toBuilder()
                 .put(ObjectClass.DATA)
                 .put(AttributeType.TOKEN, true)
                 .put(AttributeType.PRIVATE, true)
-                .put(AttributeType.LABEL, KeyWording.utf8(name))
-                .build());
+                .put(AttributeType.LABEL, KeyWording.utf8(spelling.apply(name)))
+                .build();
     }
 }

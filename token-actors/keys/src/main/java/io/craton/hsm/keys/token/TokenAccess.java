@@ -16,7 +16,6 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.TokenView;
@@ -41,6 +40,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -122,11 +122,7 @@ public final class TokenAccess {
     }
 
     public <R> R ask(HsmRequest<R> request) {
-        return caller.call(call -> valueOf(
-                hsm.ask(call, request),
-                call,
-                (refused, _) -> (isOfApplication(call) ? TokenRefusals.of(request, refused) : Optional.<Refusal>empty())
-                        .orElseGet(() -> explained(refused, call))));
+        return caller.call(call -> valueOf(hsm.ask(call, request), call, this::explained));
     }
 
     /** Whether the caller's grants have the right. The token checks every request itself. */
@@ -150,16 +146,21 @@ public final class TokenAccess {
 
     /** Tells the audit log which key the request is about. */
     Optional<Key> noted(KeySelector selector, Optional<Key> found) {
+        note(selector, found, found.isPresent());
+        return found;
+    }
+
+    /** The same for a key that may exist although the caller has no description of it. */
+    void note(KeySelector selector, Optional<Key> described, boolean exists) {
         RequestTrace.noteToken(scope().slot());
-        String name = found.map(Key::name).orElseGet(() -> switch (selector) {
+        String name = described.map(Key::name).orElseGet(() -> switch (selector) {
             case KeySelector.Named it -> it.name();
             case KeySelector.WithPermanentName it -> it.name();
             case KeySelector _ -> selector.text();
         });
         if (!NameRules.isSetting(name)) {
-            RequestTrace.noteKey(name, found.isPresent());
+            RequestTrace.noteKey(name, exists);
         }
-        return found;
     }
 
     /** See {@link KeyCaller#found}. */
@@ -187,7 +188,7 @@ public final class TokenAccess {
 
     /** Sends a request that creates a key. The token refuses it if another key has the name or the ID. */
     public <R> R create(String name, KeyCreation creation, Function<SessionHandle, HsmRequest.Creating<R>> request) {
-        return send(name, creation, request.apply(session()), this::explained);
+        return send(name, creation, request.apply(session()), this::explained, (result, _) -> result);
     }
 
     /** As {@link #create}, but returns the new key. */
@@ -202,18 +203,26 @@ public final class TokenAccess {
             KeyCreation creation,
             Function<SessionHandle, HsmRequest.Creating<R>> request,
             Explanation explanation) {
-        HsmRequest.Creating<R> creating = request.apply(session());
-        KeySelector created =
-                new KeySelector.WithHandle(creating.mainPart(send(name, creation, creating, explanation)));
-        Key key = ask(new KeyRequest.Find(scope(), created, KeyRequest.Freshness.SINCE_CREATION));
-        noted(created, Optional.of(key));
+        Key key = send(
+                name,
+                creation,
+                request.apply(session()),
+                explanation,
+                (_, call) -> TokenKeyAccess.keyOf(call.names().change().orElseThrow()));
+        noted(new KeySelector.WithHandle(key.selected()), Optional.of(key));
         return key;
     }
 
-    private <R> R send(String name, KeyCreation creation, HsmRequest.Creating<R> request, Explanation explanation) {
+    private <R, T> T send(
+            String name,
+            KeyCreation creation,
+            HsmRequest.Creating<R> request,
+            Explanation explanation,
+            BiFunction<R, Call, T> answer) {
         try {
-            return caller.call(call ->
-                    valueOf(hsm.ask(call, request.asKey(creation.ignoringCase(ignoresCase))), call, explanation));
+            return caller.call(call -> answer.apply(
+                    valueOf(hsm.ask(call, request.asKey(creation.ignoringCase(ignoresCase))), call, explanation),
+                    call));
         } catch (Refusal refusal) {
             if (refusal.reason().orElse(null) instanceof Owner owner) {
                 throw taken("with the name " + Wording.quote(name) + " or its ID", owner);
@@ -264,7 +273,7 @@ public final class TokenAccess {
         return Wording.quote(label());
     }
 
-    private SessionHandle session() {
+    public SessionHandle session() {
         return scope().session().orElseThrow(() -> Refusal.of(Fault.USER_NOT_LOGGED_IN));
     }
 
@@ -282,7 +291,7 @@ public final class TokenAccess {
 
     /** The refusal with the words for its reason. */
     public Refusal explained(Outcome.Refused<?> refused, Call call) {
-        return (isOfApplication(call) ? TokenRefusals.of(refused) : Optional.<Refusal>empty())
+        return (isOfApplication(call) ? TokenRefusals.of(refused, call.names().report()) : Optional.<Refusal>empty())
                 .or(() -> refused.reason(KeyRefusal.class).map(TokenAccess::refusal))
                 .or(() -> refused.reason(Owner.class).map(TokenAccess::refusal))
                 .orElseGet(() -> Refusal.of(refused));
@@ -300,7 +309,7 @@ public final class TokenAccess {
             case NAME_TAKEN, ID_TAKEN -> ProblemKind.NAME_TAKEN;
             case DISABLED, DISABLED_BY_OPERATOR -> ProblemKind.KEY_DISABLED;
             case DELETED -> ProblemKind.KEY_DELETED;
-            case INVALID_MINIMUM, INVALID_PERIOD, TOO_MANY_TAGS -> ProblemKind.MALFORMED_REQUEST;
+            case INVALID_MINIMUM, INVALID_PERIOD, TOO_MANY_TAGS, VERSION_MISSING -> ProblemKind.MALFORMED_REQUEST;
             case NOT_GRANTED -> ProblemKind.NOT_ALLOWED;
             case DEVICE_UNAVAILABLE -> ProblemKind.UNAVAILABLE;
             default -> ProblemKind.CONFLICT;

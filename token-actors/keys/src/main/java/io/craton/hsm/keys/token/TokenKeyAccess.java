@@ -15,6 +15,7 @@ import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.object.AttributeType;
@@ -43,11 +44,15 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
     private static final int MAX_NAMED = 5;
 
     public Key find(KeySelector selector) {
-        return lookUp(selector)
-                .orElseThrow(() -> Refusal.of(
+        return lookUp(selector).orElseThrow(() -> missing(selector));
+    }
+
+    private Refusal missing(KeySelector selector) {
+        return Refusal.of(
                         Fault.OBJECT_HANDLE_INVALID,
                         "Token " + token.name() + " has no " + KeyWording.noun(selector) + " "
-                                + KeyWording.selection(selector) + "."));
+                                + KeyWording.selection(selector) + ".")
+                .because(KeyRefusal.NO_SUCH_KEY);
     }
 
     public Key find(ObjectHandle part) {
@@ -181,17 +186,56 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
                 .sum();
     }
 
-    /** Returns the key as it is after the change. */
-    public Key change(ObjectHandle key, KeyChange change) {
+    /** Returns the key as the change has left it. */
+    public Key change(KeyTarget key, KeyChange change) {
         return keyOf(send(key, change));
     }
 
-    /** For a change that may leave no key, or whose caller needs the changed objects. */
-    public KeyChangeResult send(ObjectHandle key, KeyChange change) {
-        return token.ask(new KeyRequest.Change(token.scope(), key, change));
+    public Key change(ObjectHandle key, KeyChange change) {
+        return change(KeyTarget.of(key), change);
     }
 
-    /** Another request can destroy the key before the token describes it. */
+    /** For a change that may leave no key, or whose caller needs the changed objects. */
+    public KeyChangeResult send(KeyTarget key, KeyChange change) {
+        return send(new KeyRequest.Change(token.scope(), key, change));
+    }
+
+    public KeyChangeResult send(ObjectHandle key, KeyChange change) {
+        return send(KeyTarget.of(key), change);
+    }
+
+    /** A selector that finds no key or several is refused as in {@link #find}. */
+    public KeyChangeResult send(KeyRequest.Changing request) {
+        KeySelector selector = request.target().selector();
+        if (selector instanceof KeySelector.WithHandle) {
+            return token.ask(request);
+        }
+        try {
+            KeyChangeResult changed = token.ask(request);
+            token.note(selector, changed.key(), true);
+            return changed;
+        } catch (Refusal refusal) {
+            token.note(selector, Optional.empty(), !refusal.is(KeyRefusal.NO_SUCH_KEY));
+            if (refusal.is(KeyRefusal.AMBIGUOUS)) {
+                throw ambiguous(selector);
+            }
+            throw refusal.is(KeyRefusal.NO_SUCH_KEY) ? missing(selector) : refusal;
+        }
+    }
+
+    /** The same for a protocol in which changing a missing key succeeds. Empty if there is none. */
+    public Optional<KeyChangeResult> sendIfPresent(KeyRequest.Changing request) {
+        try {
+            return Optional.of(send(request));
+        } catch (Refusal refusal) {
+            if (refusal.is(KeyRefusal.NO_SUCH_KEY)) {
+                return Optional.empty();
+            }
+            throw refusal;
+        }
+    }
+
+    /** The key of a repeated request may have been destroyed since. */
     public static Key keyOf(KeyChangeResult change) {
         return change.key().orElseThrow(() -> TokenAccess.refusal(KeyRefusal.NO_SUCH_KEY));
     }

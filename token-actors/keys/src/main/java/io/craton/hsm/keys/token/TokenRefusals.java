@@ -9,12 +9,10 @@ import io.craton.hsm.core.fault.NodeRefusal;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyRefusal;
-import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyRule;
 import java.util.Optional;
@@ -50,32 +48,28 @@ public final class TokenRefusals {
         return fault == Fault.KEY_HANDLE_INVALID ? Fault.KEY_NOT_WRAPPABLE : fault;
     }
 
-    /** The token does not say which of the two rights is missing for a replacement or a scheduled deletion. */
-    static Optional<Refusal> of(HsmRequest<?> request, Outcome.Refused<?> refused) {
+    /** The same for a refusal that may be about one step of a change. It names all rights that the step needs. */
+    static Optional<Refusal> of(Outcome.Refused<?> refused, KeyReport report) {
         Fault fault = refused.fault();
-        if (request instanceof KeyRequest.Change it
-                && it.change() instanceof KeyChange.SetHold
-                && refused.isRefused(KeyRefusal.DISABLED_BY_OPERATOR)) {
-            return Optional.of(new Refusal(ProblemKind.NOT_ALLOWED, fault, KeyRefusal.DISABLED_BY_OPERATOR.text()));
-        }
-        if (request instanceof KeyRequest.AddVersion it
-                && it.staging() == Staging.REPLACE
-                && refused.isRefused(Denial.LIFECYCLE_NOT_GRANTED)) {
+        if (refused.isRefused(new MissingRight(Denial.LIFECYCLE_NOT_GRANTED, Right.DESTROY))) {
             return Optional.of(notGranted(fault, "replace the current version of this secret", "lifecycle,destroy"));
         }
-        if (request instanceof KeyRequest.Change it
-                && it.change() instanceof KeyChange.Edit edit
-                && (refused.isRefused(Denial.LIFECYCLE_NOT_GRANTED) || refused.isRefused(Denial.CHANGE_NOT_GRANTED))) {
-            return Optional.of(notGranted(
-                    fault,
-                    "change this key or secret",
-                    String.join(",", Right.words(KeyEdits.rightsFor(edit.edits())))));
-        }
-        return request instanceof KeyRequest.Change it
-                        && it.change() instanceof KeyChange.ScheduleDeletion
-                        && refused.isRefused(Denial.LIFECYCLE_NOT_GRANTED)
-                ? Optional.of(notGranted(fault, "schedule the deletion of this key", "lifecycle,destroy"))
-                : of(refused);
+        boolean lacksRight =
+                refused.isRefused(Denial.LIFECYCLE_NOT_GRANTED) || refused.isRefused(Denial.CHANGE_NOT_GRANTED);
+        return switch (report.refused().map(KeyReport.Refused::change).orElse(null)) {
+            case KeyChange.SetHold _
+            when refused.isRefused(KeyRefusal.DISABLED_BY_OPERATOR) ->
+                Optional.of(new Refusal(ProblemKind.NOT_ALLOWED, fault, KeyRefusal.DISABLED_BY_OPERATOR.text()));
+            case KeyChange.Edit edit
+            when lacksRight ->
+                Optional.of(notGranted(
+                        fault,
+                        "change this key or secret",
+                        String.join(",", Right.words(KeyEdits.rightsFor(edit.edits())))));
+            case KeyChange.ScheduleDeletion _
+            when lacksRight -> Optional.of(notGranted(fault, "schedule the deletion of this key", "lifecycle,destroy"));
+            case null, default -> of(refused);
+        };
     }
 
     private static Optional<Refusal> denied(Denial denial, Outcome.Refused<?> refused) {

@@ -43,6 +43,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.lifecycle.KeyHold;
@@ -121,7 +122,7 @@ class PendingRevocationsTest {
         lose(
                 destroyed.get(1),
                 new KeyChange.Destroy(true),
-                Outcome.done(new KeyChangeResult(Optional.empty(), destroyed)));
+                Outcome.done(new KeyChangeResult(Optional.empty(), destroyed, KeyReport.NONE)));
         keys.logOut();
 
         restore();
@@ -338,7 +339,7 @@ class PendingRevocationsTest {
     }
 
     private static Outcome<KeyChangeResult> changed(List<ObjectHandle> objects) {
-        return Outcome.done(new KeyChangeResult(Optional.empty(), objects));
+        return Outcome.done(new KeyChangeResult(Optional.empty(), objects, KeyReport.NONE));
     }
 
     /** Records a change with the answer that the old cluster gave. */

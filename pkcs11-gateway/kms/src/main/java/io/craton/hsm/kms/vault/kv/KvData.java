@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.keys.secret.SecretVersion;
 import io.craton.hsm.keys.secret.StoredSecret;
@@ -19,16 +21,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 /** The paths of KV version 2 that read, write, delete and destroy versions. */
 public final class KvData {
     /** Clients search for these words. */
     private static final Map<Reason, String> CAS_ERRORS = Map.of(
-            VersionedSecrets.VersionRefusal.VERSION_MISSING,
+            KeyRefusal.VERSION_MISSING,
             "check-and-set parameter required for this call. Send the current version.",
-            VersionedSecrets.VersionRefusal.VERSION_OUTDATED,
+            KeyRefusal.VERSION_OUTDATED,
             "check-and-set parameter did not match the current version");
 
     private KvData() {}
@@ -87,7 +89,7 @@ public final class KvData {
 
     private static Reply write(VaultCall call) {
         Octets value = SecretData.encode(data(call.parameters()));
-        return put(call, _ -> value);
+        return put(call, (secrets, cas) -> secrets.put(path(call), cas, value));
     }
 
     private static Reply patch(VaultCall call) {
@@ -103,11 +105,14 @@ public final class KvData {
         }
         return put(
                 call,
-                present -> SecretData.encode(SecretData.merge(
-                        current(present)
-                                .flatMap(it -> value(call, it))
-                                .orElseThrow(() -> Refusal.conflict("The secret has just been deleted.")),
-                        patch)));
+                (secrets, cas) -> secrets.patch(
+                        secret.get(),
+                        cas,
+                        present -> SecretData.encode(SecretData.merge(
+                                current(Optional.of(present))
+                                        .flatMap(it -> value(call, it))
+                                        .orElseThrow(() -> Refusal.conflict("The secret has just been deleted.")),
+                                patch))));
     }
 
     static Optional<SecretVersion> current(Optional<StoredSecret> secret) {
@@ -121,14 +126,15 @@ public final class KvData {
         throw Refusal.malformed("no data provided. Send the secret as an object in the member \"data\".");
     }
 
-    private static Reply put(VaultCall call, Function<Optional<StoredSecret>, Octets> value) {
+    private static Reply put(
+            VaultCall call, BiFunction<VersionedSecrets, OptionalInt, VersionedSecrets.Written> write) {
         Optional<Parameters> options = call.parameters().object("options");
         OptionalInt cas = options.map(it -> it.number("cas")).orElseGet(OptionalInt::empty);
         options.ifPresent(call::warnOfUnknown);
         call.ignore(call.parameters(), "cas", "Send it in the member \"options\".");
         VersionedSecrets.Written written;
         try {
-            written = call.keys().secrets().withVaultDefaults().put(path(call), cas, value);
+            written = write.apply(call.keys().secrets().withVaultDefaults(), cas);
         } catch (Refusal refusal) {
             throw refusal.reason().map(CAS_ERRORS::get).map(Refusal::malformed).orElse(refusal);
         }
@@ -142,13 +148,12 @@ public final class KvData {
         for (String name : List.of("version", "versions")) {
             call.ignore(call.parameters(), name, "This deletes the latest version. Use the path delete/ for others.");
         }
-        secret(call).ifPresent(it -> call.keys().secrets().delete(it, List.of(it.currentVersion())));
+        call.keys().secrets().delete(path(call), List.of(KeyChange.OfVersions.CURRENT));
         return Reply.noContent();
     }
 
-    private static Reply mark(VaultCall call, BiConsumer<StoredSecret, List<Integer>> change) {
-        List<Integer> versions = versions(call);
-        secret(call).ifPresent(it -> change.accept(it, versions));
+    private static Reply mark(VaultCall call, BiConsumer<String, List<Integer>> change) {
+        change.accept(path(call), versions(call));
         return Reply.noContent();
     }
 
@@ -162,6 +167,6 @@ public final class KvData {
         if (versions.isEmpty()) {
             throw Refusal.malformed("No version number provided. Send a list in \"versions\".");
         }
-        return versions;
+        return versions.stream().filter(number -> number > 0).toList();
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -227,7 +228,7 @@ public final class KvMetadata {
     }
 
     private static Reply remove(VaultCall call) {
-        KvData.secret(call).ifPresent(it -> call.keys().destroy(it.key(), true));
+        call.keys().changeIfPresent(call.keys().secrets().target(KvData.path(call)), new KeyChange.Destroy(true));
         return Reply.noContent();
     }
 }

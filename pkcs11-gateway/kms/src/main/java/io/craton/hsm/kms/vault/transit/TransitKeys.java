@@ -4,10 +4,14 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.keys.transfer.WrappingKey;
 import io.craton.hsm.keys.use.KeyEstablishment.NewKey;
@@ -56,15 +60,20 @@ public final class TransitKeys {
         return Reply.of(Reply.object().put("size", 0));
     }
 
-    /** The same refusal for a missing and a hidden key. */
     static Key find(VaultCall call) {
-        return call.keys()
-                .namedKeys()
-                .lookUp(call.name())
-                .orElseThrow(() -> new Refusal(
-                        ProblemKind.NOT_FOUND,
-                        "Token " + Wording.quote(call.keys().tokenLabel())
-                                + " has no such key, or the application has no grant for it."));
+        return call.keys().namedKeys().lookUp(call.name()).orElseThrow(() -> missing(call));
+    }
+
+    private static KeyTarget target(VaultCall call) {
+        return KeyTarget.of(call.keys().named(NameKind.KEY, call.name()), KindOfKey.KEY);
+    }
+
+    /** The same refusal for a missing and a hidden key. */
+    private static Refusal missing(VaultCall call) {
+        return new Refusal(
+                ProblemKind.NOT_FOUND,
+                "Token " + Wording.quote(call.keys().tokenLabel())
+                        + " has no such key, or the application has no grant for it.");
     }
 
     private static Reply list(VaultCall call) {
@@ -142,7 +151,7 @@ public final class TransitKeys {
     }
 
     private static Reply delete(VaultCall call) {
-        call.keys().destroy(find(call), true);
+        call.keys().changeIfPresent(target(call), new KeyChange.Destroy(true)).orElseThrow(() -> missing(call));
         return Reply.noContent();
     }
 

@@ -76,7 +76,7 @@ public final class KeyPairFactory {
         Pace pace = mechanism.pace(Operation.GENERATE_KEY_PAIR);
         Outcome<List<ObjectHandle>> before = pace == Pace.QUICK && !maker.usesDevice(session)
                 ? Outcome.done(List.of())
-                : placement.createdEarlier(call, session, onToken, isTogether ? 2 : 1);
+                : placement.createdEarlier(call, session, onToken, isTogether ? 2 : 1, creation);
         if (!(before instanceof Outcome.Done<List<ObjectHandle>>(List<ObjectHandle> made))) {
             return before.asRefusal();
         }

@@ -9,9 +9,7 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Denial;
-import io.craton.hsm.core.access.MissingRight;
 import io.craton.hsm.core.access.Right;
-import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -22,21 +20,21 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
-import io.craton.hsm.core.key.KeyEdit;
-import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.SearchPage;
+import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionOptions;
-import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.AttributeType;
@@ -45,10 +43,10 @@ import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.ModeRefusal;
 import io.craton.hsm.core.token.KeyCommand;
+import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
-import io.craton.hsm.core.usage.KeyUser;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -65,6 +63,7 @@ public final class KeyRequestHandler {
     private final TokenClient tokens;
     private final SessionRegistry registry;
     private final SessionService sessions;
+    private final KeyCommandSender commands;
     private final ObjectFactory factory;
     private final ObjectPlacement placement;
     private final SuccessorFactory successors;
@@ -81,6 +80,7 @@ public final class KeyRequestHandler {
         this.tokens = tokens;
         this.registry = registry;
         this.sessions = sessions;
+        this.commands = new KeyCommandSender(tokens, sessions);
         this.factory = factory;
         this.placement = placement;
         this.successors = successors;
@@ -100,38 +100,14 @@ public final class KeyRequestHandler {
         return opened.isDone() ? dispatch(call, scope, request) : opened;
     }
 
-    /** A session proves the PIN. Without one, operators can look and can stop a key, and nodes follow schedules. */
+    /** An application needs a session, which proves the PIN. {@link KeyCommandSender} has the rules for changes. */
     private static boolean isAllowed(Principal principal, KeyRequest<?> request) {
-        boolean hasSession = request.scope().session().isPresent();
-        boolean mayAsk = hasSession || !(principal instanceof Principal.Application);
+        boolean isApplication = principal instanceof Principal.Application;
         return switch (request) {
-            case KeyRequest.Adopt _ -> !(principal instanceof Principal.Application);
+            case KeyRequest.Adopt _ -> !isApplication;
             case KeyRequest.RotateIfDue _ -> principal.equals(Principal.NODE);
-            case KeyRequest.Change it ->
-                switch (it.change()) {
-                    case KeyChange.DestroyIfDue _, KeyChange.RepeatState _, KeyChange.RepeatEdit _ ->
-                        principal.equals(Principal.NODE);
-                    case KeyChange.SetState _, KeyChange.SetLimits _ -> mayAsk;
-                    case KeyChange.SetHold change ->
-                        change.hold() == KeyHold.OPERATOR ? !(principal instanceof Principal.Application) : mayAsk;
-                    case KeyChange.Edit change when concernsApproval(change) -> mayChangeApproval(principal, change);
-                    case KeyChange.Edit change ->
-                        change.edits().stream().anyMatch(KeyEdit.OfText.class::isInstance) ? hasSession : mayAsk;
-                    case KeyChange _ -> hasSession;
-                };
-            case KeyRequest<?> _ -> mayAsk;
+            case KeyRequest<?> _ -> request.scope().session().isPresent() || !isApplication;
         };
-    }
-
-    private static boolean concernsApproval(KeyChange.Edit change) {
-        return change.edits().stream().anyMatch(KeyEdit.ApprovalRequired.class::isInstance);
-    }
-
-    /** Any operator may demand approval. Lifting that needs the approvals of a use. */
-    private static boolean mayChangeApproval(Principal principal, KeyChange.Edit change) {
-        return principal instanceof Principal.Operator operator
-                && change.edits().size() == 1
-                && (operator.keyUse().isPresent() || change.edits().contains(new KeyEdit.ApprovalRequired(true)));
     }
 
     private Outcome<?> dispatch(Call call, KeyScope scope, KeyRequest<?> request) {
@@ -148,8 +124,11 @@ public final class KeyRequestHandler {
                 ask(call, scope, new KeyQuestion.ListDue(it.after()), KeyQuestion.DueListed.class)
                         .map(KeyQuestion.DueListed::due);
             case KeyRequest.StatefulSigning it -> statefulSigning(call, it);
+            case KeyRequest.Changing it
+            when isTooLong(it.target().selector()) -> Outcome.refused(KeyRefusal.NO_SUCH_KEY);
             case KeyRequest.Change it when it.change() instanceof KeyChange.SetSchedule -> schedule(call, it);
             case KeyRequest.Change it -> apply(call, it);
+            case KeyRequest.ChangeSecret it -> changeSecret(call, it);
             case KeyRequest.Rotate it -> rotate(call, it, Optional.of(it.options()));
             case KeyRequest.RotateIfDue it -> rotate(call, it, Optional.empty());
             case KeyRequest.AddVersion it -> addVersion(call, it);
@@ -196,40 +175,33 @@ public final class KeyRequestHandler {
                 call, request, device, drafts -> placement.place(call, request.session(), drafts, request.creation()));
     }
 
-    private Outcome<Key> find(Call call, KeyRequest.Find request) {
-        int length = switch (request.selector()) {
+    private static boolean isTooLong(KeySelector selector) {
+        int length = switch (selector) {
             case KeySelector.Named it -> it.name().length();
             case KeySelector.WithId it -> it.id().length();
             case KeySelector.WithUid it -> it.uid().length();
             case KeySelector.WithPermanentName it -> it.name().length();
             case KeySelector.WithHandle _ -> 0;
         };
-        if (length > MAX_TEXT) {
+        return length > MAX_TEXT;
+    }
+
+    private Outcome<Key> find(Call call, KeyRequest.Find request) {
+        if (isTooLong(request.selector())) {
             return Outcome.refused(KeyRefusal.NO_SUCH_KEY);
         }
-        KeyQuestion question =
-                new KeyQuestion.Find(request.selector(), request.freshness() == KeyRequest.Freshness.SINCE_CREATION);
+        KeyQuestion question = new KeyQuestion.Find(request.selector());
         boolean isForUse = request.freshness() == KeyRequest.Freshness.FOR_USE;
         return as(KeyQuestion.Found.class, lookUp(call, request.scope(), question, isForUse))
-                .map(found -> named(call, found.key()));
+                .map(found -> KeyCommandSender.noteNames(call, found.key()));
     }
 
     private Outcome<Key> find(Call call, KeyRequest.Changing request) {
-        return find(call, request.scope(), request.key());
+        return find(call, new KeyRequest.Find(request.scope(), request.target().selector()));
     }
 
     private Outcome<Key> find(Call call, KeyScope scope, ObjectHandle part) {
         return find(call, new KeyRequest.Find(scope, new KeySelector.WithHandle(part)));
-    }
-
-    /** Notes the names of a key for the audit log. */
-    private static Key named(Call call, Key key) {
-        for (Key.Version version : List.of(key.selectedVersion(), key.versions().getLast())) {
-            version.parts().stream()
-                    .filter(part -> part.attributes().has(AttributeType.LABEL))
-                    .forEach(part -> call.names().note(part.handle(), ObjectName.of(part.attributes())));
-        }
-        return key;
     }
 
     private Outcome<SearchPage> search(Call call, KeyScope scope, KeyQuestion.Search question, boolean isForUse) {
@@ -269,29 +241,44 @@ public final class KeyRequestHandler {
     }
 
     private Outcome<KeyChangeResult> apply(Call call, KeyRequest.Change request) {
-        boolean destroys = request.change().destroys();
-        if (destroys || request.change() instanceof KeyChange.Rename) {
-            // Only for the names, which the reply can no longer have. The leader decides, also about a retry.
-            var _ = ask(call, request.scope(), new KeyQuestion.Find(new KeySelector.WithHandle(request.key())))
-                    .map(answer -> answer instanceof KeyQuestion.Found it ? named(call, it.key()) : answer);
-        }
-        return change(
+        KeyScope scope = request.scope();
+        return commands.send(
+                call, scope, new KeyCommand.Apply(requester(call, scope), request.target(), request.change()));
+    }
+
+    /** Only a write is sure to need its object, so the other changes go on without it if the caller may not create it. */
+    private Outcome<KeyChangeResult> changeSecret(Call call, KeyRequest.ChangeSecret request) {
+        KeyScope scope = request.scope();
+        Outcome<List<NewObject>> shared = sealed(call, request.session(), request.object());
+        Outcome<List<NewObject>> object = call.policy()
+                .ownerOfNewObjects(scope.slot())
+                .filter(_ -> Denial.of(shared).isPresent())
+                .map(owner -> request.object().toBuilder()
+                        .put(AttributeType.VENDOR_OWNER, owner)
+                        .build())
+                .map(owned -> sealed(call, request.session(), owned))
+                .orElse(shared);
+        boolean isOptional = Denial.of(object).isPresent() && !(request.change() instanceof SecretChange.Write);
+        Outcome<KeyChangeResult> changed = (isOptional ? Outcome.done(List.<NewObject>of()) : object)
+                .flatMap(objects -> commands.send(
+                        call,
+                        scope,
+                        new KeyCommand.ChangeSecret(
+                                requester(call, scope), request.target(), request.change(), objects)));
+        boolean lackedObject = Denial.of(changed).equals(Optional.of(Denial.CREATE_NOT_GRANTED));
+        return isOptional && lackedObject ? object.asRefusal() : changed;
+    }
+
+    private Outcome<List<NewObject>> sealed(Call call, SessionHandle session, Attributes object) {
+        return factory.withDrafts(
                 call,
-                request,
-                new KeyCommand.Apply(requester(call, request.scope()), request.key(), request.change()),
-                destroys ? Denial.DESTROY_NOT_GRANTED : denialOf(request.change()));
+                session,
+                List.of(Template.of(object)),
+                drafts -> Outcome.done(placement.sealed(session.slot(), drafts)));
     }
 
-    private static Reason denialOf(KeyChange change) {
-        if (change instanceof KeyChange.UseCopy use) {
-            return new MissingRight(Denial.USE_NOT_GRANTED, Right.of(use.operation()));
-        }
-        boolean needsLifecycle = !(change instanceof KeyChange.Edit it)
-                || KeyEdits.rightsFor(it.edits()).contains(Right.LIFECYCLE);
-        return needsLifecycle ? Denial.LIFECYCLE_NOT_GRANTED : Denial.CHANGE_NOT_GRANTED;
-    }
-
-    private Outcome<KeyChangeResult> rotate(Call call, KeyRequest.Changing request, Optional<VersionOptions> options) {
+    private Outcome<KeyChangeResult> rotate(
+            Call call, KeyRequest.ChangingKnown request, Optional<VersionOptions> options) {
         KeyScope scope = request.scope();
         KeyQuestion question = new KeyQuestion.PlanSuccessor(
                 request.key(), options, placement.ids().next());
@@ -308,8 +295,8 @@ public final class KeyRequestHandler {
                 request instanceof KeyRequest.Rotate own ? adjusted(call, own, plan) : Outcome.done(plan);
         return wanted.flatMap(it -> successors.generate(call, scope, it, size))
                 .map(objects -> new KeyCommand.AddVersion(
-                        requester(call, scope), request.key(), options, Optional.of(plan), objects, isStaged))
-                .flatMap(command -> change(call, request, command, Denial.LIFECYCLE_NOT_GRANTED));
+                        requester(call, scope), request.target(), options, Optional.of(plan), objects, isStaged))
+                .flatMap(command -> commands.send(call, scope, command));
     }
 
     /** Attributes of its own need the same rights as a later change of the new version. */
@@ -331,7 +318,7 @@ public final class KeyRequestHandler {
                 ? Outcome.done(Result.NOTHING)
                 : sessions.ask(call, request.scope().slot(), new TokenCommand.FindResult(sessions.cause(call)));
         return earlier.flatMap(result -> result instanceof Result.Objects(List<ObjectHandle> objects)
-                ? find(call, request).map(key -> new KeyChangeResult(Optional.of(key), objects))
+                ? find(call, request).map(key -> new KeyChangeResult(Optional.of(key), objects, KeyReport.NONE))
                 : denied(refused(refusal), Denial.LIFECYCLE_NOT_GRANTED));
     }
 
@@ -360,7 +347,7 @@ public final class KeyRequestHandler {
                 Optional.of(after.options()),
                 Optional.empty(),
                 placement.sealed(request.scope().slot(), placement.ids().completed(drafts)));
-        return change(call, request, command, Denial.LIFECYCLE_NOT_GRANTED);
+        return commands.send(call, request.scope(), command);
     }
 
     /** Checks the grant early if the token has a device, which would otherwise create a key that the leader refuses. */
@@ -424,8 +411,8 @@ public final class KeyRequestHandler {
                 .toList();
         return factory.withDrafts(call, request.session(), templates, drafts -> {
             KeyCommand command = new KeyCommand.ReplaceCertificates(
-                    requester(call, scope), request.key(), placement.sealed(scope.slot(), drafts));
-            return change(call, request, command, Denial.CHANGE_NOT_GRANTED);
+                    requester(call, scope), request.target(), placement.sealed(scope.slot(), drafts));
+            return commands.send(call, scope, command);
         });
     }
 
@@ -447,25 +434,7 @@ public final class KeyRequestHandler {
     }
 
     private Requester requester(Call call, KeyScope scope) {
-        return new Requester(
-                KeyUser.of(call.principal().caller()),
-                Requester.grantsOf(call.policy(), scope.slot()),
-                scope.session().map(session -> new Requester.InSession(session, sessions.cause(call))));
-    }
-
-    /** @param denial the reason to record if the grants do not allow it */
-    private Outcome<KeyChangeResult> change(Call call, KeyRequest<?> request, KeyCommand command, Reason denial) {
-        if (call.remainingNanos() == 0) {
-            // The caller sees a failure, so it must not find the change later.
-            return Outcome.refused(Fault.DEVICE_ERROR);
-        }
-        Outcome<KeyChangeResult> changed = tokens.ask(
-                        call, request.scope().slot(), to -> new TokenMessage.ChangeKey(command, to))
-                .map(done -> {
-                    done.change().key().ifPresent(key -> named(call, key));
-                    return done.change();
-                });
-        return denied(changed, denial);
+        return commands.requester(call, scope);
     }
 
     /** The token does not say which right is missing. */

@@ -87,7 +87,7 @@ public final class ObjectFactory {
         Supplier<Outcome<ObjectHandle>> make = () -> imported(call, session, attributes, template)
                 .flatMap(draft -> withCheckValue(session, draft))
                 .flatMap(draft -> placeOne(call, session, template, draft, request.creation()));
-        return once(call, session, KeyPace.ofImport(attributes), attributes, make);
+        return once(call, session, KeyPace.ofImport(attributes), attributes, request.creation(), make);
     }
 
     public Outcome<List<ObjectHandle>> createAll(Call call, HsmRequest.CreateObjects request) {
@@ -154,12 +154,17 @@ public final class ObjectFactory {
      * advance; a retry of other work is detected when the object is stored.
      */
     private Outcome<ObjectHandle> once(
-            Call call, SessionHandle session, Pace pace, Attributes wanted, Supplier<Outcome<ObjectHandle>> make) {
+            Call call,
+            SessionHandle session,
+            Pace pace,
+            Attributes wanted,
+            Optional<KeyCreation> creation,
+            Supplier<Outcome<ObjectHandle>> make) {
         return pace == Pace.QUICK
                         && !(maker.usesDevice(session) && wanted.keyType().isPresent())
                 ? make.get()
                 : placement
-                        .createdEarlier(call, session, wanted.flag(AttributeType.TOKEN), 1)
+                        .createdEarlier(call, session, wanted.flag(AttributeType.TOKEN), 1, creation)
                         .flatMap(made -> made.isEmpty() ? make.get() : Outcome.done(made.getFirst()));
     }
 
@@ -206,6 +211,7 @@ public final class ObjectFactory {
                     session,
                     pace,
                     attributes,
+                    creation,
                     () -> accepted(call, session, attributes, value)
                             .flatMap(draft -> placeOne(call, session, template, draft, creation)));
         }
@@ -380,7 +386,7 @@ public final class ObjectFactory {
         }
         Supplier<Outcome<ObjectHandle>> make = () -> secretKey(call, KeyScope.of(session), mechanism, attributes)
                 .flatMap(draft -> placeOne(call, session, template, draft, request.creation()));
-        return once(call, session, Pace.QUICK, attributes, make);
+        return once(call, session, Pace.QUICK, attributes, request.creation(), make);
     }
 
     Outcome<Draft> secretKey(Call call, KeyScope scope, Mechanism mechanism, Attributes attributes) {
@@ -415,7 +421,7 @@ public final class ObjectFactory {
         Supplier<Outcome<ObjectHandle>> make = () -> maker.make(call, KeyScope.of(session), attributes, pace, derive)
                 .map(material -> new Draft(attributes, Optional.of(material)))
                 .flatMap(draft -> placeOne(call, session, template, draft, Optional.empty()));
-        return once(call, session, pace, attributes, make);
+        return once(call, session, pace, attributes, Optional.empty(), make);
     }
 
     /**

@@ -4,22 +4,22 @@ import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyCreation;
-import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.session.SessionCommand;
 import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.Result;
@@ -37,6 +37,7 @@ import java.util.Optional;
 public final class ObjectPlacement {
     private final SessionRegistry registry;
     private final SessionService sessions;
+    private final KeyCommandSender commands;
     private final ObjectUids uids;
     private final KeyIds ids;
     private final Sealer transit;
@@ -50,6 +51,7 @@ public final class ObjectPlacement {
     public ObjectPlacement(
             SessionRegistry registry,
             SessionService sessions,
+            KeyCommandSender commands,
             CryptoModule crypto,
             Sealer transit,
             Sealer kept,
@@ -57,6 +59,7 @@ public final class ObjectPlacement {
         this.time = time;
         this.registry = registry;
         this.sessions = sessions;
+        this.commands = commands;
         this.uids = new ObjectUids(crypto);
         this.ids = new KeyIds(crypto);
         this.transit = transit;
@@ -97,12 +100,8 @@ public final class ObjectPlacement {
                 .map(draft -> sealed(session.slot(), draft, sealer))
                 .toList();
         Outcome<Result> result = onToken
-                ? sessions.ask(call, session.slot(), command(call, session, objects, creation))
+                ? store(call, session, objects, creation)
                 : registry.execute(call, session, new SessionCommand.CreateObjects(sessions.request(call), objects));
-        if (result.isRefused(KeyRefusal.NOT_GRANTED)) {
-            // Only the schedule of a new key needs a right that the token checks.
-            return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.LIFECYCLE_NOT_GRANTED);
-        }
         return result.flatMap(made -> handles(made, drafts.size())).map(handles -> named(call, handles, drafts));
     }
 
@@ -130,24 +129,35 @@ public final class ObjectPlacement {
         return handles;
     }
 
-    private TokenCommand command(
+    private Outcome<Result> store(
             Call call, SessionHandle session, List<NewObject> objects, Optional<KeyCreation> creation) {
+        if (creation.isPresent()) {
+            KeyScope scope = KeyScope.of(session);
+            return commands.send(
+                            call,
+                            scope,
+                            new KeyCommand.Create(commands.requester(call, scope), objects, creation.get()))
+                    .map(created -> new Result.Objects(created.objects()));
+        }
         UserAndTime by = new UserAndTime(KeyUser.of(call.names().caller()), time.millis());
-        return new TokenCommand.CreateObjects(
-                sessions.cause(call),
-                session,
-                objects,
-                by,
-                Requester.grantsOf(call.policy(), session.slot()),
-                creation);
+        List<String> grants = Requester.grantsOf(call.policy(), session.slot());
+        return sessions.ask(
+                call,
+                session.slot(),
+                new TokenCommand.CreateObjects(sessions.cause(call), session, objects, by, grants, Optional.empty()));
     }
 
     /**
-     * The objects that an earlier attempt of this request created, or empty if there was none.
+     * The objects that an earlier attempt of this request created, or empty if there was none. The creation of a whole
+     * key does not ask: it is rarely repeated, and its answer must describe the key.
      *
      * @param count how many objects the request creates there
      */
-    Outcome<List<ObjectHandle>> createdEarlier(Call call, SessionHandle session, boolean onToken, int count) {
+    Outcome<List<ObjectHandle>> createdEarlier(
+            Call call, SessionHandle session, boolean onToken, int count, Optional<KeyCreation> creation) {
+        if (creation.isPresent()) {
+            return Outcome.done(List.of());
+        }
         Outcome<Result> result = onToken
                 ? sessions.ask(call, session.slot(), new TokenCommand.FindResult(sessions.cause(call)))
                 : registry.execute(call, session, new SessionCommand.FindResult(sessions.request(call)));

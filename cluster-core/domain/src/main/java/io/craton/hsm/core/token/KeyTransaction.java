@@ -1,0 +1,287 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.CallNames;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyCreation;
+import io.craton.hsm.core.key.KeyQuestion;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeyReport;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.VersionOptions;
+import io.craton.hsm.core.object.Placeholder;
+import io.craton.hsm.core.usage.UserAndTime;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Decides one {@link KeyCommand} in steps. Each step sees what the earlier ones have done, and their events are written
+ * together. A refusal drops them all. Pure, but not thread-safe.
+ */
+final class KeyTransaction {
+    private final Requester by;
+    private final KeyClock clock;
+    private final List<TokenEvent> events = new ArrayList<>();
+    private final List<KeyReport.Step> steps = new ArrayList<>();
+    private final Map<ObjectHandle, KeyReport.Name> names = new LinkedHashMap<>();
+    private Optional<ObjectHandle> target = Optional.empty();
+    private Optional<KeyReport.Refused> refused = Optional.empty();
+
+    /** Includes this many of the events. Applying them is costly, and most commands have one step. */
+    private TokenKeys keys;
+
+    private int applied;
+
+    private KeyTransaction(TokenKeys keys, Requester by, KeyClock clock) {
+        this.keys = keys;
+        this.by = by;
+        this.clock = clock;
+    }
+
+    /** A command in a session also records its result, which a retry gets. */
+    static KeyDecision decide(TokenKeys keys, KeyCommand command, KeyClock clock) {
+        KeyTransaction transaction = new KeyTransaction(keys, command.by(), clock);
+        if (command instanceof KeyCommand.OfKey it) {
+            transaction.target = it.target().handle();
+        }
+        Decision<TokenEvent> decision = DeviceDecisions.admitted(
+                keys.state(),
+                command.objects(),
+                command.by()
+                        .session()
+                        .map(session -> transaction.once(command, session))
+                        .orElseGet(() -> transaction.decision(command)));
+        return new KeyDecision(command, clock, decision, transaction.report(decision));
+    }
+
+    private Decision<TokenEvent> once(KeyCommand command, Requester.InSession session) {
+        Decision<TokenEvent> earlier = TokenMachine.decide(keys.state(), new TokenCommand.FindResult(session.cause()));
+        if (!(earlier instanceof Decision.Accepted<TokenEvent>)) {
+            return earlier;
+        }
+        boolean isPrivate = command.objects().stream().anyMatch(NewObject::isPrivate);
+        return TokenMachine.mayWrite(keys.state(), session.application(), session.handle(), isPrivate)
+                .map(Decision::<TokenEvent>refused)
+                .orElseGet(() -> recorded(decision(command), session.cause()));
+    }
+
+    /** A creation records its result itself. */
+    private static Decision<TokenEvent> recorded(Decision<TokenEvent> decision, TokenEvent.Cause cause) {
+        if (!(decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> all, Result result))
+                || (!all.isEmpty() && all.getFirst() instanceof TokenEvent.ObjectsCreated)) {
+            return decision;
+        }
+        List<ObjectHandle> objects = objectsOf(result);
+        TokenEvent done = new TokenEvent.KeyRequestDone(
+                cause, objects.stream().limit(TokenLimits.MAX_OBJECTS_AT_ONCE).toList());
+        return new Decision.Accepted<>(
+                Stream.concat(all.stream(), Stream.of(done)).toList(), new Result.Objects(objects));
+    }
+
+    private Decision<TokenEvent> decision(KeyCommand command) {
+        return switch (run(command)) {
+            case Outcome.Done<Result>(Result result) -> new Decision.Accepted<>(List.copyOf(events), result);
+            case Outcome.Refused<Result> it -> Decision.refused(it);
+        };
+    }
+
+    private Outcome<Result> run(KeyCommand command) {
+        return switch (command) {
+            case KeyCommand.Create it -> create(it.objects(), it.creation());
+            // The object may be gone, or be one that only a later backup has.
+            case KeyCommand.Apply it
+            when it.change() instanceof KeyChange.RepeatState && target.isPresent() -> apply(target.get(), it.change());
+            case KeyCommand.Apply it -> findTarget(it.target()).flatMap(key -> apply(key, it.change()));
+            case KeyCommand.AddVersion it -> findTarget(it.target()).flatMap(key -> addVersion(key, it));
+            case KeyCommand.ReplaceCertificates it ->
+                findTarget(it.target())
+                        .flatMap(key -> step(key, now -> new KeyDecisions(now, key, clock).replaceCertificates(it)));
+            case KeyCommand.ChangeSecret it -> new SecretDecisions(this, it).decide();
+        };
+    }
+
+    private KeyReport report(Decision<TokenEvent> decision) {
+        boolean isDone = decision instanceof Decision.Accepted<TokenEvent>;
+        return new KeyReport(target, List.copyOf(names.values()), isDone ? List.copyOf(steps) : List.of(), refused);
+    }
+
+    /** The token as the steps so far leave it. */
+    KeyAccess access() {
+        for (; applied < events.size(); applied++) {
+            keys = new TokenKeys(TokenMachine.evolve(keys.state(), events.get(applied)), keys.reader());
+        }
+        return new KeyAccess(keys, by);
+    }
+
+    KeyClock clock() {
+        return clock;
+    }
+
+    /** Finds the key that the command is about, and reports it. */
+    Outcome<ObjectHandle> findTarget(KeyTarget wanted) {
+        return find(wanted, true);
+    }
+
+    /** Returns the selected part. */
+    Outcome<ObjectHandle> find(KeyTarget wanted) {
+        return find(wanted, false);
+    }
+
+    private Outcome<ObjectHandle> find(KeyTarget wanted, boolean isTarget) {
+        KeyAccess now = access();
+        if (now.keys().state().identity().isEmpty()) {
+            return Outcome.refused(KeyRefusal.NO_SUCH_KEY);
+        }
+        if (wanted.preconditions().isEmpty()
+                && wanted.selector() instanceof KeySelector.WithHandle(ObjectHandle part)) {
+            return now.sees(part) ? Outcome.done(part) : Outcome.refused(KeyRefusal.NO_SUCH_KEY);
+        }
+        KeyQuestion.Answer answer = new KeyViews(now.keys(), by, clock).answer(new KeyQuestion.Find(wanted.selector()));
+        if (answer instanceof KeyQuestion.Refused(Fault fault, var reason)) {
+            return new Outcome.Refused<>(fault, reason);
+        }
+        Key key = ((KeyQuestion.Found) answer).key();
+        Outcome<ObjectHandle> found = wanted.selector() instanceof KeySelector.Named name && !name.isNameOf(key)
+                ? Outcome.refused(KeyRefusal.NO_SUCH_KEY)
+                : Outcome.enforce(wanted.preconditions().stream()
+                                .flatMap(it -> it.refusal(key).stream())
+                                .findFirst())
+                        .map(_ -> key.selected());
+        if (isTarget && !found.isRefused(KeyRefusal.NO_SUCH_KEY)) {
+            target = Optional.of(key.selected());
+            name(now.keys(), key.selected());
+        }
+        return found;
+    }
+
+    /** The result lists the new objects, whatever the changes that follow cover. */
+    Outcome<Result> create(List<NewObject> objects, KeyCreation creation) {
+        Requester.InSession session = by.session().orElse(null);
+        if (session == null || objects.isEmpty()) {
+            return Outcome.refused(Fault.ARGUMENTS_BAD);
+        }
+        TokenCommand.CreateObjects command = new TokenCommand.CreateObjects(
+                session.cause(),
+                session.handle(),
+                objects,
+                new UserAndTime(by.user(), clock.millis()),
+                by.grants(),
+                Optional.of(creation));
+        return add(TokenMachine.createObjects(access().keys(), command))
+                .flatMap(created -> followedBy(created, creation.then()));
+    }
+
+    /** The result lists the new objects. */
+    Outcome<Result> addVersion(ObjectHandle key, KeyCommand.AddVersion command) {
+        return step(key, now -> new RotationDecisions(now, clock).add(key, command))
+                .flatMap(added -> followedBy(
+                        added, command.options().map(VersionOptions::then).orElse(List.of())));
+    }
+
+    /** Applies changes to the version that the objects of a result belong to. */
+    Outcome<Result> followedBy(Result created, List<KeyChange> changes) {
+        return changes.isEmpty()
+                ? Outcome.done(created)
+                : apply(access().keys().mainOf(objectsOf(created).getFirst()), new KeyChange.All(changes))
+                        .map(_ -> created);
+    }
+
+    /** Changes the key of an object that the requester sees. */
+    Outcome<Result> apply(ObjectHandle key, KeyChange change) {
+        return switch (change) {
+            case KeyChange.All(List<KeyChange> changes) ->
+                changes.size() > KeyChange.All.MAX_CHANGES
+                        ? Outcome.refused(Fault.ARGUMENTS_BAD)
+                        : each(changes, it -> find(KeyTarget.of(key)).flatMap(_ -> apply(key, it)));
+            case KeyChange.OfVersions it -> each(versions(key, it.numbers()), main -> apply(main, it.change()));
+            case KeyChange.OfOther it -> find(it.target()).flatMap(other -> apply(other, it.change()));
+            case KeyChange.Single it -> applyOne(key, it);
+        };
+    }
+
+    private Outcome<Result> applyOne(ObjectHandle key, KeyChange.Single change) {
+        Outcome<Result> outcome = step(key, now -> new KeyDecisions(now, key, clock).apply(change));
+        switch (outcome) {
+            case Outcome.Done<Result>(Result result) -> report(new KeyReport.Changed(key, change, objectsOf(result)));
+            case Outcome.Refused<Result> it ->
+                refused = Optional.of(new KeyReport.Refused(key, change, it.fault(), it.reason()));
+        }
+        return outcome;
+    }
+
+    /** The main parts of those among these versions that the requester sees and that have a value, oldest first. */
+    List<ObjectHandle> versions(ObjectHandle key, List<Integer> numbers) {
+        KeyAccess now = access();
+        return now.keys().seriesOf(key).stream()
+                .filter(it -> numbers.contains(it.number())
+                        || (it.stage() == Key.Stage.CURRENT && numbers.contains(KeyChange.OfVersions.CURRENT)))
+                .map(it -> it.key())
+                .filter(main -> now.sees(main)
+                        && now.keys()
+                                .part(main)
+                                .filter(it -> Placeholder.standsForValue(it.attributes()))
+                                .isEmpty())
+                .toList();
+    }
+
+    /** Stops at the first refusal. The result lists the objects of all steps. */
+    static <T> Outcome<Result> each(List<T> items, Function<T, Outcome<Result>> step) {
+        List<ObjectHandle> objects = new ArrayList<>();
+        for (T item : items) {
+            Outcome<Result> outcome = step.apply(item);
+            if (!(outcome instanceof Outcome.Done<Result>(Result result))) {
+                return outcome;
+            }
+            objects.addAll(objectsOf(result));
+        }
+        return Outcome.done(new Result.Objects(objects.stream().distinct().toList()));
+    }
+
+    /** Decides a step about an existing object, and keeps the names that it may take away. */
+    Outcome<Result> step(ObjectHandle key, Function<KeyAccess, Decision<TokenEvent>> decide) {
+        KeyAccess now = access();
+        name(now.keys(), key);
+        Outcome<Result> outcome = add(decide.apply(now));
+        if (outcome instanceof Outcome.Done<Result>(Result result)) {
+            objectsOf(result).forEach(object -> name(now.keys(), object));
+        }
+        return outcome;
+    }
+
+    private Outcome<Result> add(Decision<TokenEvent> decision) {
+        return switch (decision) {
+            case Decision.Accepted<TokenEvent>(List<TokenEvent> more, Result result) -> {
+                events.addAll(more);
+                yield Outcome.done(result);
+            }
+            case Decision.Refused<TokenEvent> it -> it.outcome();
+            case Decision.Repeated<TokenEvent> _ -> throw new IllegalStateException("a step has no request of its own");
+        };
+    }
+
+    void report(KeyReport.Step step) {
+        steps.add(step);
+    }
+
+    private void name(TokenKeys now, ObjectHandle object) {
+        if (names.size() < CallNames.MAX_OBJECTS && !names.containsKey(object)) {
+            now.part(object)
+                    .ifPresent(it -> names.put(object, new KeyReport.Name(object, ObjectName.of(it.attributes()))));
+        }
+    }
+
+    static List<ObjectHandle> objectsOf(Result result) {
+        return result instanceof Result.Objects(List<ObjectHandle> handles) ? handles : List.of();
+    }
+}
