@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 /** How the audit log names the changes of keys. A restore repeats revocations from these records. */
 final class KeyAuditDetails {
     private static final String CREATE = "CreateObject";
+    private static final String DESTROY_OBJECT = "DestroyObject";
     private static final String ADD_VERSION = "AddKeyVersion";
 
     private KeyAuditDetails() {}
@@ -128,6 +129,9 @@ final class KeyAuditDetails {
 
     private static AuditAction of(KeyReport.Step step, SlotId slot) {
         return switch (step) {
+            case KeyReport.Changed it
+            when it.change() instanceof KeyChange.DestroyObject && it.objects().size() == 1 ->
+                about(of(it.change()), slot, it.key());
             case KeyReport.Changed it -> about(of(it.change()), slot, it.key()).with(objects(it.objects()));
             case KeyReport.Created it ->
                 AuditAction.of(CREATE, detail("slot", slot.value()))
@@ -150,7 +154,8 @@ final class KeyAuditDetails {
     }
 
     private static AuditAction about(AuditAction act, SlotId slot, ObjectHandle key) {
-        return act.with(List.of(detail("slot", slot.value()), detail("key", key)));
+        String role = act.name().equals(DESTROY_OBJECT) ? "object" : "key";
+        return act.with(List.of(detail("slot", slot.value()), detail(role, key)));
     }
 
     private static AuditAction about(AuditAction act, SlotId slot, KeyTarget target, RecordNames names) {
@@ -209,6 +214,7 @@ final class KeyAuditDetails {
             case KeyChange.RepeatEdit it -> AuditAction.of("RepeatKeyEdit", EditDetail.of(it.edit()));
             case KeyChange.CancelDeletion it -> AuditAction.of("CancelKeyDeletion", detail("disables", it.disables()));
             case KeyChange.Destroy it -> AuditAction.of("DestroyKey", detail("all_versions", it.allVersions()));
+            case KeyChange.DestroyObject _ -> AuditAction.of(DESTROY_OBJECT);
             case KeyChange.DestroyIfDue _, KeyChange.Purge _ ->
                 AuditAction.of("DestroyKey", detail("all_versions", true));
         };

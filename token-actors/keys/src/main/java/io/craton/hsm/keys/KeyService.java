@@ -7,7 +7,6 @@ import io.craton.hsm.core.device.DeviceHealth;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.FoundObjects;
-import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -368,10 +367,13 @@ public final class KeyService {
         return objects;
     }
 
-    /** Destroys single objects. The first goes last, so that a key is still there to try again after a failure. */
+    /** Destroys all these objects or none. There must be at least one. */
     public void destroyObjects(List<TokenObject> objects) {
-        objects.reversed()
-                .forEach(it -> token.inSession(session -> new HsmRequest.DestroyObject(session, it.handle())));
+        // The command is about the first object, which therefore goes last.
+        List<KeyChange> each = objects.reversed().stream()
+                .<KeyChange>map(it -> new KeyChange.OfOther(KeyTarget.of(it.handle()), new KeyChange.DestroyObject()))
+                .toList();
+        access.send(objects.getFirst().handle(), new KeyChange.All(each));
     }
 
     public KeyOperations operations() {

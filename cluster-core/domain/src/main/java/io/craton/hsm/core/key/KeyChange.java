@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 public sealed interface KeyChange {
     /** Whether it destroys objects at once. */
     default boolean destroys() {
-        return steps().anyMatch(it -> it instanceof Destroy || it instanceof Purge || it instanceof DestroyIfDue);
+        return steps().anyMatch(it -> it instanceof Destroy
+                || it instanceof DestroyObject
+                || it instanceof Purge
+                || it instanceof DestroyIfDue);
     }
 
     /** What it consists of, in order. */
@@ -177,6 +180,9 @@ public sealed interface KeyChange {
      * @param allVersions false to destroy only the parts of the named version, which must not be the current one of several
      */
     record Destroy(boolean allVersions) implements Single {}
+
+    /** Destroys exactly the named object, under the rules of C_DestroyObject. */
+    record DestroyObject() implements Single {}
 
     /** Destroys all versions of a key that waits for a {@linkplain ScheduledDeletion#isPurgeable purgeable} deletion. */
     record Purge() implements Single {}

@@ -62,6 +62,7 @@ public sealed interface KeyCommand {
                     KeyChange.SetHold _,
                     KeyChange.CancelDeletion _,
                     KeyChange.Destroy _,
+                    KeyChange.DestroyObject _,
                     KeyChange.Purge _,
                     KeyChange.Rename _,
                     KeyChange.Edit _,

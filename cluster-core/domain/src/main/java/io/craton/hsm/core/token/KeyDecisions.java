@@ -79,6 +79,7 @@ final class KeyDecisions {
                 destroy(
                         it.allVersions() ? allVersions() : version(),
                         keys.loss(key, it.allVersions(), access.by().user().isOperator()));
+            case KeyChange.DestroyObject _ -> destroyObject();
             case KeyChange.Purge _ -> purge();
             case KeyChange.DestroyIfDue _ -> destroyIfDue();
         };
@@ -276,6 +277,18 @@ final class KeyDecisions {
         List<ObjectHandle> all = Stream.concat(parts.stream(), new NameDecisions(keys).endingWith(parts).stream())
                 .toList();
         return Decision.accepted(new TokenEvent.PartsDestroyed(all), new Result.Objects(all));
+    }
+
+    private Decision<TokenEvent> destroyObject() {
+        List<ObjectHandle> object = List.of(key);
+        if (!access.permits(Right.DESTROY, key)) {
+            return Decision.refused(KeyRefusal.NOT_GRANTED);
+        }
+        return protection(object)
+                .or(() -> keys.lossOfObject(key).map(Decision::<TokenEvent>refused))
+                .orElseGet(() -> areDestroyable(object)
+                        ? destroyedWithAliases(object)
+                        : Decision.refused(KeyRefusal.NOT_DESTROYABLE));
     }
 
     private List<ObjectHandle> partsOf(List<ObjectHandle> mains) {

@@ -76,6 +76,7 @@ import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
+import io.craton.hsm.core.key.UsefulLimit;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.SearchGrant;
@@ -414,6 +415,9 @@ public final class MessageRegistry {
             new Entry(1143, KeySelector.WithUid.class),
             new Entry(1144, KeySelector.WithPermanentName.class),
             new Entry(681, KeyChange.DestroyIfDue.class),
+            new Entry(1480, KeyChange.DestroyObject.class),
+            new Entry(1481, UsefulLimit.class),
+            new Entry(1482, UsefulLimit.Useless.class),
             new Entry(682, KeyChange.RepeatState.class),
             new Entry(683, KeyQuestion.Find.class),
             new Entry(684, KeyQuestion.ListPage.class),
