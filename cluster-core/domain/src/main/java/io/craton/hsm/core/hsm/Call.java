@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param receipts whether a change may be answered with a receipt, and that receipt
  * @param names the names of the caller and of the objects that the call used, and the state of its key
  * @param indicator whether the call was an approved service
+ * @param client the request that this call is a part of, if its client has given it an ID
  */
 public record Call(
         Principal principal,
@@ -33,7 +34,8 @@ public record Call(
         ReceiptMark receipts,
         CallNames names,
 
-        IndicatorMark indicator) {
+        IndicatorMark indicator,
+        Optional<ClientRequest> client) {
     public Call {
         if (sequence < 1 || oldestUnanswered < 0 || oldestUnanswered > sequence || moves < 0) {
             throw new IllegalArgumentException(
@@ -62,7 +64,8 @@ public record Call(
                 retry,
                 new ReceiptMark(),
                 new CallNames(principal.caller()),
-                new IndicatorMark());
+                new IndicatorMark(),
+                Optional.empty());
     }
 
     /** A call whose number the caller never reuses. */
@@ -91,6 +94,23 @@ public record Call(
     /** A call with the same principal and number, but with another deadline and without the marks of this one. */
     public Call until(long otherDeadlineNanos) {
         return new Call(principal(), application, sequence, oldestUnanswered, otherDeadlineNanos, moves);
+    }
+
+    /** The same call, with the same marks. */
+    public Call partOf(ClientRequest request) {
+        return new Call(
+                principal,
+                application,
+                sequence,
+                oldestUnanswered,
+                deadlineNanos,
+                moves,
+                content,
+                retry,
+                receipts,
+                names,
+                indicator,
+                Optional.of(request));
     }
 
     /** A call of an operator or a node for a request that needs no session, and so no request number. */
