@@ -26,6 +26,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,13 +45,7 @@ final class KeyAuditDetails {
                 asked(request, KeyReport.NONE, names).stream()
                         .findFirst()
                         .orElseGet(() -> about(AuditAction.of(action), request, KeyReport.NONE, names));
-            case KeyRequest.Rotate it ->
-                about(of(action, it.options()).with(given(it)), it.scope().slot(), it.key());
-            case KeyRequest.AddVersion it ->
-                about(
-                        of(action, new VersionOptions(it.ifVersion(), it.overlapMillis(), it.staging(), it.edits())),
-                        it.scope().slot(),
-                        it.key());
+            case KeyRequest.Adding it -> added(it, action, KeyReport.NONE, names);
             case KeyRequest.ChangingKnown it ->
                 about(AuditAction.of(action), it.scope().slot(), it.key());
         };
@@ -65,9 +60,14 @@ final class KeyAuditDetails {
             HsmRequest<?> request, AuditAction whole, Outcome<?> outcome, KeyReport report, RecordNames names) {
         if (!(request instanceof KeyRequest.Change || request instanceof KeyRequest.ChangeSecret)) {
             SlotId slot = RequestDescription.of(request).slot();
+            AuditAction own = located(request, whole, outcome, report, names);
             return slot == null || !outcome.isDone()
-                    ? List.of(whole)
-                    : Stream.concat(Stream.of(whole), report.steps().stream().map(it -> of(it, slot)))
+                    ? List.of(own)
+                    : Stream.concat(
+                                    Stream.of(own),
+                                    report.steps().stream()
+                                            .filter(it -> !(it instanceof KeyReport.Added))
+                                            .map(it -> of(it, slot)))
                             .toList();
         }
         KeyRequest.Changing changing = (KeyRequest.Changing) request;
@@ -86,6 +86,43 @@ final class KeyAuditDetails {
         return asked.isEmpty() ? List.of(whole) : asked;
     }
 
+    /** Only the leader knows which version a new one follows. */
+    private static AuditAction located(
+            HsmRequest<?> request, AuditAction whole, Outcome<?> outcome, KeyReport report, RecordNames names) {
+        return switch (request) {
+            case KeyRequest.Adding it ->
+                added(it, whole.name(), report, names)
+                        .with(
+                                outcome instanceof Outcome.Done<?>(KeyChangeResult changed)
+                                        ? result(it, changed)
+                                        : List.of());
+            case KeyRequest.Unwrap it
+            when it.predecessor().isPresent() ->
+                whole.with(addition(report)
+                        .map(KeyReport.Added::key)
+                        .or(report::key)
+                        .map(key -> List.of(detail("predecessor", key)))
+                        .orElseGet(() ->
+                                names.selectedBy(it.predecessor().get().target().selector())));
+            case HsmRequest<?> _ -> whole;
+        };
+    }
+
+    private static AuditAction added(KeyRequest.Adding request, String action, KeyReport report, RecordNames names) {
+        Optional<KeyReport.Added> step = addition(report);
+        AuditAction act = of(action, step.map(KeyReport.Added::options).orElseGet(request::options))
+                .with(request instanceof KeyRequest.Rotate it ? given(it) : List.of());
+        return step.map(it -> about(act, request.scope().slot(), it.key()))
+                .orElseGet(() -> about(act, request, report, names));
+    }
+
+    private static Optional<KeyReport.Added> addition(KeyReport report) {
+        return report.steps().stream()
+                .filter(KeyReport.Added.class::isInstance)
+                .map(KeyReport.Added.class::cast)
+                .findFirst();
+    }
+
     private static List<AuditAction> asked(KeyRequest.Changing request, KeyReport report, RecordNames names) {
         if (request instanceof KeyRequest.ChangeSecret it && it.change() instanceof SecretChange.Write write) {
             AuditAction act = report.key().isPresent()
@@ -96,7 +133,7 @@ final class KeyAuditDetails {
         Stream<KeyChange> changes = switch (request) {
             case KeyRequest.Change it -> Stream.of(it.change());
             case KeyRequest.ChangeSecret it -> it.change().changes();
-            case KeyRequest.ChangingKnown _ -> Stream.empty();
+            case KeyRequest.Adding _, KeyRequest.ChangingKnown _ -> Stream.empty();
         };
         return changes.flatMap(change -> asked(change, request, report, names)).toList();
     }
@@ -106,6 +143,7 @@ final class KeyAuditDetails {
         SlotId slot = request.scope().slot();
         return switch (change) {
             case KeyChange.Single it -> Stream.of(about(of(it), request, report, names));
+            case KeyChange.Promote it -> it.steps().map(step -> about(of(step), request, report, names));
             case KeyChange.All it -> it.changes().stream().flatMap(each -> asked(each, request, report, names));
             // The selected version is not the one that changes, so the record names the key without a handle.
             case KeyChange.OfVersions it ->
@@ -245,8 +283,8 @@ final class KeyAuditDetails {
     /** What the record of a successful change adds. */
     static List<Detail> result(KeyRequest.Changing request, KeyChangeResult changed) {
         List<Detail> details = new ArrayList<>(objects(changed.objects()));
-        if (request instanceof KeyRequest.ChangingKnown && !(request instanceof KeyRequest.ReplaceCertificates)) {
-            changed.key().map(key -> key.versions().getLast()).ifPresent(newest -> {
+        if (request instanceof KeyRequest.Adding || request instanceof KeyRequest.RotateIfDue) {
+            changed.key().map(Key::selectedVersion).ifPresent(newest -> {
                 details.add(detail("version", newest.number()));
                 details.add(detail("staged", newest.stage() == Key.Stage.STAGED));
             });

@@ -71,11 +71,7 @@ final class RequestAuditDetails {
                         ? List.of(set(r.template()))
                         : List.of(set(r.template()), detail("other_keys", new AuditAction.Handles(others)));
             }
-            case KeyRequest.Unwrap r ->
-                Stream.concat(
-                                Stream.of(set(Template.of(r.key()))),
-                                r.predecessor().stream().map(it -> detail("predecessor", it.key())))
-                        .toList();
+            case KeyRequest.Unwrap r when r.predecessor().isEmpty() -> List.of(set(Template.of(r.key())));
             case HsmRequest.WithKey _ -> List.of();
         };
     }

@@ -10,7 +10,6 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
-import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
@@ -122,34 +121,43 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
         }
     }
 
-    /** Generates the next version. See {@link io.craton.hsm.core.key.Successor#with} for the attributes. */
-    record Rotate(
-            SessionHandle session, ObjectHandle key, VersionOptions options, Attributes ofKey, Attributes ofPublicKey)
-            implements ChangingKnown {
-        public Rotate(SessionHandle session, ObjectHandle key, int ifVersion, long overlapMillis, Staging staging) {
-            this(session, key, new VersionOptions(ifVersion, overlapMillis, staging), Attributes.NONE, Attributes.NONE);
-        }
+    /**
+     * A request that adds a version to a key. The node asks the leader for a plan, makes the objects, and sends one
+     * command. The result has the new version selected.
+     */
+    sealed interface Adding extends Changing {
+        SessionHandle session();
+
+        VersionOptions options();
 
         @Override
-        public KeyScope scope() {
-            return KeyScope.of(session);
+        default KeyScope scope() {
+            return KeyScope.of(session());
+        }
+    }
+
+    /** Generates the next version. See {@link io.craton.hsm.core.key.Successor#with} for the attributes. */
+    record Rotate(
+            SessionHandle session, KeyTarget target, VersionOptions options, Attributes ofKey, Attributes ofPublicKey)
+            implements Adding {
+        public Rotate(SessionHandle session, ObjectHandle key, int ifVersion, long overlapMillis, Staging staging) {
+            this(
+                    session,
+                    KeyTarget.of(key),
+                    new VersionOptions(ifVersion, overlapMillis, staging),
+                    Attributes.NONE,
+                    Attributes.NONE);
         }
     }
 
     /**
-     * Stores the next version from given values. See {@link VersionOptions}. The token sets the labels, and a missing ID.
+     * Stores the next version from a given value. A key gets its public key, and the other attributes of a generated
+     * version. The token sets the labels.
      *
-     * @param templates a private key with its public key and certificates, a secret key, or a data object
+     * @param templates a private key with its certificates, a secret key, or a data object
      */
-    record AddVersion(
-            SessionHandle session,
-            ObjectHandle key,
-            int ifVersion,
-            long overlapMillis,
-            Staging staging,
-            List<Template> templates,
-            List<KeyEdit> edits)
-            implements ChangingKnown {
+    record AddVersion(SessionHandle session, KeyTarget target, VersionOptions options, List<Template> templates)
+            implements Adding {
         public AddVersion(
                 SessionHandle session,
                 ObjectHandle key,
@@ -157,12 +165,7 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
                 long overlapMillis,
                 Staging staging,
                 List<Template> templates) {
-            this(session, key, ifVersion, overlapMillis, staging, templates, List.of());
-        }
-
-        @Override
-        public KeyScope scope() {
-            return KeyScope.of(session);
+            this(session, KeyTarget.of(key), new VersionOptions(ifVersion, overlapMillis, staging), templates);
         }
 
         @Override
@@ -173,13 +176,12 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
 
     /**
      * Unwraps a private or secret key, and stores it together with its public key. It needs the same rights as {@link
-     * HsmRequest.UnwrapKey}. The result lists the new objects, the main part first. It is empty if the predecessor has
-     * the same public key.
+     * HsmRequest.UnwrapKey}. The result lists the new objects, the main part first.
      *
      * @param publicKey the attributes of the public key besides its value
      * @param kind the type and size that the key must have, as {@link KeySpec#describe} has them; refused with
      *     KEY_SIZE_RANGE otherwise. Empty for any size.
-     * @param predecessor present to store the key like {@link AddVersion}
+     * @param predecessor present to store the key like {@link AddVersion}, which also chooses the attributes
      */
     record Unwrap(
             SessionHandle session,
@@ -238,8 +240,12 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
         }
     }
 
-    /** The current version of the key that gets a new one. */
-    record Predecessor(ObjectHandle key, VersionOptions options) {}
+    /**
+     * The key that gets a new version.
+     *
+     * @param keepsSize whether that must have the size of the current one
+     */
+    record Predecessor(KeyTarget target, VersionOptions options, boolean keepsSize) {}
 
     /**
      * Replaces the certificates of the named version in one change.

@@ -26,6 +26,7 @@ public sealed interface KeyChange {
             case All it -> it.changes().stream().flatMap(KeyChange::steps);
             case OfVersions it -> it.change().steps();
             case OfOther it -> it.change().steps();
+            case Promote _ -> Stream.of(new CompleteRotation(RotationSchedule.MAX_MILLIS, false));
             case Single it -> Stream.of(it);
         };
     }
@@ -47,6 +48,12 @@ public sealed interface KeyChange {
         /** Stands for the number of the current version. */
         public static final int CURRENT = 0;
     }
+
+    /**
+     * A {@link CompleteRotation} of whichever version is staged, with the overlap of {@link VersionOptions#NEXT}. Refused
+     * as NOT_STAGED, or as NEEDS_STAGING if one of the applications would lose the key.
+     */
+    record Promote(PinnedGrants pinned) implements KeyChange {}
 
     /** Changes another key, as a part of the same command. */
     record OfOther(KeyTarget target, KeyChange change) implements KeyChange {}

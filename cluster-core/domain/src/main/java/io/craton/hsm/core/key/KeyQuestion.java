@@ -23,12 +23,15 @@ public sealed interface KeyQuestion {
     record ReadState(ObjectHandle key) implements KeyQuestion {}
 
     /**
-     * Asks how to generate the next version. Refused if that could not be added.
+     * Asks how to make the next version. Refused if that could not be added. The answer needs no leadership check and can
+     * be out of date, because the command that adds the version checks everything again.
      *
      * @param options empty for the scheduled rotation
      * @param id the CKA_ID of the successor
+     * @param isSupplied whether the requester has the value, instead of generating it
      */
-    record PlanSuccessor(ObjectHandle key, Optional<VersionOptions> options, Octets id) implements KeyQuestion {}
+    record PlanSuccessor(KeyTarget target, Optional<VersionOptions> options, Octets id, boolean isSupplied)
+            implements KeyQuestion {}
 
     record ListDue(HandleIndex.Entry after) implements KeyQuestion {}
 
@@ -45,7 +48,8 @@ public sealed interface KeyQuestion {
 
     record StateRead(KeyStatus status) implements Answer {}
 
-    record Planned(Successor plan) implements Answer {}
+    /** @param plan empty for what no mechanism generates, such as a secret */
+    record Planned(Key.Version current, Optional<Successor> plan) implements Answer {}
 
     record DueListed(DueKeys due) implements Answer {}
 

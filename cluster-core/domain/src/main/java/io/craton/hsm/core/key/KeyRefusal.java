@@ -36,6 +36,10 @@ public enum KeyRefusal implements Reason.WithFault {
     TOO_MANY_VERSIONS("The key has " + VersionLedger.MAX_VERSIONS + " versions. Destroy some old ones."),
     TOO_LARGE("The token is full, or the key has too many public keys and certificates."),
     CHANGED("The key was changed while its successor was generated. Try again."),
+    NO_NEW_VALUE(Fault.ARGUMENTS_BAD, "The request has no value for the new version."),
+    NOT_IMPORTED("The latest version of the key was generated, so it takes no imported versions."),
+    WOULD_BE_READABLE("The key is exportable, so a wrapped version of it would be readable. Rotate it."),
+    VALUE_IN_USE("The key already has this value, as an earlier version."),
     NOT_DUE("The scheduled rotation or deletion is not due."),
     DELETION_HELD("The key was restored after its deletion was scheduled. Cancel the deletion, or schedule it again."),
     AMBIGUOUS_LABEL(

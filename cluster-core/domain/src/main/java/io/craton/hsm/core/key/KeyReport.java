@@ -21,7 +21,7 @@ public record KeyReport(Optional<ObjectHandle> key, List<Name> names, List<Step>
 
     public record Name(ObjectHandle object, ObjectName name) {}
 
-    /** A part of a command. A request that names its own creation or new version has no step for that. */
+    /** A part of a command. A request that names its own creation has no step for that. */
     public sealed interface Step {
         /** Those that it has created or destroyed, or that a change of state covers. */
         List<ObjectHandle> objects();
@@ -32,7 +32,7 @@ public record KeyReport(Optional<ObjectHandle> key, List<Name> names, List<Step>
     /** The first version of a secret. */
     public record Created(List<KeyEdit> edits, List<ObjectHandle> objects) implements Step {}
 
-    /** A further version of a secret, with its number. */
+    /** A further version with its number. It follows {@code key}, under the options that have applied. */
     public record Added(ObjectHandle key, VersionOptions options, int version, List<ObjectHandle> objects)
             implements Step {}
 

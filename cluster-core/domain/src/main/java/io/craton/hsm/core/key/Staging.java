@@ -5,6 +5,8 @@ public enum Staging {
     /** If it lacks the certificate, the trust or the usage limits of the current version. */
     IF_NEEDED,
     ALWAYS,
+    /** Like {@link #ALWAYS}, for an application that completes the rotation itself. Refused if it could not. */
+    PENDING,
     NEVER,
     /** The rotation is refused where {@link #IF_NEEDED} would stage it. */
     REFUSE,

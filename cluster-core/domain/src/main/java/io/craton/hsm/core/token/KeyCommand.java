@@ -114,11 +114,14 @@ public sealed interface KeyCommand {
     }
 
     /**
-     * Adds the successor of the current version. A repetition, which has the same objects, changes nothing.
+     * Adds the successor of the current version. A repetition, which has the same objects, changes nothing. If the newest
+     * version already has the supplied public key, it takes the place of the new one.
      *
      * @param options empty to take them from the rotation schedule, which must be due
-     * @param plan what the objects were generated from; empty if the requester has supplied them
-     * @param objects the main part first
+     * @param plan what the objects were made from; refused as CHANGED if it is out of date
+     * @param objects the main part first. A node that could make none sends the command all the same, to get the result of
+     *     an earlier attempt or a refusal that is true. NO_NEW_VALUE says that there is neither.
+     * @param isSupplied whether the requester has given the value
      * @param isStaged whether to stage it whatever the schedule says
      */
     record AddVersion(
@@ -127,6 +130,7 @@ public sealed interface KeyCommand {
             Optional<VersionOptions> options,
             Optional<Successor> plan,
             List<NewObject> objects,
+            boolean isSupplied,
             boolean isStaged)
             implements OfKey {
         public AddVersion(
@@ -135,7 +139,7 @@ public sealed interface KeyCommand {
                 Optional<VersionOptions> options,
                 Optional<Successor> plan,
                 List<NewObject> objects) {
-            this(by, KeyTarget.of(key), options, plan, objects, false);
+            this(by, KeyTarget.of(key), options, plan, objects, plan.isEmpty(), false);
         }
 
         List<KeyEdit> edits() {
@@ -145,7 +149,7 @@ public sealed interface KeyCommand {
         @Override
         public KeyCommand resealed(UnaryOperator<NewObject> reseal) {
             return new AddVersion(
-                    by, target, options, plan, objects.stream().map(reseal).toList(), isStaged);
+                    by, target, options, plan, objects.stream().map(reseal).toList(), isSupplied, isStaged);
         }
     }
 

@@ -21,6 +21,7 @@ public record KeyDecision(KeyCommand command, KeyClock clock, Decision<TokenEven
     public KeyChangeResult result(TokenKeys after, List<ObjectHandle> objects) {
         KeyViews views = new KeyViews(after, command.by(), clock);
         boolean selectsNew = command instanceof KeyCommand.Create
+                || command instanceof KeyCommand.AddVersion
                 || (command instanceof KeyCommand.ChangeSecret it && it.change() instanceof SecretChange.Write);
         Optional<Key> key = selectsNew ? created(after, views, objects) : changed(views, objects);
         return new KeyChangeResult(key, objects, report);

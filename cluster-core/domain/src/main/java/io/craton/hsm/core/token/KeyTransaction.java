@@ -103,7 +103,7 @@ final class KeyTransaction {
             case KeyCommand.Apply it
             when it.change() instanceof KeyChange.RepeatState && target.isPresent() -> apply(target.get(), it.change());
             case KeyCommand.Apply it -> findTarget(it.target()).flatMap(key -> apply(key, it.change()));
-            case KeyCommand.AddVersion it -> findTarget(it.target()).flatMap(key -> addVersion(key, it));
+            case KeyCommand.AddVersion it -> findTarget(it.target()).flatMap(key -> rotate(key, it));
             case KeyCommand.ReplaceCertificates it ->
                 findTarget(it.target())
                         .flatMap(key -> step(key, now -> new KeyDecisions(now, key, clock).replaceCertificates(it)));
@@ -131,6 +131,11 @@ final class KeyTransaction {
     /** Finds the key that the command is about, and reports it. */
     Outcome<ObjectHandle> findTarget(KeyTarget wanted) {
         return find(wanted, true);
+    }
+
+    /** The part that a command with this target would select now. */
+    static Outcome<ObjectHandle> resolve(TokenKeys keys, Requester by, KeyClock clock, KeyTarget wanted) {
+        return new KeyTransaction(keys, by, clock).find(wanted);
     }
 
     /** Returns the selected part. */
@@ -182,6 +187,19 @@ final class KeyTransaction {
                 .flatMap(created -> followedBy(created, creation.then()));
     }
 
+    private Outcome<Result> rotate(ObjectHandle key, KeyCommand.AddVersion command) {
+        KeyAccess before = access();
+        return addVersion(key, command).map(added -> {
+            new RotationDecisions(before, clock)
+                    .step(key, command, objectsOf(added))
+                    .ifPresent(step -> {
+                        name(before.keys(), step.key());
+                        report(step);
+                    });
+            return added;
+        });
+    }
+
     /** The result lists the new objects. */
     Outcome<Result> addVersion(ObjectHandle key, KeyCommand.AddVersion command) {
         return step(key, now -> new RotationDecisions(now, clock).add(key, command))
@@ -206,6 +224,10 @@ final class KeyTransaction {
                         : each(changes, it -> find(KeyTarget.of(key)).flatMap(_ -> apply(key, it)));
             case KeyChange.OfVersions it -> each(versions(key, it.numbers()), main -> apply(main, it.change()));
             case KeyChange.OfOther it -> find(it.target()).flatMap(other -> apply(other, it.change()));
+            case KeyChange.Promote it ->
+                new RotationDecisions(access(), clock)
+                        .promotion(key, it)
+                        .flatMap(step -> applyOne(step.key(), step.change()));
             case KeyChange.Single it -> applyOne(key, it);
         };
     }

@@ -3,6 +3,7 @@ package io.craton.hsm.core.token;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
@@ -517,17 +518,24 @@ public final class KeyViews {
     }
 
     private KeyQuestion.Answer plan(KeyQuestion.PlanSuccessor it) {
-        if (!access.sees(it.key())) {
-            return new KeyQuestion.Refused(KeyRefusal.NO_SUCH_KEY);
-        }
-        RotationDecisions rotation = new RotationDecisions(access, clock);
-        return switch (rotation.refusal(it.key(), it.options(), true).orElse(null)) {
-            case null ->
-                new KeyQuestion.Planned(
-                        rotation.successor(it.key(), it.id(), it.options()).orElseThrow());
-            case Decision.Refused<TokenEvent> refused -> new KeyQuestion.Refused(refused.fault(), refused.reason());
-            case Decision<TokenEvent> other -> throw new IllegalStateException("not a refusal: " + other);
+        return switch (KeyTransaction.resolve(keys, access.by(), clock, it.target())
+                .flatMap(key -> plan(key, it))) {
+            case Outcome.Done<KeyQuestion.Planned>(KeyQuestion.Planned plan) -> plan;
+            case Outcome.Refused<KeyQuestion.Planned> no -> new KeyQuestion.Refused(no.fault(), no.reason());
         };
+    }
+
+    private Outcome<KeyQuestion.Planned> plan(ObjectHandle key, KeyQuestion.PlanSuccessor it) {
+        RotationDecisions rotation = new RotationDecisions(access, clock);
+        if (rotation.refusal(key, it.options(), it.isSupplied()).orElse(null)
+                instanceof Decision.Refused<TokenEvent> refused) {
+            return refused.outcome();
+        }
+        return keys.inStage(key, Key.Stage.CURRENT)
+                .flatMap(current -> version(current, true))
+                .map(current ->
+                        Outcome.done(new KeyQuestion.Planned(current, rotation.successor(key, it.id(), it.options()))))
+                .orElseGet(() -> Outcome.refused(KeyRefusal.NO_SUCH_KEY));
     }
 
     private DueKeys due(KeyQuestion.ListDue asked) {

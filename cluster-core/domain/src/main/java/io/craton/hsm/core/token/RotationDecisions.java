@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Key.Part;
@@ -12,6 +13,7 @@ import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.Rotation;
 import io.craton.hsm.core.key.Rotation.Member;
@@ -34,6 +36,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.object.StableIdentity;
+import io.craton.hsm.core.object.rules.ModeRefusal;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.time.Instant;
@@ -86,22 +89,30 @@ final class RotationDecisions {
         return LocalDate.ofInstant(Instant.ofEpochMilli(millis), ZoneOffset.UTC);
     }
 
-    /** Why no version can be added to the key now. See {@link KeyCommand.AddVersion}. */
-    Optional<Decision<TokenEvent>> refusal(ObjectHandle key, Optional<VersionOptions> options, boolean isGenerated) {
-        Optional<VersionRecord> current = keys.inStage(key, Key.Stage.CURRENT);
-        if (current.isEmpty()) {
+    /**
+     * Why no version can be added to the key now, as far as that is known without its value. A supplied value may be
+     * that of the newest version, which no {@link #obstacle} prevents. See {@link KeyCommand.AddVersion}.
+     */
+    Optional<Decision<TokenEvent>> refusal(ObjectHandle key, Optional<VersionOptions> options, boolean isSupplied) {
+        VersionRecord current = keys.inStage(key, Key.Stage.CURRENT).orElse(null);
+        if (current == null) {
             return Optional.of(Decision.refused(KeyRefusal.NOT_CURRENT));
         }
         if (!options.map(it -> isPeriod(it.overlapMillis()) && areOfOneVersion(it.edits()))
-                .orElse(isGenerated)) {
+                .orElse(!isSupplied)) {
             return Optional.of(Decision.refused(Fault.ARGUMENTS_BAD));
         }
-        return access.refusal(List.of(current.get().key()), Right.LIFECYCLE)
-                .or(() -> access.ownerRefusal(current.get().key()))
-                .or(() -> unsuitable(current.get(), isGenerated)
-                        .or(() -> options.flatMap(_ -> fixed(current.get())))
-                        .or(() -> obstacle(keys.member(current.get()).orElseThrow(), options))
+        return access.refusal(List.of(current.key()), Right.LIFECYCLE)
+                .or(() -> access.ownerRefusal(current.key()))
+                .or(() -> unsuitable(current, !isSupplied)
+                        .or(() -> options.flatMap(_ -> fixed(current)))
+                        .or(() -> isSupplied ? Optional.empty() : obstacle(current(key), options))
                         .map(Decision::<TokenEvent>refused));
+    }
+
+    /** Of a key that has no {@link #refusal}. */
+    private Member current(ObjectHandle key) {
+        return keys.inStage(key, Key.Stage.CURRENT).flatMap(keys::member).orElseThrow();
     }
 
     /** Only an operator changes the value behind a permanent name, at once or through a schedule. */
@@ -151,8 +162,13 @@ final class RotationDecisions {
 
     private Optional<KeyRefusal> obstacle(Member current, Optional<VersionOptions> options) {
         VersionRecord version = current.version();
-        if (options.filter(it -> it.ifVersion() != version.number()).isPresent()) {
+        int expected = options.map(VersionOptions::ifVersion).orElse(VersionOptions.ANY_VERSION);
+        if (expected != VersionOptions.ANY_VERSION && expected != version.number()) {
             return Optional.of(KeyRefusal.NOT_CURRENT);
+        }
+        if (options.filter(it -> !mayStage(it.staging()) && locksOut(current, it))
+                .isPresent()) {
+            return Optional.of(KeyRefusal.NEEDS_STAGING);
         }
         if (keys.inStage(version.key(), Key.Stage.STAGED).isPresent()) {
             return Optional.of(KeyRefusal.ALREADY_STAGED);
@@ -173,6 +189,42 @@ final class RotationDecisions {
         return isLabelTaken(current, version.number()) || isLabelTaken(current, Rotation.nextNumber(current))
                 ? Optional.of(KeyRefusal.LABEL_IN_USE)
                 : Optional.empty();
+    }
+
+    private static boolean mayStage(Staging staging) {
+        return staging == Staging.IF_NEEDED || staging == Staging.ALWAYS;
+    }
+
+    /** Whether an application would lose the key, and no operator insists. */
+    private boolean locksOut(Member current, VersionOptions options) {
+        return !(options.staging() == Staging.NEVER && access.by().user().isOperator())
+                && options.pinned()
+                        .loseSuccessorOf(
+                                state.slot(), keys.effective(current.parts().getFirst()));
+    }
+
+    /** The options with what the key's schedule and the grants of others make of them. */
+    private VersionOptions applied(Member current, KeyCommand.AddVersion command) {
+        Optional<RotationSchedule> schedule = current.version().schedule();
+        VersionOptions asked = command.options()
+                .orElseGet(() -> VersionOptions.NEXT.staging(
+                        schedule.orElseThrow().isStaged() || command.isStaged() ? Staging.ALWAYS : Staging.IF_NEEDED));
+        return new VersionOptions(
+                current.version().number(),
+                schedule.filter(_ -> asked.prefersSchedule())
+                        .map(RotationSchedule::overlapMillis)
+                        .orElse(asked.overlapMillis()),
+                asked.staging() == Staging.PENDING || locksOut(current, asked) ? Staging.ALWAYS : asked.staging(),
+                asked.edits());
+    }
+
+    /** Describes a command that is carried out in this state. Empty if it adds no version. */
+    Optional<KeyReport.Added> step(ObjectHandle key, KeyCommand.AddVersion command, List<ObjectHandle> objects) {
+        return state.outline(objects.getFirst()).isPresent()
+                ? Optional.empty()
+                : Optional.of(current(key))
+                        .map(it -> new KeyReport.Added(
+                                it.version().key(), applied(it, command), Rotation.nextNumber(it), objects));
     }
 
     private boolean isLabelTaken(Member member, int number) {
@@ -200,32 +252,68 @@ final class RotationDecisions {
     }
 
     Decision<TokenEvent> add(ObjectHandle key, KeyCommand.AddVersion it) {
-        if (it.objects().isEmpty() || it.objects().size() > Key.MAX_PARTS) {
+        if (it.objects().size() > Key.MAX_PARTS) {
             return Decision.refused(Fault.ARGUMENTS_BAD);
         }
-        Octets uid = it.objects().getFirst().uid();
+        Optional<Octets> uid = it.objects().stream().map(NewObject::uid).findFirst();
         for (VersionRecord version : keys.seriesOf(key)) {
-            if (state.outline(version.key()).orElseThrow().uid().equals(uid)) {
+            if (state.outline(version.key()).map(StoredObject::uid).equals(uid)) {
                 return new Decision.Accepted<>(List.of(), new Result.Objects(keys.partsOf(version.key())));
             }
         }
-        return refusal(key, it.options(), it.plan().isPresent()).orElseGet(() -> {
-            Member current =
-                    keys.inStage(key, Key.Stage.CURRENT).flatMap(keys::member).orElseThrow();
-            List<StoredObject> created = keys.numbered(it.objects());
-            List<Part> parts = keys.read(created).stream()
-                    .map(part -> ownedLike(current, part))
-                    .toList();
-            if (parts.size() < created.size()) {
-                return Decision.refused(KeyRefusal.NO_LOGIN);
-            }
-            return (it.plan().isPresent() ? outdated(key, it.plan().get(), it.options()) : unfit(current, parts))
-                    .map(Decision::<TokenEvent>refused)
-                    .orElseGet(() -> withPeriod(
-                            constrained(current, named(current, parts).identifiedAs(current), created, it),
-                            key,
-                            it.edits()));
-        });
+        return refusal(key, it.options(), it.isSupplied()).orElseGet(() -> add(current(key), it));
+    }
+
+    private Decision<TokenEvent> add(Member current, KeyCommand.AddVersion it) {
+        ObjectHandle key = current.version().key();
+        if (it.plan().filter(plan -> isOutdated(key, plan, it.options())).isPresent()) {
+            return Decision.refused(KeyRefusal.CHANGED);
+        }
+        List<StoredObject> created = keys.numbered(it.objects());
+        List<Part> parts = keys.read(created).stream()
+                .map(part -> ownedLike(current, part))
+                .toList();
+        if (created.isEmpty() || parts.size() < created.size()) {
+            return Decision.refused(created.isEmpty() ? KeyRefusal.NO_NEW_VALUE : KeyRefusal.NO_LOGIN);
+        }
+        return (it.isSupplied() ? insteadOfSupplied(current, parts, it) : Optional.<Decision<TokenEvent>>empty())
+                .orElseGet(() -> withPeriod(
+                        constrained(current, named(current, parts).identifiedAs(current), created, it),
+                        key,
+                        it.edits()));
+    }
+
+    /** Empty if the supplied objects can be the next version. */
+    private Optional<Decision<TokenEvent>> insteadOfSupplied(
+            Member current, List<Part> parts, KeyCommand.AddVersion it) {
+        Octets publicKey = parts.getFirst().bytes(AttributeType.PUBLIC_KEY_INFO);
+        return keys.seriesOf(current.version().key()).reversed().stream()
+                .filter(_ -> !publicKey.isEmpty())
+                .flatMap(version -> keys.part(version.key()).stream())
+                .filter(main -> main.bytes(AttributeType.PUBLIC_KEY_INFO).equals(publicKey))
+                .findFirst()
+                .map(stored -> importedAgain(stored, parts.getFirst(), it.edits()))
+                .or(() -> obstacle(current, it.options())
+                        .or(() -> unfit(current, parts))
+                        .map(Decision::refused));
+    }
+
+    /** Two versions with one public key would share their changes of state, so importing a key pair again adds none. */
+    private Decision<TokenEvent> importedAgain(Part stored, Part supplied, List<KeyEdit> edits) {
+        if (!keys.seriesOf(stored.handle()).getLast().key().equals(stored.handle()) || !access.sees(stored.handle())) {
+            return Decision.refused(KeyRefusal.VALUE_IN_USE);
+        }
+        Optional<ModeRefusal> otherMode =
+                ModeRefusal.ofKey(stored.attributes(), supplied.attributes().flag(AttributeType.VENDOR_FIPS_APPROVED));
+        if (otherMode.isPresent()) {
+            return new Decision.Refused<>(Fault.KEY_FUNCTION_NOT_PERMITTED, Optional.of(otherMode.get()));
+        }
+        Decision<TokenEvent> edited = edits.isEmpty()
+                ? Decision.unchanged()
+                : new KeyDecisions(access, stored.handle(), clock).apply(new KeyChange.Edit(edits, true));
+        return edited instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result _)
+                ? new Decision.Accepted<>(events, new Result.Objects(keys.partsOf(stored.handle())))
+                : edited;
     }
 
     /** A version of a secret is made without knowing the secret. */
@@ -242,11 +330,9 @@ final class RotationDecisions {
         return part.with(owned.build());
     }
 
-    private Optional<KeyRefusal> outdated(ObjectHandle key, Successor plan, Optional<VersionOptions> options) {
-        return successor(key, plan.key().bytes(AttributeType.ID).orElse(Octets.EMPTY), options)
-                        .equals(Optional.of(plan))
-                ? Optional.empty()
-                : Optional.of(KeyRefusal.CHANGED);
+    private boolean isOutdated(ObjectHandle key, Successor plan, Optional<VersionOptions> options) {
+        return !successor(key, plan.key().bytes(AttributeType.ID).orElse(Octets.EMPTY), options)
+                .equals(Optional.of(plan));
     }
 
     /** Why supplied objects cannot be the next version. */
@@ -306,18 +392,12 @@ final class RotationDecisions {
 
     private Decision<TokenEvent> added(
             Member current, Member successor, List<StoredObject> created, KeyCommand.AddVersion command) {
-        VersionOptions options = command.options().orElseGet(() -> {
-            RotationSchedule schedule = current.version().schedule().orElseThrow();
-            return new VersionOptions(
-                    current.version().number(),
-                    schedule.overlapMillis(),
-                    schedule.isStaged() || command.isStaged() ? Staging.ALWAYS : Staging.IF_NEEDED);
-        });
+        VersionOptions options = applied(current, command);
         if (options.staging() == Staging.REPLACE) {
             return replaced(current, successor, created);
         }
         boolean isStaged = switch (options.staging()) {
-            case ALWAYS -> true;
+            case ALWAYS, PENDING -> true;
             case NEVER, REPLACE -> false;
             case IF_NEEDED, REFUSE ->
                 missing(
@@ -355,6 +435,28 @@ final class RotationDecisions {
                 .orElseGet(() -> main.is(ObjectClass.DATA) && isDestroyable
                         ? written(step, created, Stream.of(new TokenEvent.PartsDestroyed(gone)))
                         : Decision.refused(KeyRefusal.NOT_DESTROYABLE));
+    }
+
+    /** The step that makes the staged version current. Only a requester with the right learns why there is none. */
+    Outcome<KeyReport.Changed> promotion(ObjectHandle key, KeyChange.Promote it) {
+        VersionRecord current = keys.inStage(key, Key.Stage.CURRENT).orElseGet(() -> keys.versionOf(key));
+        if (access.refusal(List.of(current.key()), Right.LIFECYCLE).orElse(null)
+                instanceof Decision.Refused<TokenEvent> refused) {
+            return refused.outcome();
+        }
+        VersionRecord staged = keys.inStage(key, Key.Stage.STAGED).orElse(null);
+        if (staged == null) {
+            return Outcome.refused(KeyRefusal.NOT_STAGED);
+        }
+        if (keys.member(current)
+                .filter(member -> locksOut(member, VersionOptions.NEXT.keeping(it.pinned())))
+                .isPresent()) {
+            return Outcome.refused(KeyRefusal.NEEDS_STAGING);
+        }
+        long overlapMillis =
+                current.schedule().map(RotationSchedule::overlapMillis).orElse(VersionOptions.NEXT.overlapMillis());
+        return Outcome.done(
+                new KeyReport.Changed(staged.key(), new KeyChange.CompleteRotation(overlapMillis, false), List.of()));
     }
 
     Decision<TokenEvent> complete(ObjectHandle key, KeyChange.CompleteRotation it) {

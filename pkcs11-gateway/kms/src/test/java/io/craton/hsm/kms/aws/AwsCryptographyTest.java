@@ -181,7 +181,7 @@ class AwsCryptographyTest {
         Reply first = client.on("web", "GetPublicKey");
         String arn = first.text("KeyId");
 
-        fixture.keys().rotation().rotate(key, Duration.ofDays(1));
+        fixture.keys().rotation().rotate(key, Duration.ofDays(1), Staging.REFUSE);
         Reply second = client.on("alias/web", "GetPublicKey");
         Key other = fixture.keys().generate("other", AwsKeySpec.ECC_NIST_P256.spec, KeyProperties.DEFAULT);
         Template label = Template.of(

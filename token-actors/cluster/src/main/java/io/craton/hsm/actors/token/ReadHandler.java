@@ -75,6 +75,10 @@ final class ReadHandler {
             case TokenMessage.AskAboutKeys it
             when it.query() instanceof KeyQuestion.ListDue due
                     && it.by().session().isEmpty() -> inSteps(reader.due(due), it.replyTo());
+            // The caller never sees a plan, and the command that follows it checks everything again.
+            case TokenMessage.AskAboutKeys it
+            when it.query() instanceof KeyQuestion.PlanSuccessor ->
+                it.replyTo().tell(reader.keys(state, it).reply());
             case TokenMessage.AskAboutKeys it -> keys(it);
             case TokenMessage.LookUp it ->
                 it.by().session().ifPresentOrElse(session -> lookUp(state, it, session), () -> keys(it.plain()));

@@ -61,6 +61,7 @@ import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyDependencies;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -70,6 +71,7 @@ import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
+import io.craton.hsm.core.key.PinnedGrants;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.SearchPage;
@@ -109,6 +111,7 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.KeyRule;
+import io.craton.hsm.core.object.rules.ModeRefusal;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.KeyCommand;
@@ -552,7 +555,11 @@ public final class MessageRegistry {
             new Entry(1313, KeyReport.Created.class),
             new Entry(1314, KeyReport.Added.class),
             new Entry(1315, KeyReport.Refused.class),
-            new Entry(1316, ObjectName.class));
+            new Entry(1316, ObjectName.class),
+            new Entry(1340, PinnedGrants.class),
+            new Entry(1341, KeyOrigin.class),
+            new Entry(1342, KeyChange.Promote.class),
+            new Entry(1343, ModeRefusal.class));
 
     private static final MessageRegistry STANDARD = new MessageRegistry(Stream.of(
                     VALUES,

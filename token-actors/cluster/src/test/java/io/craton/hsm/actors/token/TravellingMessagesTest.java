@@ -41,6 +41,7 @@ import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyDependencies;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -50,6 +51,7 @@ import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
+import io.craton.hsm.core.key.PinnedGrants;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.SearchPage;
@@ -258,6 +260,7 @@ class TravellingMessagesTest {
                 new KeyChange.AllocateUses(LimitedOperation.PROTECT_BYTES, 16),
                 new KeyChange.UseCopy(Operation.WRAP, Mechanism.AES_KEY_WRAP, 16),
                 new KeyChange.Purge(),
+                new KeyChange.Promote(new PinnedGrants(List.of(List.of("slot=1 id=01 allow=use")))),
                 new KeyChange.Rename("web"),
                 new KeyChange.UndoRotation(2, 1),
                 new KeyChange.DestroyIfDue(),
@@ -300,7 +303,8 @@ class TravellingMessagesTest {
                 new KeyQuestion.ListObjects(new ObjectQuery(ATTRIBUTES, "part", OBJECT, 10)),
                 new KeyQuestion.Search(BLOB, OBJECT),
                 new KeyQuestion.ReadState(OBJECT),
-                new KeyQuestion.PlanSuccessor(OBJECT, Optional.empty(), BLOB),
+                new KeyQuestion.PlanSuccessor(
+                        KeyTarget.of(OBJECT).provided(KeyOrigin.IMPORTED), Optional.empty(), BLOB, true),
                 new KeyQuestion.ListDue(HandleIndex.Entry.START));
         List<KeyQuestion.Answer> answers = List.of(
                 new KeyQuestion.Found(KEY),
@@ -309,7 +313,7 @@ class TravellingMessagesTest {
                 new KeyQuestion.Searched(
                         new SearchPage(List.of(new SearchPage.Hit(KEY, ATTRIBUTES, STATUS, 5)), OBJECT, true)),
                 new KeyQuestion.StateRead(STATUS),
-                new KeyQuestion.Planned(PLAN),
+                new KeyQuestion.Planned(KEY.current(), Optional.of(PLAN)),
                 new KeyQuestion.DueListed(new DueKeys(
                         "demo",
                         List.of(new DueKeys.Due(OBJECT, "web", false, Optional.of(KeyRefusal.NO_LOGIN))),

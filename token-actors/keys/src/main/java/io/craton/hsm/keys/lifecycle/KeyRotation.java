@@ -1,30 +1,26 @@
 package io.craton.hsm.keys.lifecycle;
 
-import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * Adds versions to keys, changes which version is current, and sets rotation schedules. A version is added only after
- * the one that the caller has seen, so a request can be repeated. Methods block, and throw a {@link Refusal}. Not
- * thread-safe.
+ * Adds versions to keys, changes which version is current, and sets rotation schedules. A new version is one change, and
+ * the result has it selected. Methods block, and throw a {@link Refusal}. Not thread-safe.
  */
 public final class KeyRotation {
 
@@ -38,84 +34,60 @@ public final class KeyRotation {
         this.grants = grants;
     }
 
-    /**
-     * Generates the next version for a protocol that cannot show a staged one, so it is refused if it would have to wait.
-     *
-     * @param defaultOverlap applies unless the key's schedule has one
-     */
-    public Key rotate(Key key, Duration defaultOverlap) {
-        return rotate(key, key.overlapOr(defaultOverlap), Staging.REFUSE);
-    }
-
     /** Generates the version after the selected one, which must be current. */
     public Key rotate(Key key, Duration overlap, Staging staging) {
-        return rotate(key, nextVersion(key, overlap, staging), Attributes.NONE, Attributes.NONE);
+        return rotate(KeyTarget.of(key), nextVersion(key, overlap, staging));
     }
 
-    /**
-     * The new version has these {@linkplain Successor#with attributes} from the start.
-     *
-     * @param options from {@link #nextVersion}
-     */
+    /** Generates the next version. */
+    public Key rotate(KeyTarget key, VersionOptions options) {
+        return rotate(key, options, Attributes.NONE, Attributes.NONE);
+    }
+
+    /** The new version has these {@linkplain Successor#with attributes} from the start. */
+    public Key rotate(KeyTarget key, VersionOptions options, Attributes ofKey, Attributes ofPublicKey) {
+        return TokenKeyAccess.keyOf(
+                access.send(new KeyRequest.Rotate(token.session(), key, keepingUsers(options), ofKey, ofPublicKey)));
+    }
+
     public Key rotate(Key key, VersionOptions options, Attributes ofKey, Attributes ofPublicKey) {
-        return TokenKeyAccess.keyOf(token.inSession(
-                session -> new KeyRequest.Rotate(session, key.selected(), options, ofKey, ofPublicKey)));
+        return rotate(KeyTarget.of(key), options, ofKey, ofPublicKey);
     }
 
-    /**
-     * Decides for every new version of a key whether it is staged. If an application would lose the key, the version is
-     * staged or refused, unless an operator insists. The token decides the same for certificates, trust and limits.
-     */
-    public VersionOptions nextVersion(Key key, Duration overlap, Staging asked) {
-        Key.Version seen = key.selectedVersion();
-        // The token refuses and records a request without the right.
-        boolean locksOut = token.permits(Right.LIFECYCLE, seen.main().attributes())
-                && !grants.losingNextVersion(token.scope().slot(), key).isEmpty();
-        boolean isForced = asked == Staging.NEVER && token.user().isOperator();
-        if (!locksOut || isForced) {
-            return new VersionOptions(seen.number(), overlap.toMillis(), asked);
-        }
-        return switch (asked) {
-            case IF_NEEDED, ALWAYS -> new VersionOptions(seen.number(), overlap.toMillis(), Staging.ALWAYS);
-            case NEVER, REFUSE, REPLACE -> throw TokenAccess.refusal(KeyRefusal.NEEDS_STAGING);
-        };
+    /** The options for the version after the selected one. */
+    public VersionOptions nextVersion(Key key, Duration overlap, Staging staging) {
+        return new VersionOptions(key.selectedVersion().number(), overlap.toMillis(), staging);
+    }
+
+    /** Has the token stage or refuse a version with which an application would lose the key. */
+    VersionOptions keepingUsers(VersionOptions options) {
+        return options.keeping(grants.pinned(token.scope().slot()));
+    }
+
+    /** Adds the version after the selected one, which must be current. */
+    public Key addVersion(Key key, SuppliedKey material, Duration overlap, Staging staging) {
+        return addVersion(KeyTarget.of(key), nextVersion(key, overlap, staging), material);
     }
 
     /**
      * Like {@link #rotate}, with a value that the caller gives and closes. The new version has the same attributes as a
-     * generated one.
+     * generated one. If the newest version already has this public key, it gets the edits instead.
      */
-    public Key addVersion(Key key, SuppliedKey material, Duration overlap, Staging staging) {
-        return addVersion(key, material, overlap, staging, List.of());
+    public Key addVersion(KeyTarget key, VersionOptions options, SuppliedKey material) {
+        SessionHandle session = token.session();
+        List<Template> value = new ObjectCreator(token).copies(material.templates());
+        return TokenKeyAccess.keyOf(access.send(new KeyRequest.AddVersion(session, key, keepingUsers(options), value)));
     }
 
-    Key addVersion(Key key, SuppliedKey material, Duration overlap, Staging staging, List<KeyEdit> edits) {
-        Key.Version seen = key.selectedVersion();
-        if (!seen.main().attributes().keyType().equals(Optional.of(material.type()))) {
-            throw TokenAccess.refusal(KeyRefusal.OTHER_KIND);
-        }
-        VersionOptions next = nextVersion(key, overlap, staging);
-        Successor like = successor(seen);
-        List<Template> parts =
-                material.parts(token, it -> it == ObjectClass.PUBLIC_KEY ? like.publicKey() : like.key());
-        return TokenKeyAccess.keyOf(token.inSession(session -> new KeyRequest.AddVersion(
-                session,
-                seen.handle(),
-                next.ifVersion(),
-                next.overlapMillis(),
-                next.staging(),
-                new ObjectCreator(token).copies(parts),
-                edits)));
+    /** Makes the staged version current and selects it, unless {@link VersionOptions#NEXT} would refuse that version. */
+    public Key promote(KeyTarget key) {
+        Key changed = access.change(key, promotion());
+        return changed.selecting(changed.current());
     }
 
-    Successor successor(Key.Version seen) {
-        return Successor.of(
-                        token.object(seen.handle()).attributes(),
-                        seen.first(ObjectClass.PUBLIC_KEY)
-                                .map(it -> token.object(it.handle()).attributes()),
-                        ObjectCreator.randomId())
-                .orElseThrow(() -> TokenAccess.refusal(KeyRefusal.NOT_ROTATABLE))
-                .validFrom(access.time().today(), seen.totals().created().map(it -> LocalDate.ofEpochDay(it.day())));
+    /** {@link #promote} as a step of a larger change. */
+    public KeyChange promotion() {
+        return new KeyChange.Promote(grants.pinned(token.scope().slot()));
     }
 
     /**

@@ -9,10 +9,12 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
@@ -29,7 +31,6 @@ import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import io.craton.hsm.keys.token.TokenRefusals;
-import io.craton.hsm.keys.use.PublicKeyVersion;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -178,72 +179,43 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
 
     /** See {@link VersionOptions} for the edits and the size. */
     public Key rotate(Key key, List<KeyEdit> edits, Attributes size) {
-        return rotate(key.selecting(key.current()), Staging.REFUSE, edits, size);
+        return rotation.rotate(KeyTarget.of(key), after(key).with(edits, size));
+    }
+
+    private static VersionOptions after(Key key) {
+        return VersionOptions.NEXT.after(key.current().number());
     }
 
     /** As {@link #rotate}, but the new version waits for {@link #complete}, so that it can get its certificate first. */
     public Key stage(Key key, List<KeyEdit> edits, Attributes size) {
-        return rotate(keepingItsUsers(key), Staging.ALWAYS, edits, size);
-    }
-
-    private Key rotate(Key current, Staging staging, List<KeyEdit> edits, Attributes size) {
-        VersionOptions options = rotation.nextVersion(current, overlapOf(current), staging);
-        return rotation.rotate(current, options.with(edits, size), Attributes.NONE, Attributes.NONE);
+        return rotation.rotate(
+                KeyTarget.of(key), after(key).staging(Staging.PENDING).with(edits, size));
     }
 
     /** Makes the staged version current, unless {@link #rotate} would refuse that version. */
     public Key complete(Key key) {
-        return rotation.complete(keepingItsUsers(key), overlapOf(key), false);
-    }
-
-    /** Selects the current version, and refuses if an application would lose the key with the next one. */
-    private Key keepingItsUsers(Key key) {
-        Key current = key.selecting(key.current());
-        rotation.nextVersion(current, overlapOf(key), Staging.REFUSE);
-        return current;
+        return rotation.promote(KeyTarget.of(key));
     }
 
     /** As {@link #rotate}, with the staged version. */
     public Key rotateToStaged(Key key) {
-        rotation.nextVersion(key.selecting(key.current()), overlapOf(key), Staging.REFUSE);
-        return rotation.complete(key, overlapOf(key), false);
+        return complete(key);
     }
 
-    /**
-     * As {@link #rotate}, with a value that the caller gives and closes. Two versions with one public key would share
-     * their changes of state, so repeating the import of a key pair adds none.
-     */
+    /** As {@link #rotate}, with a value that the caller gives and closes. */
     public Key addVersion(Key key, SuppliedKey material, List<KeyEdit> edits) {
-        requireImported(key);
-        Attributes checked =
-                material.check(keys.token(), it -> KeyProperties.DEFAULT.attributes(key.name(), it, material.type()));
-        Octets publicKey = checked.bytes(AttributeType.PUBLIC_KEY_INFO).orElse(Octets.EMPTY);
-        Optional<PublicKeyVersion> same = PublicKeyVersion.ofVersions(keys.token(), key).reversed().stream()
-                .filter(it -> it.info().equals(publicKey))
-                .findFirst();
-        if (same.isEmpty()) {
-            return rotation.addVersion(key.selecting(key.current()), material, overlapOf(key), Staging.REFUSE, edits);
-        }
-        if (same.get().version() != key.versions().getLast().number()) {
-            throw Refusal.conflict(
-                    "The key already has this value, as version " + same.get().version() + ".");
-        }
-        new ObjectCreator(keys.token()).requireUsable(key.versions().getLast(), checked);
-        return keys.editVersion(key.selecting(key.versions().getLast()), edits);
+        return rotation.addVersion(
+                KeyTarget.of(key).provided(KeyOrigin.IMPORTED), after(key).with(edits, Attributes.NONE), material);
     }
 
-    /** The users of a generated key rely on nobody knowing its value, so only an operator may add a known one. */
     public static void requireImported(Key key) {
         if (!isImported(key)) {
-            throw Refusal.conflict("The latest version of the key was generated, so it takes no imported versions.");
+            throw TokenAccess.refusal(KeyRefusal.NOT_IMPORTED);
         }
     }
 
-    /** False if the current version was generated, by a token or by the Vault from whose backup it comes. */
     public static boolean isImported(Key key) {
-        return !key.main().isGenerated()
-                && (key.constraints().vaultCreationMillis() == 0
-                        || key.current().isOfOperator());
+        return KeyOrigin.IMPORTED.includes(key);
     }
 
     /** Stores a key that has only this public key, so that it verifies and encrypts. It gets no further versions. */

@@ -108,6 +108,11 @@ public final class SuppliedKey implements AutoCloseable {
         return key;
     }
 
+    /** The private or secret key, and its certificates. They share the value with this object. */
+    List<Template> templates() {
+        return Stream.concat(Stream.of(key), certificates.stream()).toList();
+    }
+
     /** The attributes that the private or secret key would have in the token. */
     Attributes check(TokenAccess token, Function<ObjectClass, Attributes> chosen) {
         return new ObjectCreator(token).check(Template.of(with(key.attributes(), chosen), key.keyMaterial()));

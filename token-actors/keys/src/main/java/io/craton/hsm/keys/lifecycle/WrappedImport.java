@@ -10,16 +10,18 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.Staging;
-import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
-import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.keys.token.TokenKeyAccess;
 import io.craton.hsm.keys.use.KeyEstablishment;
 import java.time.Duration;
 import java.util.List;
@@ -97,38 +99,41 @@ public record WrappedImport(NamedKeys named, Supplier<ObjectHandle> wrappingKey)
 
     /** @param edits of the new version */
     public Key addVersion(Key key, Wrapped wrapped, Staging staging, List<KeyEdit> edits) {
-        return added(key, KeySpec.describe(key.main().attributes()), wrapped, staging, edits);
+        return addVersion(KeyTarget.of(key), after(key, edits).staging(staging), wrapped);
     }
 
     /** With a chosen size, and only for a key whose current version was imported. */
     public Key addVersion(Key key, String kind, Wrapped wrapped, List<KeyEdit> edits) {
-        NamedKeys.requireImported(key);
-        return added(key, kind, wrapped, Staging.REFUSE, edits);
+        return addVersion(KeyTarget.of(key).provided(KeyOrigin.IMPORTED), after(key, edits), kind, wrapped);
     }
 
-    private Key added(Key key, String kind, Wrapped wrapped, Staging staging, List<KeyEdit> edits) {
-        Key.Version seen = key.current();
-        if (!seen.main().attributes().flag(AttributeType.SENSITIVE)) {
-            throw Refusal.conflict("The key is exportable, so a wrapped version of it would be readable. Rotate it.");
-        }
-        Successor like = named.rotation().successor(seen);
-        VersionOptions allowed = named.rotation().nextVersion(key.selecting(seen), NamedKeys.overlapOf(key), staging);
-        VersionOptions next =
-                new VersionOptions(allowed.ifVersion(), allowed.overlapMillis(), allowed.staging(), edits);
-        OperationSpec use = wrapped.use(wrappingKey.get());
-        explained(
+    private static VersionOptions after(Key key, List<KeyEdit> edits) {
+        return VersionOptions.NEXT.after(key.current().number()).with(edits, Attributes.NONE);
+    }
+
+    /** As {@link KeyRotation#addVersion}. The value must have the size of the current version. */
+    public Key addVersion(KeyTarget key, VersionOptions options, Wrapped wrapped) {
+        return added(key, options, Optional.empty(), wrapped);
+    }
+
+    /** @param kind as in {@link #importKey} */
+    public Key addVersion(KeyTarget key, VersionOptions options, String kind, Wrapped wrapped) {
+        return added(key, options, Optional.of(kind), wrapped);
+    }
+
+    private Key added(KeyTarget key, VersionOptions options, Optional<String> chosenKind, Wrapped wrapped) {
+        KeyRequest.Predecessor after = new KeyRequest.Predecessor(
+                key.provided(KeyOrigin.SENSITIVE), named.rotation().keepingUsers(options), chosenKind.isEmpty());
+        String kind = chosenKind.orElse("");
+        KeyRequest.Unwrap request = new KeyRequest.Unwrap(
+                named.keys().token().session(),
+                wrapped.use(wrappingKey.get()),
+                wrapped.value(),
+                Attributes.NONE,
+                Attributes.NONE,
                 kind,
-                () -> named.keys()
-                        .token()
-                        .inSession(session -> new KeyRequest.Unwrap(
-                                session,
-                                use,
-                                wrapped.value(),
-                                Successor.withoutSize(like.key()),
-                                Successor.withoutSize(like.publicKey()),
-                                kind,
-                                Optional.of(new KeyRequest.Predecessor(seen.handle(), next)))));
-        return named.keys().find(seen.handle());
+                Optional.of(after));
+        return explained(kind, () -> TokenKeyAccess.keyOf(named.keys().send(key, request)));
     }
 
     /** Gives all faults of the wrapped key one refusal, with WRAPPED_KEY_INVALID. */
@@ -143,7 +148,9 @@ public record WrappedImport(NamedKeys named, Supplier<ObjectHandle> wrappingKey)
                     ProblemKind.MALFORMED_REQUEST,
                     Fault.WRAPPED_KEY_INVALID,
                     "The wrapped key is damaged, or was made with another wrapping key or hash"
-                            + (kind.isEmpty() ? ", or has another type." : ", or is not of the type " + kind + "."));
+                            + (kind.isEmpty()
+                                    ? ", or has another type or size."
+                                    : ", or is not of the type " + kind + "."));
         }
     }
 }

@@ -22,6 +22,7 @@ import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
@@ -123,6 +124,14 @@ public final class TokenAccess {
 
     public <R> R ask(HsmRequest<R> request) {
         return caller.call(call -> valueOf(hsm.ask(call, request), call, this::explained));
+    }
+
+    /** Returns the leader's answer to a request whose own result lacks the key. */
+    KeyChangeResult change(HsmRequest<?> request) {
+        return caller.call(call -> {
+            valueOf(hsm.ask(call, request), call, this::explained);
+            return call.names().change().orElseThrow();
+        });
     }
 
     /** Whether the caller's grants have the right. The token checks every request itself. */

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Finds and changes the keys of one token. The parts of the key service build on it. Adapters use the methods of the
@@ -206,12 +207,20 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
 
     /** A selector that finds no key or several is refused as in {@link #find}. */
     public KeyChangeResult send(KeyRequest.Changing request) {
-        KeySelector selector = request.target().selector();
+        return sent(request.target().selector(), () -> token.ask(request));
+    }
+
+    /** The same for a version that is unwrapped. */
+    public KeyChangeResult send(KeyTarget key, KeyRequest.Unwrap request) {
+        return sent(key.selector(), () -> token.change(request));
+    }
+
+    private KeyChangeResult sent(KeySelector selector, Supplier<KeyChangeResult> change) {
         if (selector instanceof KeySelector.WithHandle) {
-            return token.ask(request);
+            return change.get();
         }
         try {
-            KeyChangeResult changed = token.ask(request);
+            KeyChangeResult changed = change.get();
             token.note(selector, changed.key(), true);
             return changed;
         } catch (Refusal refusal) {

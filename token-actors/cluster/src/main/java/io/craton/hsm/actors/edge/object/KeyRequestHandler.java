@@ -1,19 +1,15 @@
 package io.craton.hsm.actors.edge.object;
 
-import io.craton.hsm.actors.edge.object.ObjectPlacement.Draft;
 import io.craton.hsm.actors.edge.session.EdgeToken;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Denial;
-import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.KeyRequest;
@@ -27,29 +23,22 @@ import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
-import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.SecretChange;
-import io.craton.hsm.core.key.Successor;
-import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.core.object.rules.ModeRefusal;
 import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Requester;
-import io.craton.hsm.core.token.Result;
-import io.craton.hsm.core.token.TokenCommand;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -68,6 +57,7 @@ public final class KeyRequestHandler {
     private final ObjectPlacement placement;
     private final SuccessorFactory successors;
     private final UnwrappedKeys unwrapped;
+    private final VersionFactory versions;
 
     public KeyRequestHandler(
             TokenClient tokens,
@@ -85,6 +75,7 @@ public final class KeyRequestHandler {
         this.placement = placement;
         this.successors = successors;
         this.unwrapped = unwrapped;
+        this.versions = new VersionFactory(commands, factory, placement, successors, unwrapped);
     }
 
     /** The result has the type that the request names. */
@@ -129,12 +120,10 @@ public final class KeyRequestHandler {
             case KeyRequest.Change it when it.change() instanceof KeyChange.SetSchedule -> schedule(call, it);
             case KeyRequest.Change it -> apply(call, it);
             case KeyRequest.ChangeSecret it -> changeSecret(call, it);
-            case KeyRequest.Rotate it -> rotate(call, it, Optional.of(it.options()));
-            case KeyRequest.RotateIfDue it -> rotate(call, it, Optional.empty());
-            case KeyRequest.AddVersion it -> addVersion(call, it);
-            case KeyRequest.Unwrap it ->
-                checkMayAddVersion(call, it)
-                        .flatMap(_ -> unwrapped.withDrafts(call, it, drafts -> store(call, it, drafts)));
+            case KeyRequest.Rotate it -> versions.generate(call, it);
+            case KeyRequest.RotateIfDue it -> versions.generate(call, it);
+            case KeyRequest.AddVersion it -> versions.store(call, it);
+            case KeyRequest.Unwrap it -> unwrap(call, it);
             case KeyRequest.Adopt it -> adopt(call, it);
             case KeyRequest.ReplaceCertificates it -> replaceCertificates(call, it);
         };
@@ -198,10 +187,6 @@ public final class KeyRequestHandler {
 
     private Outcome<Key> find(Call call, KeyRequest.Changing request) {
         return find(call, new KeyRequest.Find(request.scope(), request.target().selector()));
-    }
-
-    private Outcome<Key> find(Call call, KeyScope scope, ObjectHandle part) {
-        return find(call, new KeyRequest.Find(scope, new KeySelector.WithHandle(part)));
     }
 
     private Outcome<SearchPage> search(Call call, KeyScope scope, KeyQuestion.Search question, boolean isForUse) {
@@ -277,127 +262,15 @@ public final class KeyRequestHandler {
                 drafts -> Outcome.done(placement.sealed(session.slot(), drafts)));
     }
 
-    private Outcome<KeyChangeResult> rotate(
-            Call call, KeyRequest.ChangingKnown request, Optional<VersionOptions> options) {
-        KeyScope scope = request.scope();
-        KeyQuestion question = new KeyQuestion.PlanSuccessor(
-                request.key(), options, placement.ids().next());
-        Outcome<KeyQuestion.Answer> asked = find(call, request).flatMap(_ -> ask(call, scope, question));
-        if (!(asked instanceof Outcome.Done<KeyQuestion.Answer>(KeyQuestion.Answer answer))) {
-            return asked.asRefusal();
-        }
-        if (!(answer instanceof KeyQuestion.Planned(Successor plan))) {
-            return rotatedBefore(call, request, answer);
-        }
-        boolean isStaged = request instanceof KeyRequest.RotateIfDue due && due.isStaged();
-        Attributes size = options.map(VersionOptions::size).orElse(Attributes.NONE);
-        Outcome<Successor> wanted =
-                request instanceof KeyRequest.Rotate own ? adjusted(call, own, plan) : Outcome.done(plan);
-        return wanted.flatMap(it -> successors.generate(call, scope, it, size))
-                .map(objects -> new KeyCommand.AddVersion(
-                        requester(call, scope), request.target(), options, Optional.of(plan), objects, isStaged))
-                .flatMap(command -> commands.send(call, scope, command));
-    }
-
-    /** Attributes of its own need the same rights as a later change of the new version. */
-    private static Outcome<Successor> adjusted(Call call, KeyRequest.Rotate request, Successor plan) {
-        boolean isPlain = request.ofKey().size() + request.ofPublicKey().size() == 0;
-        Predicate<Right> isGranted =
-                it -> call.policy().permits(it, request.scope().slot(), plan.key());
-        if (!isPlain && !(isGranted.test(Right.CREATE) && isGranted.test(Right.DESTROY))) {
-            return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.CHANGE_NOT_GRANTED);
-        }
-        return plan.with(request.ofKey(), request.ofPublicKey())
-                .map(Outcome::done)
-                .orElseGet(() -> Outcome.refused(Fault.ATTRIBUTE_READ_ONLY));
-    }
-
-    /** An earlier attempt of the same request may be the reason for the refusal. */
-    private Outcome<KeyChangeResult> rotatedBefore(Call call, KeyRequest.Changing request, KeyQuestion.Answer refusal) {
-        Outcome<Result> earlier = request.scope().session().isEmpty()
-                ? Outcome.done(Result.NOTHING)
-                : sessions.ask(call, request.scope().slot(), new TokenCommand.FindResult(sessions.cause(call)));
-        return earlier.flatMap(result -> result instanceof Result.Objects(List<ObjectHandle> objects)
-                ? find(call, request).map(key -> new KeyChangeResult(Optional.of(key), objects, KeyReport.NONE))
-                : denied(refused(refusal), Denial.LIFECYCLE_NOT_GRANTED));
-    }
-
-    /** The templates get the labels of the current version first, because the grant to create them depends on these. */
-    private Outcome<KeyChangeResult> addVersion(Call call, KeyRequest.AddVersion request) {
-        if (request.templates().isEmpty()) {
-            return Outcome.refused(Fault.ARGUMENTS_BAD);
-        }
-        KeyRequest.Predecessor after = new KeyRequest.Predecessor(
-                request.key(),
-                new VersionOptions(request.ifVersion(), request.overlapMillis(), request.staging(), request.edits()));
-        return find(call, request)
-                .flatMap(key -> checkMayAddVersion(call, request.scope(), key))
-                .map(key -> request.templates().stream()
-                        .map(it -> labelled(it, key.current()))
-                        .toList())
-                .flatMap(templates -> factory.withDrafts(
-                        call, request.session(), templates, drafts -> addVersion(call, request, after, drafts)));
-    }
-
-    private Outcome<KeyChangeResult> addVersion(
-            Call call, KeyRequest<?> request, KeyRequest.Predecessor after, List<Draft> drafts) {
-        KeyCommand command = new KeyCommand.AddVersion(
-                requester(call, request.scope()),
-                after.key(),
-                Optional.of(after.options()),
-                Optional.empty(),
-                placement.sealed(request.scope().slot(), placement.ids().completed(drafts)));
-        return commands.send(call, request.scope(), command);
-    }
-
-    /** Checks the grant early if the token has a device, which would otherwise create a key that the leader refuses. */
-    private Outcome<Key> checkMayAddVersion(Call call, KeyScope scope, Key key) {
-        boolean isAllowed = registry.token(scope.slot()).device().isEmpty()
-                || call.policy()
-                        .permits(Right.LIFECYCLE, scope.slot(), key.main().attributes());
-        return isAllowed ? Outcome.done(key) : Outcome.refused(Fault.ACTION_PROHIBITED, Denial.LIFECYCLE_NOT_GRANTED);
-    }
-
-    private Outcome<?> checkMayAddVersion(Call call, KeyRequest.Unwrap request) {
-        return request.predecessor()
-                .<Outcome<?>>map(it -> find(call, request.scope(), it.key())
-                        .flatMap(key -> checkMayAddVersion(call, request.scope(), key)))
-                .orElse(Outcome.OK);
-    }
-
-    /** Two versions with one public key would share their changes of state, so a repeated import adds none. */
-    private Outcome<List<ObjectHandle>> store(Call call, KeyRequest.Unwrap request, List<Draft> drafts) {
+    private Outcome<List<ObjectHandle>> unwrap(Call call, KeyRequest.Unwrap request) {
         KeyRequest.Predecessor after = request.predecessor().orElse(null);
         if (after == null) {
-            return placement.place(call, request.session(), drafts, request.creation());
+            return unwrapped.withDrafts(
+                    call, request, drafts -> placement.place(call, request.session(), drafts, request.creation()));
         }
-        Optional<Octets> publicKey = drafts.getFirst().attributes().bytes(AttributeType.PUBLIC_KEY_INFO);
-        return find(call, request.scope(), after.key())
-                .flatMap(key -> publicKey.equals(Optional.of(key.main().bytes(AttributeType.PUBLIC_KEY_INFO)))
-                        ? repeated(key, drafts.getFirst())
-                        : addVersion(call, request, after, drafts).map(KeyChangeResult::objects));
-    }
-
-    private static Outcome<List<ObjectHandle>> repeated(Key stored, Draft imported) {
-        Optional<ModeRefusal> refusal = ModeRefusal.ofKey(
-                stored.main().attributes(), imported.attributes().flag(AttributeType.VENDOR_FIPS_APPROVED));
-
-        return refusal.isEmpty()
-                ? Outcome.done(List.of())
-                : Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED, refusal.get());
-    }
-
-    private static Template labelled(Template template, Key.Version current) {
-        Key.Part counterpart =
-                template.attributes().objectClass().flatMap(current::first).orElseGet(current::main);
-        Attributes.Builder next = template.attributes().toBuilder()
-                .put(AttributeType.TOKEN, true)
-                .put(AttributeType.LABEL, counterpart.label());
-        counterpart
-                .attributes()
-                .get(AttributeType.VENDOR_OWNER)
-                .ifPresent(it -> next.put(AttributeType.VENDOR_OWNER, it));
-        return Template.of(next.build(), template.keyMaterial());
+        return isTooLong(after.target().selector())
+                ? Outcome.refused(KeyRefusal.NO_SUCH_KEY)
+                : versions.unwrap(call, request, after).map(KeyChangeResult::objects);
     }
 
     private Outcome<KeyChangeResult> replaceCertificates(Call call, KeyRequest.ReplaceCertificates request) {
@@ -435,11 +308,6 @@ public final class KeyRequestHandler {
 
     private Requester requester(Call call, KeyScope scope) {
         return commands.requester(call, scope);
-    }
-
-    /** The token does not say which right is missing. */
-    private static <T> Outcome<T> denied(Outcome<T> changed, Reason denial) {
-        return changed.isRefused(KeyRefusal.NOT_GRANTED) ? Outcome.refused(Fault.ACTION_PROHIBITED, denial) : changed;
     }
 
     private <A extends KeyQuestion.Answer> Outcome<A> ask(

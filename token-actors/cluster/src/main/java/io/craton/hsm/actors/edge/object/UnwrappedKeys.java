@@ -88,7 +88,8 @@ public final class UnwrappedKeys {
         return ObjectRules.unwrapped(Attributes.NONE, Template.of(key)).flatMap(it -> ObjectRules.changed(it, changes));
     }
 
-    private <T> Outcome<T> withPublicKey(
+    /** Passes a key to {@code store}, followed by its public key if it has one. */
+    <T> Outcome<T> withPublicKey(
             Call call, SessionHandle session, Attributes wanted, Draft main, Function<List<Draft>, Outcome<T>> store) {
         Optional<Octets> info = main.attributes().bytes(AttributeType.PUBLIC_KEY_INFO);
         if (info.isEmpty()) {
