@@ -43,8 +43,11 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.ObjectQuery;
+import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -215,6 +218,8 @@ class AuditedHsmTest {
                 Map.entry(KeyScope.class, KeyScope.of(SESSION)),
                 Map.entry(KeySelector.class, KeySelector.name("web")),
                 Map.entry(KeyChange.class, new KeyChange.Destroy(true)),
+                Map.entry(KeyTarget.class, KeyTarget.of(object)),
+                Map.entry(SecretChange.class, new SecretChange.Destroy(List.of(1))),
                 Map.entry(ObjectQuery.class, new ObjectQuery(Attributes.NONE, "", KEY, 1)),
                 Map.entry(Octets.class, Octets.EMPTY),
                 Map.entry(Attributes.class, Attributes.NONE),
@@ -378,6 +383,46 @@ class AuditedHsmTest {
                 .isTrue();
         assertThat(waitsForTheDisk(request, Outcome.done(new KeyPairHandles(KEY, SESSION_KEY))))
                 .isTrue();
+    }
+
+    @Test
+    void recordsEachStepOfAChangeByNameWithTheKeyThatTheLeaderHasFound() {
+        ObjectHandle older = ObjectHandle.ofToken(7);
+        KeyChange.Single disable = new KeyChange.SetHold(KeyHold.APPLICATION, true);
+        KeyChange.Single destroy = new KeyChange.Destroy(false);
+        List<KeyReport.Step> steps = List.of(
+                new KeyReport.Changed(KEY, disable, List.of(KEY)),
+                new KeyReport.Changed(older, destroy, List.of(older)));
+        KeyChangeResult result = new KeyChangeResult(
+                Optional.empty(),
+                List.of(KEY, older),
+                new KeyReport(Optional.of(KEY), List.of(), steps, Optional.empty()));
+        Call call = CALL.until(Long.MAX_VALUE);
+        call.names().noteChange(result);
+        next = Outcome.done(result);
+
+        var _ = audited().ask(call, byUid(new KeyChange.All(disable, new KeyChange.OfVersions(List.of(1), destroy))));
+
+        assertThat(trail.entries)
+                .map(it -> it.act().name() + " " + it.act().value("key").orElseThrow())
+                .containsExactly("DisableKey " + KEY, "DestroyKey " + older);
+    }
+
+    @Test
+    void recordsEveryStepOfAnUnansweredChangeWithItsSelector() {
+        next = Outcome.refused(Fault.DEVICE_ERROR);
+        KeyChange both =
+                new KeyChange.All(new KeyChange.SetHold(KeyHold.APPLICATION, true), new KeyChange.Destroy(true));
+
+        var _ = audited().ask(CALL, byUid(both));
+
+        assertThat(trail.entries)
+                .map(it -> it.act().name() + " " + it.act().value("selector").orElseThrow() + " " + it.result())
+                .containsExactly("DisableKey uid:0a " + AuditEntry.UNKNOWN, "DestroyKey uid:0a " + AuditEntry.UNKNOWN);
+    }
+
+    private static KeyRequest.Change byUid(KeyChange change) {
+        return new KeyRequest.Change(KeyScope.of(SESSION), KeyTarget.of(new KeySelector.WithUid("0a")), change);
     }
 
     private void assertRecorded(int entries) {
