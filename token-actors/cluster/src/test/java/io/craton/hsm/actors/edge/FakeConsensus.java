@@ -44,6 +44,7 @@ public final class FakeConsensus {
     private volatile Optional<String> leader = Optional.empty();
     private long term;
     private int checksToFail;
+    private final Map<Integer, Long> checksByGroup = new HashMap<>();
     private final Map<String, Integer> failedDeletions = new HashMap<>();
 
     FakeConsensus(List<String> nodes) {
@@ -99,6 +100,10 @@ public final class FakeConsensus {
 
     private void tellLost(String node) {
         view(node).listeners.forEach(listener -> GROUPS.forEach(listener::leadershipLost));
+    }
+
+    synchronized long leadershipChecks(int group) {
+        return checksByGroup.getOrDefault(group, 0L);
     }
 
     /** Makes the next leadership checks time out, although the leader stays. */
@@ -221,6 +226,7 @@ public final class FakeConsensus {
         @Override
         public CompletionStage<Void> confirmLeadership(int group, long asked) {
             synchronized (FakeConsensus.this) {
+                checksByGroup.merge(group, 1L, Long::sum);
                 if (checksToFail > 0) {
                     checksToFail--;
                     return CompletableFuture.failedStage(new TimeoutException());

@@ -97,6 +97,7 @@ public final class InMemoryNode {
     private final AdminService admin;
     private final KeyUseCollector keyUses;
     private final Internals internals;
+    private final TokenTraffic traffic;
     private final ApplicationId officer;
     private final TokenPolicy policyOfNewTokens;
     private final Map<DeviceBinding, DeviceCustodian> devices = new ConcurrentHashMap<>();
@@ -115,8 +116,13 @@ public final class InMemoryNode {
         CheapPinDerivation.installIn(crypto);
         ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES]);
         FakeConsensus consensus = new FakeConsensus(List.of(NAME));
+        traffic = new TokenTraffic(consensus);
         NodeSystem system = NodeSystem.start(
-                settings(), new MemoryLog.OnNode(consensus.log(), NAME), new SealingSetup(key), new LeaseSetup());
+                settings(),
+                new MemoryLog.OnNode(consensus.log(), NAME),
+                new SealingSetup(key),
+                new LeaseSetup(),
+                traffic);
         consensus.started(NAME, Adapter.toClassic(system.system()));
         node = HsmNode.start(
                 system,
@@ -349,6 +355,17 @@ public final class InMemoryNode {
 
     public TokenDescription token(SlotId slot) {
         return done(admin.token(slot, deadline()));
+    }
+
+    /** Runs a request to the token in slot 0, and returns what it has cost the leader. No other request may be running. */
+    public TokenTraffic.Cost costOf(Runnable request) {
+        return traffic.of(this::drain, request);
+    }
+
+    /** The leader takes a change after all earlier changes, and a read after the earlier reads. */
+    private void drain() {
+        var _ = admin.evictApplication(DEMO, officer, call().request(), deadline());
+        var _ = token(DEMO);
     }
 
     /** The number of open sessions on all tokens. */

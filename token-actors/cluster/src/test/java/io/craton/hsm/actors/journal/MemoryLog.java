@@ -42,6 +42,7 @@ public final class MemoryLog {
     private Optional<String> last = Optional.empty();
     private final Map<String, CompletableFuture<Void>> held = new HashMap<>();
     private final Map<String, CompletableFuture<Void>> snapshotAnswers = new HashMap<>();
+    private final Map<String, Long> commits = new HashMap<>();
     private long refused;
 
     /** @param leads whether a node is really the leader, regardless of what it believes */
@@ -132,6 +133,7 @@ public final class MemoryLog {
                     "the fence refuses " + node + " event " + from + " of " + id + ", which has " + history.size());
         }
         events.forEach(event -> history.add(new Entry(writer, event)));
+        commits.merge(id, 1L, Long::sum);
         if (last.equals(Optional.of(id))) {
             last = Optional.empty();
             hold();
@@ -252,6 +254,14 @@ public final class MemoryLog {
                 .collect(Collectors.toMap(
                         Map.Entry::getKey,
                         history -> history.getValue().stream().map(Entry::event).toList()));
+    }
+
+    /** How many writes the leader of this group has made, each with any number of events. */
+    public synchronized long commits(int group) {
+        return commits.entrySet().stream()
+                .filter(it -> it.getKey().startsWith(RESIDENT + group + "-"))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
     }
 
     /** How often the fence refused. */
