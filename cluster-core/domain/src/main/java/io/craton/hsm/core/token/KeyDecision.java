@@ -20,11 +20,15 @@ public record KeyDecision(KeyCommand command, KeyClock clock, Decision<TokenEven
      */
     public KeyChangeResult result(TokenKeys after, List<ObjectHandle> objects) {
         KeyViews views = new KeyViews(after, command.by(), clock);
-        boolean selectsNew = command instanceof KeyCommand.Create
+        Optional<Key> key = selectsNew(command) ? created(after, views, objects) : changed(views, objects);
+        return new KeyChangeResult(key, objects, report);
+    }
+
+    /** Whether the answer is about the key or version that the command adds. */
+    public static boolean selectsNew(KeyCommand command) {
+        return command instanceof KeyCommand.Create
                 || command instanceof KeyCommand.AddVersion
                 || (command instanceof KeyCommand.ChangeSecret it && it.change() instanceof SecretChange.Write);
-        Optional<Key> key = selectsNew ? created(after, views, objects) : changed(views, objects);
-        return new KeyChangeResult(key, objects, report);
     }
 
     /** A new public key or certificate may have joined an older key. */

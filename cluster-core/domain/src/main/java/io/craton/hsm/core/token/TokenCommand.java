@@ -10,6 +10,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.object.rules.TokenPolicy;
+import io.craton.hsm.core.repeat.ClientChange;
 import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.usage.UsageReport;
@@ -213,7 +214,12 @@ public sealed interface TokenCommand {
     }
 
     /** Changes a key at the leader's time. */
-    record ChangeKey(KeyCommand command, KeyClock clock) implements TokenCommand {}
+    record ChangeKey(KeyCommand command, Optional<ClientChange> client, KeyClock clock) implements TokenCommand {
+        /** For a request without an ID. */
+        public ChangeKey(KeyCommand command, KeyClock clock) {
+            this(command, Optional.empty(), clock);
+        }
+    }
 
     /**
      * Announces a copy of a key, or a token backup up to an object. Idempotent. Refused with OBJECT_HANDLE_INVALID for a

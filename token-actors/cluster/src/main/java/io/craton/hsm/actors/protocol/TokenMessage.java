@@ -13,6 +13,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.repeat.ClientChange;
 import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.TokenCommand;
@@ -256,7 +257,13 @@ public sealed interface TokenMessage extends ClusterMessage {
             implements Question<TokenReply.Answer> {}
 
     /** Answered when no node can use the key as it was before. */
-    record ChangeKey(KeyCommand command, ActorRef<TokenReply> replyTo) implements Question<TokenReply.KeyDone> {}
+    record ChangeKey(KeyCommand command, Optional<ClientChange> client, ActorRef<TokenReply> replyTo)
+            implements Question<TokenReply.KeyDone> {
+        /** For a request without an ID. */
+        public ChangeKey(KeyCommand command, ActorRef<TokenReply> replyTo) {
+            this(command, Optional.empty(), replyTo);
+        }
+    }
 
     record AskAboutKeys(Requester by, KeyQuestion query, ActorRef<TokenReply> replyTo)
             implements Read<TokenReply.KeysRead> {}

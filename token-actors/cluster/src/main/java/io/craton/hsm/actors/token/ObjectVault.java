@@ -11,6 +11,7 @@ import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.SearchDigests;
+import io.craton.hsm.core.repeat.ClientChange;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.KeyCommand;
@@ -89,9 +90,9 @@ final class ObjectVault implements AutoCloseable {
     }
 
     /** The same for a change of a key. */
-    KeyDecision decide(TokenState state, KeyCommand command, KeyClock clock) {
+    KeyDecision decide(TokenState state, KeyCommand command, Optional<ClientChange> client, KeyClock clock) {
         TokenCommand.ChangeKey sealed =
-                new TokenCommand.ChangeKey(command.resealed(object -> reseal(object, state)), clock);
+                new TokenCommand.ChangeKey(command.resealed(object -> reseal(object, state)), client, clock);
         return TokenMachine.decideKey(state, sealed, keys(state).reader());
     }
 

@@ -190,7 +190,7 @@ final class TokenRequests implements AutoCloseable {
         AtomicReference<KeyDecision> latest = new AtomicReference<>();
         leader.changeAndDescribe(
                 now -> {
-                    latest.set(vault.decide(now, it.command(), clock));
+                    latest.set(vault.decide(now, it.command(), it.client(), clock));
                     return Objects.requireNonNull(latest.get()).decision();
                 },
                 (left, decided) -> {

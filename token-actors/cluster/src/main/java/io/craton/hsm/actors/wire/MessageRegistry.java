@@ -113,6 +113,8 @@ import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.object.rules.ModeRefusal;
 import io.craton.hsm.core.object.rules.TokenPolicy;
+import io.craton.hsm.core.repeat.ClientChange;
+import io.craton.hsm.core.repeat.RepeatRefusal;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.NewObject;
@@ -561,6 +563,13 @@ public final class MessageRegistry {
             new Entry(1342, KeyChange.Promote.class),
             new Entry(1343, ModeRefusal.class));
 
+    /** 1500 to 1519: the IDs that clients give their requests. */
+    private static final List<Entry> REPETITIONS = List.of(
+            new Entry(1500, ClientChange.class),
+            new Entry(1501, ClientChange.Signature.class),
+            new Entry(1502, ClientChange.Position.class),
+            new Entry(1503, RepeatRefusal.class));
+
     private static final MessageRegistry STANDARD = new MessageRegistry(Stream.of(
                     VALUES,
                     ROUTING,
@@ -572,6 +581,7 @@ public final class MessageRegistry {
                     LIMITS,
                     KEYS,
                     KEY_COMMANDS,
+                    REPETITIONS,
                     EDITS,
                     BACKUPS,
                     DEVICE_KEYS,

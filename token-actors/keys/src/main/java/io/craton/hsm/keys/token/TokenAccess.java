@@ -34,6 +34,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.ModeRefusal;
+import io.craton.hsm.core.repeat.RepeatRefusal;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.core.usage.KeyUser;
 import java.util.ArrayList;
@@ -292,6 +293,7 @@ public final class TokenAccess {
             case Outcome.Refused<R> refused -> {
                 Refusal refusal = refused.reason(ModeRefusal.class)
                         .map(it -> Refusal.of(refused.fault(), it.text()))
+                        .or(() -> refused.reason(RepeatRefusal.class).map(RepeatRefusal::refusal))
                         .orElseGet(() -> explanation.of(refused, call));
                 throw refusal.reason().or(refused::reason).map(refusal::because).orElse(refusal);
             }

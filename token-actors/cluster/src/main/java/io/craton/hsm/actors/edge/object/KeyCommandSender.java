@@ -23,10 +23,12 @@ import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.repeat.ClientChange;
 import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.usage.KeyUser;
 import java.util.List;
+import java.util.Optional;
 
 /** Sends each change of a key to the token's leader, as one message, if this kind of caller may ask for it. Thread-safe. */
 public record KeyCommandSender(TokenClient tokens, SessionService sessions) {
@@ -47,9 +49,13 @@ public record KeyCommandSender(TokenClient tokens, SessionService sessions) {
             // The caller sees a failure, so it must not find the change later.
             return Outcome.refused(Fault.DEVICE_ERROR);
         }
-        return tokens.ask(call, scope.slot(), to -> new TokenMessage.ChangeKey(command, to))
+        Optional<ClientChange> client = ClientChanges.of(call, command);
+        return tokens.ask(call, scope.slot(), to -> new TokenMessage.ChangeKey(command, client, to))
                 .flatMap(done -> {
                     call.names().noteChange(done.change());
+                    if (client.isPresent() && done.refusal().isEmpty()) {
+                        call.client().orElseThrow().noteChange();
+                    }
                     done.change().key().ifPresent(key -> noteNames(call, key));
                     return done.refusal()
                             .map(it -> refused(it, command, done.change().report()))
