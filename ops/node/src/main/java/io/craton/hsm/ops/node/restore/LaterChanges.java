@@ -39,6 +39,7 @@ public final class LaterChanges {
     private long keptBytes;
     private boolean isListCut;
     private boolean hasSkipped;
+    private boolean hasNameless;
 
     private LaterChanges(Instant backup) {
         this.backup = backup;
@@ -62,9 +63,7 @@ public final class LaterChanges {
 
     static boolean isChange(AuditRecord record) {
         // A revocation that may have been made is repeated.
-        return (record.succeeded()
-                        || (record.hasUnknownOutcome()
-                                && !Revocation.madeBy(record).isEmpty()))
+        return (record.succeeded() || (record.hasUnknownOutcome() && (isRepeated(record) || isNameless(record))))
                 && AdminOperation.named(record.operation())
                         .map(operation -> isRelevant(record) || operation.supportsApproval())
                         .orElseGet(() -> record.changesToken() ? !isOfSession(record) : isRelevant(record));
@@ -76,8 +75,19 @@ public final class LaterChanges {
     }
 
     private static boolean isRelevant(AuditRecord record) {
+        return isRepeated(record) || !Revocation.liftedBy(record, true).isEmpty() || RestoredKeys.isRename(record);
+    }
+
+    private static boolean isRepeated(AuditRecord record) {
         return !Revocation.madeBy(record).isEmpty()
-                || !Revocation.liftedBy(record, true).isEmpty();
+                || UnansweredChange.of(record)
+                        .flatMap(UnansweredChange::selector)
+                        .isPresent();
+    }
+
+    /** Whether it may have revoked a key that the record does not identify. */
+    private static boolean isNameless(AuditRecord record) {
+        return UnansweredChange.of(record).filter(it -> it.selector().isEmpty()).isPresent();
     }
 
     private void add(AuditRecord record) {
@@ -85,6 +95,7 @@ public final class LaterChanges {
             listed.removeLast();
             isListCut = true;
         }
+        hasNameless |= changesIn(record).anyMatch(LaterChanges::isNameless);
         // Applications can destroy any number of objects, which must not displace what operators have revoked.
         long room = record.actor().has("operator") ? MAX_KEPT_BYTES : MAX_KEPT_BYTES / 2;
         if (changesIn(record).noneMatch(LaterChanges::isRelevant)) {
@@ -122,6 +133,10 @@ public final class LaterChanges {
         if (hasSkipped) {
             lines.add("warning: there are too many revocations to repeat all of them. " + BY_HAND);
         }
+        if (hasNameless) {
+            lines.add("warning: a request to stop or destroy a key got no answer, and the log has no names of keys."
+                    + " It cannot be repeated. Ask its caller which key it was for.");
+        }
         for (LogTailReader.Coverage log : logs) {
             lines.add("Read the log of " + log.node() + " until " + log.until() + ".");
             log.problems().forEach(problem -> lines.add("warning: the log of " + log.node() + ": " + problem));
@@ -131,7 +146,7 @@ public final class LaterChanges {
     }
 
     private static String describe(AuditRecord record) {
-        return (changesIn(record).allMatch(it -> Revocation.madeBy(it).isEmpty()) ? "  " : "* ") + record.time() + " "
+        return (changesIn(record).noneMatch(LaterChanges::isRepeated) ? "  " : "* ") + record.time() + " "
                 + record.operation() + " by "
                 + record.actorName() + ": "
                 + record.details().properties().stream()

@@ -106,30 +106,47 @@ public record PendingRevocations(
         return Files.exists(raftDirectory.resolve(FILE));
     }
 
+    /** Gets the records of changes in their order. */
+    interface Interpreter {
+        List<Revocation> madeBy(AuditRecord record) throws UnavailableException;
+    }
+
     /** The revocations that were not lifted again, in their order, each with the time of its record. */
-    static Map<Revocation, Instant> load(Path raftDirectory) throws IOException {
+    static Map<Revocation, Instant> load(Path raftDirectory, Interpreter interpreter)
+            throws IOException, UnavailableException {
         List<String> lines = Files.readAllLines(raftDirectory.resolve(FILE));
         Instant backup = Instant.parse(lines.getFirst());
-        Map<Revocation, Instant> pending = new LinkedHashMap<>();
-        lines.stream()
+        List<AuditRecord> changes = lines.stream()
                 .skip(1)
                 .map(line -> AuditRecord.parse(line.getBytes(StandardCharsets.UTF_8))
                         .orElseThrow(() -> new IllegalArgumentException("a line is not an audit record")))
                 .sorted(Comparator.comparing(AuditRecord::time))
                 .flatMap(record -> record.parts().stream().filter(LaterChanges::isChange))
-                .forEachOrdered(record -> {
-                    for (Revocation revocation : Revocation.madeBy(record)) {
-                        if (record.succeeded() && revocation instanceof Revocation.OfConstraint it) {
-                            pending.keySet().removeIf(it::setsSameAs);
-                        }
-                        pending.put(revocation, record.time());
-                    }
-                    if (record.succeeded()) {
-                        Revocation.liftedBy(record, record.time().isBefore(backup))
-                                .forEach(pending::remove);
-                    }
-                });
+                .toList();
+        Map<Revocation, Instant> pending = new LinkedHashMap<>();
+        for (AuditRecord record : changes) {
+            for (Revocation revocation : interpreter.madeBy(record)) {
+                if (record.succeeded() && revocation instanceof Revocation.OfConstraint it) {
+                    pending.keySet().removeIf(it::setsSameAs);
+                }
+                pending.put(revocation, record.time());
+            }
+            if (record.succeeded()) {
+                Revocation.liftedBy(record, record.time().isBefore(backup)).forEach(pending::remove);
+            }
+        }
         return pending;
+    }
+
+    private static List<Revocation> madeBy(AuditRecord record, RestoredKeys keys) throws UnavailableException {
+        keys.follow(record);
+        Optional<UnansweredChange> unanswered = UnansweredChange.of(record);
+        KeySelector selector = unanswered.flatMap(UnansweredChange::selector).orElse(null);
+        Optional<Key> key = selector == null
+                ? Optional.empty()
+                : patiently(deadline -> keys.find(record.slot(), selector, deadline));
+        return key.flatMap(found -> unanswered.map(it -> it.revocations(found)))
+                .orElseGet(() -> Revocation.madeBy(record));
     }
 
     /**
@@ -143,7 +160,8 @@ public record PendingRevocations(
         }
         Path file = raftDirectory.resolve(FILE);
         try {
-            Map<Revocation, Instant> pending = load(raftDirectory);
+            RestoredKeys keys = new RestoredKeys(hsm);
+            Map<Revocation, Instant> pending = load(raftDirectory, record -> madeBy(record, keys));
             repeatPatiently(new Revocation.OfApprovals(), Instant.EPOCH);
             for (Map.Entry<Revocation, Instant> each : pending.entrySet()) {
                 repeatPatiently(each.getKey(), each.getValue());
@@ -165,11 +183,21 @@ public record PendingRevocations(
     }
 
     private void repeatPatiently(Revocation revocation, Instant at) throws UnavailableException {
+        var _ = patiently(deadline -> {
+            repeat(revocation, at.toEpochMilli(), deadline);
+            return revocation;
+        });
+    }
+
+    private interface Attempt<T> {
+        T make(long deadlineNanos) throws UnavailableException;
+    }
+
+    private static <T> T patiently(Attempt<T> attempt) throws UnavailableException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
-                repeat(revocation, at.toEpochMilli(), deadline);
-                return;
+                return attempt.make(deadline);
             } catch (UnavailableException | OperatorStateUnavailableException e) {
                 if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
                     throw e;
@@ -185,7 +213,7 @@ public record PendingRevocations(
             case Revocation.OfHold it -> disable(it, deadlineNanos);
             case Revocation.OfConstraint it ->
                 change(it.slot(), it.main(), new KeyChange.RepeatEdit(it.edit()), deadlineNanos);
-            case Revocation.OfAllVersions it -> suspend(it, atMillis);
+            case Revocation.OfAllVersions it -> suspend(it, atMillis, deadlineNanos);
             case Revocation.OfApplication(String name, boolean isDeleted) ->
                 change(isDeleted ? new ApplicationCommand.Delete(name) : new ApplicationCommand.Revoke(name));
             case Revocation.OfGrant(String name, String grant) ->
@@ -255,21 +283,10 @@ public record PendingRevocations(
     }
 
     /** A key can have thousands of parts, so each request has a timeout of its own. */
-    private void suspend(Revocation.OfAllVersions it, long atMillis) throws UnavailableException {
-        Call call = Call.withoutSession(Principal.NODE, System.nanoTime() + TIMEOUT.toNanos());
-        KeyScope token = KeyScope.of(new SlotId(it.slot()));
-        switch (hsm.ask(call, new KeyRequest.Find(token, new KeySelector.WithHandle(it.part())))) {
-            case Outcome.Done<Key>(Key key) -> {
-                for (ObjectHandle part : key.handles()) {
-                    repeatPatiently(
-                            new Revocation.OfKey(it.slot(), part, KeyState.SUSPENDED), Instant.ofEpochMilli(atMillis));
-                }
-            }
-            case Outcome.Refused<Key>(Fault fault, Optional<Reason> reason) -> {
-                if (fault != Fault.SLOT_ID_INVALID && !reason.equals(Optional.of(KeyRefusal.NO_SUCH_KEY))) {
-                    throw new UnavailableException("slot " + it.slot() + " returned " + fault);
-                }
-            }
+    private void suspend(Revocation.OfAllVersions it, long atMillis, long deadlineNanos) throws UnavailableException {
+        Optional<Key> key = new RestoredKeys(hsm).find(it.slot(), new KeySelector.WithHandle(it.part()), deadlineNanos);
+        for (ObjectHandle part : key.map(Key::handles).orElse(List.of())) {
+            repeatPatiently(new Revocation.OfKey(it.slot(), part, KeyState.SUSPENDED), Instant.ofEpochMilli(atMillis));
         }
     }
 

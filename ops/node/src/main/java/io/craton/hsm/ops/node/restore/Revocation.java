@@ -231,7 +231,7 @@ sealed interface Revocation {
         return all;
     }
 
-    private static Optional<KeyHold> hold(AuditRecord record) {
+    static Optional<KeyHold> hold(AuditRecord record) {
         return KeyHold.named(record.details().path("hold").asText());
     }
 

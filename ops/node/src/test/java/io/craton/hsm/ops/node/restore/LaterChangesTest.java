@@ -2,6 +2,7 @@ package io.craton.hsm.ops.node.restore;
 
 import static io.craton.hsm.core.audit.AuditAction.detail;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
@@ -57,7 +58,8 @@ class LaterChangesTest {
 
     private Set<Revocation> pending(LaterChanges changes) throws IOException {
         changes.saveTo(directory);
-        return PendingRevocations.load(directory).keySet();
+        return assertDoesNotThrow(() -> PendingRevocations.load(directory, Revocation::madeBy))
+                .keySet();
     }
 
     @Test

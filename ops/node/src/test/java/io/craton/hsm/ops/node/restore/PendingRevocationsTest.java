@@ -45,6 +45,7 @@ import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -79,6 +80,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The token stands for a restored backup: the audit log has changes that the token lacks. */
 class PendingRevocationsTest {
     private static final SlotId SLOT = new SlotId(0);
+    private static final Outcome<KeyChangeResult> UNANSWERED = Outcome.refused(Fault.NO_MAJORITY);
 
     @TempDir
     private Path directory;
@@ -87,6 +89,7 @@ class PendingRevocationsTest {
     private final KeyFixture keys = new KeyFixture();
     private final Fixture node = (Fixture) keys.node();
     private final MemoryTrail oldLog = new MemoryTrail();
+    private boolean withKeyLabels = true;
 
     @AfterEach
     void close() {
@@ -192,6 +195,65 @@ class PendingRevocationsTest {
         assertThat(states("expired")).containsExactly(KeyState.ACTIVE, KeyState.ACTIVE, KeyState.RESTRICTED);
         assertThat(find("expired").constraints().isDeletionProtected()).isTrue();
         assertThat(find("expired").current().constraints().permitted()).containsExactly(Operation.VERIFY);
+    }
+
+    @Test
+    void repeatsUnansweredChangesByName() throws IOException {
+        loseUnanswered("destroyed", new KeyChange.Destroy(true));
+        loseUnanswered("stopped", new KeyChange.SetState(KeyState.COMPROMISED, "leaked", 0, false, true));
+        loseUnanswered(
+                "old",
+                new KeyChange.All(edit(new KeyEdit.MinDecryptionVersion(2), new KeyEdit.DeletionProtection(true))));
+        loseUnanswered(
+                "versions",
+                new KeyChange.OfVersions(
+                        List.of(1, KeyChange.OfVersions.CURRENT), new KeyChange.SetHold(KeyHold.VERSION, true)));
+        withThreeVersions("azure");
+        lose(KeySelector.name("Azure"), new KeyChange.ScheduleDeletion(1, true), UNANSWERED);
+        lose(KeySelector.name("newer"), new KeyChange.Destroy(true), UNANSWERED);
+        withThreeVersions("other");
+
+        restore();
+
+        assertThat(states("destroyed")).containsOnly(KeyState.SUSPENDED);
+        assertThat(states("stopped")).containsOnly(KeyState.COMPROMISED);
+        assertThat(states("old").getFirst()).isEqualTo(KeyState.DISABLED);
+        assertThat(find("old").constraints().isDeletionProtected()).isTrue();
+        assertThat(states("versions")).containsExactly(KeyState.DISABLED, KeyState.ACTIVE, KeyState.DISABLED);
+        assertThat(states("azure")).containsOnly(KeyState.DISABLED);
+        assertThat(states("other")).containsOnly(KeyState.ACTIVE);
+    }
+
+    @Test
+    void followsWhatHappenedToAKeyAroundAnUnansweredChange() throws IOException {
+        loseUnanswered("enabled", new KeyChange.SetHold(KeyHold.APPLICATION, true));
+        Key enabled = find("enabled");
+        lose(
+                enabled.selected(),
+                new KeyChange.SetHold(KeyHold.APPLICATION, false),
+                changed(enabled.versions().stream().map(Key.Version::handle).toList()));
+        lose(withThreeVersions("before").selected(), new KeyChange.Rename("after"), changed(List.of()));
+        lose(KeySelector.name("after"), new KeyChange.Destroy(true), UNANSWERED);
+
+        restore();
+
+        assertThat(states("enabled")).containsOnly(KeyState.ACTIVE);
+        assertThat(states("before")).containsOnly(KeyState.SUSPENDED);
+    }
+
+    @Test
+    void warnsOfAnUnansweredChangeIfTheLogHasNoNames() throws IOException {
+        withKeyLabels = false;
+        loseUnanswered("www", new KeyChange.Destroy(true));
+
+        assertThat(laterChanges().report())
+                .anyMatch(line -> line.contains("DestroyKey") && !line.startsWith("*"))
+                .anyMatch(line -> line.contains("the log has no names of keys"));
+    }
+
+    private void loseUnanswered(String name, KeyChange change) {
+        withThreeVersions(name);
+        lose(KeySelector.name(name), change, UNANSWERED);
     }
 
     private static KeyChange edit(KeyEdit... edits) {
@@ -344,6 +406,10 @@ class PendingRevocationsTest {
 
     /** Records a change with the answer that the old cluster gave. */
     private void lose(ObjectHandle key, KeyChange change, Outcome<KeyChangeResult> answer) {
+        lose(new KeySelector.WithHandle(key), change, answer);
+    }
+
+    private void lose(KeySelector key, KeyChange change, Outcome<KeyChangeResult> answer) {
         HsmService oldCluster = new ForwardingHsm(node.hsm) {
             @Override
             @SuppressWarnings("unchecked")
@@ -351,13 +417,13 @@ class PendingRevocationsTest {
                 return (Outcome<R>) answer;
             }
         };
-        Recorder recorder =
-                new Recorder(oldLog, Clock.systemUTC(), KeyUseAuditMode.BATCHED, new RecordNames(_ -> "demo", true));
-        var _ = new AuditedHsm(oldCluster, recorder).ask(call(), new KeyRequest.Change(KeyScope.of(SLOT), key, change));
+        Recorder recorder = new Recorder(
+                oldLog, Clock.systemUTC(), KeyUseAuditMode.BATCHED, new RecordNames(_ -> "demo", withKeyLabels));
+        var _ = new AuditedHsm(oldCluster, recorder)
+                .ask(call(), new KeyRequest.Change(KeyScope.of(SLOT), KeyTarget.of(key), change));
     }
 
-    @SuppressWarnings("NullAway") // Only the services that these records need exist.
-    private void restore() throws IOException {
+    private LaterChanges laterChanges() throws IOException {
         StringBuilder lines = new StringBuilder();
         ChainHead head = ChainHead.before("n1");
         for (AuditEntry entry : oldLog.entries) {
@@ -365,8 +431,12 @@ class PendingRevocationsTest {
             head = added.head();
             lines.append(new String(added.line(), StandardCharsets.UTF_8)).append('\n');
         }
-        LaterChanges.read(List.of(Files.writeString(directory.resolve("log"), lines)), backup)
-                .saveTo(directory);
+        return LaterChanges.read(List.of(Files.writeString(directory.resolve("log"), lines)), backup);
+    }
+
+    @SuppressWarnings("NullAway") // Only the services that these records need exist.
+    private void restore() throws IOException {
+        laterChanges().saveTo(directory);
         new PendingRevocations(
                         keys.token().admin(),
                         node.hsm,
