@@ -70,7 +70,8 @@ public enum EditDetail {
             case KeyEdit.ContentType _ -> CONTENT_TYPE_CHANGED.with(true);
             case KeyEdit.SetAwsPolicy it ->
                 AWS_POLICY.with(it.appliedTo(AwsPolicy.DEFAULT).word());
-            case KeyEdit.SetAwsGrant it -> AWS_GRANT.with(it.text().isEmpty() ? "removed" : "unenforced");
+            case KeyEdit.AddAwsGrant _ -> AWS_GRANT.with("unenforced");
+            case KeyEdit.RemoveAwsGrant _ -> AWS_GRANT.with("removed");
             case KeyEdit.SetAzureNote it -> AZURE_NOTE_CHANGED.with(it.note().name());
         };
     }

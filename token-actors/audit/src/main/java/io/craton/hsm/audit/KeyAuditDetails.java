@@ -151,6 +151,7 @@ final class KeyAuditDetails {
                         .steps()
                         .map(step ->
                                 about(of(step), slot, request.target(), names).with(List.of(versions(it))));
+            case KeyChange.Either it -> asked(it.ifMet(), request, report, names);
             case KeyChange.OfOther it -> it.change().steps().map(step -> about(of(step), slot, it.target(), names));
         };
     }
@@ -232,6 +233,7 @@ final class KeyAuditDetails {
                         "CompleteRotation", detail("overlap_millis", it.overlapMillis()), detail("force", it.force()));
             case KeyChange.UndoRotation it ->
                 AuditAction.of("UndoRotation", detail("overlap_millis", it.overlapMillis()));
+            case KeyChange.AssignAlias it -> AuditAction.of("AssignAlias", detail("alias", it.name()));
             case KeyChange.Rename it -> AuditAction.of("RenameKey", detail("new_name", it.name()));
             case KeyChange.SetSchedule it ->
                 AuditAction.of(

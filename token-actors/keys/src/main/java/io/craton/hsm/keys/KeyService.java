@@ -345,11 +345,6 @@ public final class KeyService {
         return access.change(key.selected(), new KeyChange.CancelDeletion());
     }
 
-    /** As {@link #cancelDeletion}, but the key stays disabled until {@link #setEnabled}. */
-    public Key cancelDeletionAndDisable(Key key) {
-        return access.change(key.selected(), new KeyChange.CancelDeletion(false, true));
-    }
-
     /**
      * Destroys the selected version, or all versions, with all parts in one change. Returns their handles. The token
      * protects the current version of several, and a key that waits for its deletion.

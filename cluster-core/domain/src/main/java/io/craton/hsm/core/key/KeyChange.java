@@ -27,6 +27,7 @@ public sealed interface KeyChange {
             case OfVersions it -> it.change().steps();
             case OfOther it -> it.change().steps();
             case Promote _ -> Stream.of(new CompleteRotation(RotationSchedule.MAX_MILLIS, false));
+            case Either it -> Stream.concat(it.ifMet().steps(), it.otherwise().steps());
             case Single it -> Stream.of(it);
         };
     }
@@ -54,6 +55,9 @@ public sealed interface KeyChange {
      * as NOT_STAGED, or as NEEDS_STAGING if one of the applications would lose the key.
      */
     record Promote(PinnedGrants pinned) implements KeyChange {}
+
+    /** Makes one of two changes. A request without an answer is recorded as the first, which should be the usual one. */
+    record Either(Precondition condition, KeyChange ifMet, KeyChange otherwise) implements KeyChange {}
 
     /** Changes another key, as a part of the same command. */
     record OfOther(KeyTarget target, KeyChange change) implements KeyChange {}
@@ -121,6 +125,9 @@ public sealed interface KeyChange {
      * @param overlapMillis how long that version stays active
      */
     record UndoRotation(int ifVersion, long overlapMillis) implements Single {}
+
+    /** Makes an existing alias stand for this key. It needs the rights to create and destroy the alias, and lists that. */
+    record AssignAlias(String name) implements Single {}
 
     /** Gives all versions and parts of the key another name. Idempotent. Only for operators, because grants select by name. */
     record Rename(String name) implements Single {}

@@ -1,6 +1,7 @@
 package io.craton.hsm.core.key;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Marks the objects of a request as one new key. The token then refuses them if another key has their label or ID,
@@ -11,8 +12,14 @@ import java.util.List;
  * @param edits the constraints that it has from the start; its texts are among the attributes of its main part
  * @param ignoresCase whether the label is also taken if another key has it with other capital letters
  * @param then changes of the new key that are made together with its creation, with the rights that they need
+ * @param basis for a placeholder, and for the key that replaces one
  */
-public record KeyCreation(int firstVersion, List<KeyEdit> edits, boolean ignoresCase, List<KeyChange> then) {
+public record KeyCreation(
+        int firstVersion,
+        List<KeyEdit> edits,
+        boolean ignoresCase,
+        List<KeyChange> then,
+        Optional<CreationBasis> basis) {
     /** A key that begins with version 1. */
     public static final KeyCreation DEFAULT = new KeyCreation(1);
 
@@ -21,7 +28,7 @@ public record KeyCreation(int firstVersion, List<KeyEdit> edits, boolean ignores
     }
 
     public KeyCreation(int firstVersion, List<KeyEdit> edits) {
-        this(firstVersion, edits, false, List.of());
+        this(firstVersion, edits, false, List.of(), Optional.empty());
     }
 
     public KeyCreation {
@@ -32,14 +39,18 @@ public record KeyCreation(int firstVersion, List<KeyEdit> edits, boolean ignores
     }
 
     public KeyCreation with(List<KeyEdit> chosen) {
-        return new KeyCreation(firstVersion, chosen, ignoresCase, then);
+        return new KeyCreation(firstVersion, chosen, ignoresCase, then, basis);
     }
 
     public KeyCreation ignoringCase(boolean chosen) {
-        return new KeyCreation(firstVersion, edits, chosen, then);
+        return new KeyCreation(firstVersion, edits, chosen, then, basis);
     }
 
     public KeyCreation followedBy(List<KeyChange> chosen) {
-        return new KeyCreation(firstVersion, edits, ignoresCase, chosen);
+        return new KeyCreation(firstVersion, edits, ignoresCase, chosen, basis);
+    }
+
+    public KeyCreation basedOn(CreationBasis.Relation relation, KeyTarget key) {
+        return new KeyCreation(firstVersion, edits, ignoresCase, then, Optional.of(new CreationBasis(relation, key)));
     }
 }

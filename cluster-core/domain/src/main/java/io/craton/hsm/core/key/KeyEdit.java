@@ -1,5 +1,6 @@
 package io.craton.hsm.core.key;
 
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
@@ -194,11 +195,24 @@ public sealed interface KeyEdit {
     /**
      * Stores one of AWS's grants, if the policy of the token allows that.
      *
-     * @param text empty to remove it
+     * @param identity in JSON; a grant with the same one is replaced
      */
-    record SetAwsGrant(String id, String text) implements OfText {
-        public SetAwsGrant {
-            checkAwsText("grant", id + text);
+    record AddAwsGrant(String identity, String text) implements OfText {
+        public AddAwsGrant {
+            checkAwsText("grant", text);
+            checkAwsText("grant", identity);
+        }
+
+        /** The ID that it has on the key with this UID. */
+        public String idFor(String uid) {
+            return Sha256.hex(("[\"" + uid + "\"," + identity + "]").getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Refused if the key has no such grant. */
+    record RemoveAwsGrant(String id) implements OfText {
+        public RemoveAwsGrant {
+            checkAwsText("grant", id);
         }
     }
 

@@ -9,6 +9,8 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.KeyTags;
+import io.craton.hsm.core.object.StableIdentity;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,7 +138,11 @@ public final class KeyEdits {
                 case KeyEdit.Description it -> after.putText(AttributeType.VENDOR_DESCRIPTION, it.text());
                 case KeyEdit.ContentType it -> after.putText(AttributeType.VENDOR_CONTENT_TYPE, it.text());
                 case KeyEdit.SetAwsPolicy it -> putAwsPolicy(after, it::appliedTo);
-                case KeyEdit.SetAwsGrant it -> putAwsPolicy(after, policy -> policy.withGrant(it.id(), it.text()));
+                case KeyEdit.AddAwsGrant it -> {
+                    String uid = new String(StableIdentity.uidOf(before).toByteArray(), StandardCharsets.US_ASCII);
+                    putAwsPolicy(after, policy -> policy.withGrant(it.idFor(uid), it.text()));
+                }
+                case KeyEdit.RemoveAwsGrant it -> putAwsPolicy(after, policy -> policy.withGrant(it.id(), ""));
                 case KeyEdit.SetAzureNote it -> it.note().put(after, it.text());
             }
         }

@@ -2,6 +2,7 @@ package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.aws.AwsRefusal;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
@@ -69,9 +70,21 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
         if (refusal.isPresent()) {
             return Decision.refused(refusal.get());
         }
+        if (!hasRemovedGrants(named, edits)) {
+            return Decision.refused(AwsRefusal.NO_SUCH_GRANT);
+        }
         List<TokenEvent> events =
                 Stream.concat(event(entries, true), rewritten(described, edits)).toList();
         return new Decision.Accepted<>(events, new Result.Objects(mains));
+    }
+
+    private boolean hasRemovedGrants(ObjectHandle main, List<KeyEdit> edits) {
+        return edits.stream()
+                .allMatch(edit -> !(edit instanceof KeyEdit.RemoveAwsGrant(String id))
+                        || keys.part(main)
+                                .flatMap(it -> AwsPolicy.of(it.attributes()))
+                                .filter(it -> it.grants().containsKey(id))
+                                .isPresent());
     }
 
     /** Adds the time if the constraints of the version itself change, or if these edits change its texts. */

@@ -1,6 +1,7 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.CreationBasis;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
@@ -29,7 +30,9 @@ public sealed interface KeyCommand {
     default Stream<KeyChange> changes() {
         return switch (this) {
             case Apply it -> Stream.of(it.change());
-            case Create it -> it.creation().then().stream();
+            case Create it ->
+                Stream.concat(
+                        it.creation().basis().stream().flatMap(CreationBasis::changes), it.creation().then().stream());
             case AddVersion it -> it.options().stream().flatMap(options -> options.then().stream());
             case ChangeSecret it -> it.change().changes();
             case ReplaceCertificates _ -> Stream.empty();
@@ -65,6 +68,7 @@ public sealed interface KeyCommand {
                     KeyChange.DestroyObject _,
                     KeyChange.Purge _,
                     KeyChange.Rename _,
+                    KeyChange.AssignAlias _,
                     KeyChange.Edit _,
                     KeyChange.RepeatEdit _,
                     KeyChange.RepeatState _ -> false;

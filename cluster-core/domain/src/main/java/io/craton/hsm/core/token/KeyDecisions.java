@@ -60,6 +60,7 @@ final class KeyDecisions {
                 forOperators()
                         .or(() -> access.refusal(allVersions(), Right.CREATE, Right.DESTROY))
                         .orElseGet(() -> new NameDecisions(keys).rename(key, it.name()));
+            case KeyChange.AssignAlias it -> new AliasDecisions(access, clock).assign(key, it.name());
             case KeyChange.SetSchedule it -> rotation().schedule(key, it);
             case KeyChange.RemoveSchedule _ -> rotation().unschedule(key);
             case KeyChange.ScheduleDeletion it ->

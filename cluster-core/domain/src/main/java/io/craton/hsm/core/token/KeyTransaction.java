@@ -98,6 +98,9 @@ final class KeyTransaction {
 
     private Outcome<Result> run(KeyCommand command) {
         return switch (command) {
+            case KeyCommand.Create it
+            when it.creation().basis().isPresent() ->
+                new PlaceholderDecisions(this, it).decide(it.creation().basis().get());
             case KeyCommand.Create it -> create(it.objects(), it.creation());
             // The object may be gone, or be one that only a later backup has.
             case KeyCommand.Apply it
@@ -223,6 +226,8 @@ final class KeyTransaction {
                         ? Outcome.refused(Fault.ARGUMENTS_BAD)
                         : each(changes, it -> find(KeyTarget.of(key)).flatMap(_ -> apply(key, it)));
             case KeyChange.OfVersions it -> each(versions(key, it.numbers()), main -> apply(main, it.change()));
+            case KeyChange.Either it ->
+                apply(key, find(KeyTarget.of(key).provided(it.condition())).isDone() ? it.ifMet() : it.otherwise());
             case KeyChange.OfOther it -> find(it.target()).flatMap(other -> apply(other, it.change()));
             case KeyChange.Promote it ->
                 new RotationDecisions(access(), clock)

@@ -52,6 +52,7 @@ final class OcsfEvent {
             "CompleteRotation",
             "UndoRotation",
             "RenameKey",
+            "AssignAlias",
             "SetRotationSchedule",
             "RemoveRotationSchedule",
             "ScheduleKeyDeletion",

@@ -1,7 +1,13 @@
 package io.craton.hsm.kms.aws;
 
+import io.craton.hsm.core.aws.AwsAlias;
+import io.craton.hsm.core.aws.AwsRefusal;
+import io.craton.hsm.core.aws.AwsRequirement;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.CreationBasis;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import java.util.List;
@@ -45,38 +51,39 @@ final class Aliases {
 
     static void create(AwsCall call, Assign request) {
         String name = name(request.aliasName());
-        AwsKey target = call.managed(request.targetKeyId()).notDeleted();
-        call.requireFree(name);
-        call.keys()
-                .secrets()
-                .createPlaceholder(
-                        name, Placeholder.ALIAS.attributes(target.key().uid()), List.of());
+        call.creating(
+                name,
+                () -> target(call, request)
+                        .send(key -> call.keys()
+                                .secrets()
+                                .createPlaceholder(
+                                        name,
+                                        Placeholder.ALIAS.attributes(""),
+                                        KeyCreation.DEFAULT.basedOn(CreationBasis.Relation.ALIAS, key))));
     }
 
     static void update(AwsCall call, Assign request) {
-        Key alias = find(call, request.aliasName());
-        AwsKey target = call.managed(request.targetKeyId()).notDeleted();
-        AwsKey before = Placeholder.ALIAS
-                .subject(alias.main().attributes())
-                .flatMap(call::withUid)
-                .flatMap(AwsKey::of)
-                .orElse(target);
-        if (!target.usages().contains(before.usage())
-                || before.spec().spec.type().isSecret()
-                        != target.spec().spec.type().isSecret()) {
-            throw Refusal.malformed(
-                    "The old and the new key of an alias must have the same usage, and both be symmetric or asymmetric.");
-        }
-        call.keys().secrets().setSubject(alias, target.key().uid());
+        KeyChange assignment = new KeyChange.AssignAlias(name(request.aliasName()));
+        target(call, request).change(assignment);
+    }
+
+    private static ManagedKey target(AwsCall call, Assign request) {
+        return call.managed(request.targetKeyId()).provided(AwsRequirement.NOT_DELETED);
     }
 
     static void delete(AwsCall call, Delete request) {
-        call.keys().destroy(find(call, request.aliasName()), true);
+        AwsAlias alias = new AwsAlias(name(request.aliasName()));
+        if (call.keys()
+                .changeIfPresent(alias.target(), new KeyChange.Destroy(true))
+                .isEmpty()) {
+            throw AwsError.of(AwsRefusal.NO_SUCH_ALIAS);
+        }
     }
 
     static AwsMessage list(AwsCall call, Query request) {
-        String only =
-                request.keyId() == null ? null : call.managed(request.keyId()).id();
+        String only = request.keyId() == null
+                ? null
+                : call.managed(request.keyId()).read().id();
         Page<Entry> page = Page.ofKeys(
                 call.keys(),
                 request,
@@ -99,15 +106,6 @@ final class Aliases {
         long updated =
                 uid.isEmpty() ? created : call.keys().details(object.current()).updatedSeconds();
         return Optional.of(new Entry(AwsCall.ALIAS + name, call.aliasArn(name), target, created, updated));
-    }
-
-    private static Key find(AwsCall call, String aliasName) {
-        String name = name(aliasName);
-        Key named = call.object(name).orElseThrow(() -> call.missing(name));
-        if (Placeholder.ALIAS.subject(named.main().attributes()).isEmpty()) {
-            throw AwsError.INVALID_STATE.because("This is the name of a key, so it cannot be reassigned or deleted.");
-        }
-        return named;
     }
 
     private static String name(String aliasName) {

@@ -23,6 +23,9 @@ import java.util.regex.Pattern;
 public final class AwsAdapter implements KmsAdapter {
     private static final String TARGET = "x-amz-target";
 
+    /** The SDKs send the same one with each attempt of a request. */
+    private static final String INVOCATION_ID = "amz-sdk-invocation-id";
+
     /** A label that needs no percent-encoding, which clients sign in different ways. */
     private static final Pattern PATH = Pattern.compile("/(?:aws/(?<token>[\\w.-]+)/?)?");
 
@@ -62,7 +65,10 @@ public final class AwsAdapter implements KmsAdapter {
             }
             AwsOperation<?> operation = AwsOperation.named(target.get());
             RequestTrace.noteCall(operation.name());
-            try (AwsCall call = new AwsCall(keys(request, application, signature.region()), signature.region())) {
+            try (AwsCall call = new AwsCall(
+                    keys(request, application, signature.region()),
+                    signature.region(),
+                    request.header(INVOCATION_ID))) {
                 return response(200, operation.call(call, request.body()));
             }
         } catch (AwsError.Raised raised) {

@@ -1,9 +1,13 @@
 package io.craton.hsm.kms.aws;
 
+import io.craton.hsm.core.aws.AwsKeySpec;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.keys.use.MechanismChoice;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The algorithms of the KMS API, under their names in it. */
@@ -41,7 +45,25 @@ enum AwsAlgorithm {
         Usage(KeyPurpose purpose) {
             this.purpose = purpose;
         }
+
+        /** @param purposes some of those of the type */
+        static List<Usage> of(AwsKeySpec spec, List<KeyPurpose> purposes) {
+            List<Usage> usages = new ArrayList<>(purposes.size());
+            for (KeyPurpose purpose : purposes) {
+                usages.add(
+                        switch (purpose) {
+                            case SIGN -> spec.spec.type().isSecret() ? GENERATE_VERIFY_MAC : SIGN_VERIFY;
+                            case ENCRYPT -> ENCRYPT_DECRYPT;
+                            case DERIVE -> KEY_AGREEMENT;
+                            default -> throw new IllegalArgumentException("AWS KMS has no usage " + purpose);
+                        });
+            }
+            return usages;
+        }
     }
+
+    private static final List<AwsAlgorithm> OF_RSA =
+            Stream.of(values()).filter(it -> it.name().startsWith("RSA")).toList();
 
     final Usage usage;
 
@@ -55,5 +77,22 @@ enum AwsAlgorithm {
     AwsAlgorithm(Usage usage, MechanismChoice choice) {
         this.usage = usage;
         this.choice = choice;
+    }
+
+    static List<AwsAlgorithm> of(AwsKeySpec spec) {
+        return switch (spec) {
+            case SYMMETRIC_DEFAULT -> List.of(SYMMETRIC_DEFAULT);
+            case RSA_2048, RSA_3072, RSA_4096 -> OF_RSA;
+            case ECC_NIST_P256 -> List.of(ECDSA_SHA_256, ECDH);
+            case ECC_NIST_P384 -> List.of(ECDSA_SHA_384, ECDH);
+            case ECC_NIST_P521 -> List.of(ECDSA_SHA_512, ECDH);
+            case ECC_SECG_P256K1 -> List.of(ECDSA_SHA_256);
+            case ECC_NIST_EDWARDS25519 -> List.of(ED25519_SHA_512, ED25519_PH_SHA_512);
+            case ML_DSA_44, ML_DSA_65, ML_DSA_87 -> List.of(ML_DSA_SHAKE_256);
+            case HMAC_224 -> List.of(HMAC_SHA_224);
+            case HMAC_256 -> List.of(HMAC_SHA_256);
+            case HMAC_384 -> List.of(HMAC_SHA_384);
+            case HMAC_512 -> List.of(HMAC_SHA_512);
+        };
     }
 }

@@ -3,8 +3,13 @@ package io.craton.hsm.kms.aws;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.aws.AwsKeyId;
+import io.craton.hsm.core.aws.AwsKeyInfo;
+import io.craton.hsm.core.aws.AwsRefusal;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -12,7 +17,6 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.keys.use.KeyOperations;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,20 +24,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** One request to a token: finds keys by their IDs, aliases and ARNs, and wipes plaintexts at its end. Not thread-safe. */
 final class AwsCall implements AutoCloseable {
     static final String ALIAS = "alias/";
+    static final String KEY = "key/";
 
-    private static final String KEY = "key/";
     private static final int MAX_REFERENCE_CHARS = 2_048;
     private static final Pattern ARN = Pattern.compile(
             "arn:(?<partition>[^:]+):kms:(?<region>[^:]+):(?<account>[^:]+):(?<resource>(?:key|alias)/.+)");
 
+    private record Arn(ArnScope scope, String resource) {}
+
     private final KeyService keys;
     private final ArnScope scope;
+    private final Optional<String> clientsId;
 
     /** By key ID. Clients compare the ARN in an answer with the one that they have sent. */
     private final Map<String, ArnScope> askedScopes = new HashMap<>();
@@ -43,18 +52,24 @@ final class AwsCall implements AutoCloseable {
     private boolean isDryRun;
 
     AwsCall(KeyService keys) {
-        this(keys, keys.tokenLabel());
+        this(keys, keys.tokenLabel(), Optional.empty());
     }
 
     /** @param region that of the request. If it is one of AWS, ARNs have it too, because clients check that */
-    AwsCall(KeyService keys, String region) {
+    AwsCall(KeyService keys, String region, Optional<String> clientsId) {
         this.keys = keys;
+        this.clientsId = clientsId;
         this.scope =
                 ArnScope.ofRegion(ArnScope.isRegionOfAws(region) ? region : ArnScope.regionOfToken(keys.tokenLabel()));
     }
 
     KeyService keys() {
         return keys;
+    }
+
+    /** The same for all attempts of a request, if the client has given it an ID. Otherwise a new one. */
+    String requestId() {
+        return clientsId.orElseGet(() -> UUID.randomUUID().toString());
     }
 
     KeyOperations using(Key key, AwsAlgorithm algorithm) {
@@ -126,10 +141,23 @@ final class AwsCall implements AutoCloseable {
 
     /** By its ID, an alias, or the ARN of either. It usually comes from the cache; see {@link KeyOperations#key}. */
     AwsKey key(String reference) {
-        AwsMessage.inRange("The length of a key ID", reference.length(), 1, MAX_REFERENCE_CHARS);
-        if (!reference.startsWith("arn:") && !reference.equals(ALIAS)) {
+        if (!isArn(reference)) {
             return reference.startsWith(ALIAS) ? withAlias(reference) : withId(reference);
         }
+        Arn arn = parsed(reference);
+        String resource = arn.resource();
+        AwsKey key = resource.startsWith(KEY) ? withArn(resource.substring(KEY.length())) : withAlias(resource);
+        answerIn(arn.scope(), key);
+        return key;
+    }
+
+    /** Whether a reference to a key must be read as an ARN. */
+    private static boolean isArn(String reference) {
+        AwsMessage.inRange("The length of a key ID", reference.length(), 1, MAX_REFERENCE_CHARS);
+        return reference.startsWith("arn:") || reference.equals(ALIAS);
+    }
+
+    private Arn parsed(String reference) {
         Matcher arn = ARN.matcher(reference);
         if (!arn.matches()) {
             throw AwsError.INVALID_ARN.because("The ARN or alias is malformed.");
@@ -138,10 +166,11 @@ final class AwsCall implements AutoCloseable {
         if (!region.equals(scope.region()) && !region.equals(ArnScope.regionOfToken(keys.tokenLabel()))) {
             throw AwsError.NOT_FOUND.because("The ARN is of another region than this request, " + scope.region() + ".");
         }
-        String resource = arn.group("resource");
-        AwsKey key = resource.startsWith(KEY) ? withArn(resource.substring(KEY.length())) : withAlias(resource);
-        askedScopes.put(key.id(), new ArnScope(arn.group("partition"), region, arn.group("account")));
-        return key;
+        return new Arn(new ArnScope(arn.group("partition"), region, arn.group("account")), arn.group("resource"));
+    }
+
+    void answerIn(ArnScope asked, AwsKey key) {
+        askedScopes.put(key.id(), asked);
     }
 
     private AwsKey withAlias(String alias) {
@@ -155,13 +184,24 @@ final class AwsCall implements AutoCloseable {
                 target.isEmpty() ? named : target.flatMap(this::withUid).orElseThrow(() -> missing(name)), name);
     }
 
-    /** With its present state and schedules. As at AWS, an alias cannot direct a change to another key. */
-    AwsKey managed(String reference) {
-        Matcher arn = ARN.matcher(reference);
-        if ((arn.matches() ? arn.group("resource") : reference).startsWith(ALIAS)) {
+    /**
+     * As at AWS, an alias cannot direct a change to another key. This looks nothing up, unless an ARN ends like that of
+     * a later version, which may also be the name of a key.
+     */
+    ManagedKey managed(String reference) {
+        Matcher parts = ARN.matcher(reference);
+        if ((parts.matches() ? parts.group("resource") : reference).startsWith(ALIAS)) {
             throw AwsError.INVALID_ARN.because("This operation takes the ID or the ARN of a key, and no alias.");
         }
-        return refreshed(key(reference));
+        if (!isArn(reference)) {
+            return new ManagedKey(this, new AwsKeyId(reference, AwsKeyId.ANY_VERSION), scope);
+        }
+        Arn arn = parsed(reference);
+        String id = arn.resource().substring(KEY.length());
+        AwsKeyId key = versionLabelled(id)
+                .map(it -> new AwsKeyId(it.id(), it.version()))
+                .orElseGet(() -> new AwsKeyId(id, 1));
+        return new ManagedKey(this, key, arn.scope());
     }
 
     AwsKey refreshed(AwsKey cached) {
@@ -181,10 +221,7 @@ final class AwsCall implements AutoCloseable {
         if (!key.hasArnPerVersion()) {
             return key;
         }
-        return key.inVersion(1)
-                .orElseThrow(
-                        () -> AwsError.NOT_FOUND.because(
-                                "This ARN names the first version of the key, which no longer exists. The key ID means its current version."));
+        return key.inVersion(1).orElseThrow(() -> AwsError.of(AwsRefusal.NO_SUCH_VERSION));
     }
 
     private Optional<AwsKey> versionLabelled(String id) {
@@ -207,9 +244,7 @@ final class AwsCall implements AutoCloseable {
     Optional<Key> object(String name) {
         return keys.operations()
                 .lookUp(new KeySelector.WithPermanentName(name))
-                .filter(key -> key.permanentName().equals(Optional.of(name))
-                        || (key.name().equals(name)
-                                && DeferredImport.PendingKey.of(key).isEmpty()));
+                .filter(key -> AwsKeyInfo.isNamed(key, name));
     }
 
     /** The key that an alias or a ciphertext refers to. */
@@ -217,18 +252,20 @@ final class AwsCall implements AutoCloseable {
         return keys.operations().lookUp(new KeySelector.WithUid(uid));
     }
 
-    /** The token checks this again. */
-    void requireFree(String name) {
-        if (object(name).isPresent()) {
-            throw AwsError.ALREADY_EXISTS.because("A key or alias is already named " + Wording.quote(name) + ".");
+    /** Makes a creation. Keys, aliases and pending imports share their names, so a refusal says that. */
+    <T> T creating(String name, Supplier<T> creation) {
+        try {
+            return creation.get();
+        } catch (Refusal refusal) {
+            throw refusal.is(KeyRefusal.NAME_TAKEN)
+                    ? AwsError.ALREADY_EXISTS.because("A key or alias is already named " + Wording.quote(name) + ".")
+                    : refusal;
         }
     }
 
     AwsKey described(Key object, String name) {
         return AwsKey.of(object)
-                .orElseThrow(() -> object.main().isKey()
-                        ? AwsError.INVALID_KEY_USAGE.because("AWS KMS has no keys with the type and usage of this key.")
-                        : missing(name));
+                .orElseThrow(() -> object.main().isKey() ? AwsError.of(AwsRefusal.UNKNOWN_TYPE) : missing(name));
     }
 
     AwsError.Raised missing(String name) {

@@ -1,6 +1,7 @@
 package io.craton.hsm.kms.aws;
 
 import io.craton.hsm.core.PastedSecrets;
+import io.craton.hsm.core.aws.AwsRefusal;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -102,11 +103,53 @@ enum AwsError {
 
     static void unsupportedIf(boolean isAsked, String option) {
         if (isAsked) {
-            throw UNSUPPORTED_OPERATION.because(option + " is not supported (docs/reference/aws-api.md).");
+            throw unsupported(option);
         }
     }
 
+    private static Raised unsupported(String option) {
+        return UNSUPPORTED_OPERATION.because(option + " is not supported (docs/reference/aws-api.md).");
+    }
+
+    static Raised of(AwsRefusal reason) {
+        return switch (reason) {
+            case UNKNOWN_TYPE -> INVALID_KEY_USAGE.because("AWS KMS has no keys with the type and usage of this key.");
+            case NO_SUCH_VERSION ->
+                NOT_FOUND.because(
+                        "This ARN names a version of the key that no longer exists. The key ID means its current version.");
+            case NO_SUCH_MATERIAL -> NOT_FOUND.because("The key has no material with this KeyMaterialId.");
+            case NO_SUCH_GRANT -> NOT_FOUND.because("The key has no grant with this ID.");
+            case NO_SUCH_ALIAS ->
+                NOT_FOUND.because("The token has no alias with this name, or the application has no grant for it.");
+            case NOT_AN_ALIAS ->
+                INVALID_STATE.because("This is the name of a key, so it cannot be reassigned or deleted.");
+            case ALIAS_OF_OTHER_USAGE ->
+                VALIDATION.because(
+                        "The old and the new key of an alias must have the same usage, and both be symmetric or asymmetric.");
+            case PENDING_DELETION -> INVALID_STATE.because("The key is pending deletion.");
+            case NOT_PENDING_DELETION -> INVALID_STATE.because("The key is not pending deletion.");
+            case PENDING_IMPORT -> INVALID_STATE.because("The key is pending import.");
+            case DISABLED -> DISABLED.because("The key is disabled.");
+            case DISABLED_ELSEWHERE ->
+                INVALID_STATE.because("The current version was disabled through another interface. Enable it there.");
+            case NOT_SYMMETRIC -> unsupported("The rotation of an asymmetric or HMAC key");
+            case IMPORT_ONLY -> unsupported("The automatic rotation of an imported key");
+            case EXTERNAL -> INVALID_STATE.because("First import material with the ImportType NEW_KEY_MATERIAL.");
+            case NOT_EXTERNAL ->
+                UNSUPPORTED_OPERATION.because(
+                        "The key was not created with the Origin EXTERNAL, or an operator has rotated it.");
+            case OVERTAKEN -> THROTTLING.because("Other requests keep changing the key material. Try again.");
+            case SCHEDULED -> INVALID_STATE.because("The key already has a rotation schedule.");
+            case ROTATED ->
+                INVALID_STATE.because(
+                        "The key has had several values, and could not get their versions back. Disable it, or schedule its deletion.");
+        };
+    }
+
     static Raised of(Refusal refusal) {
+        if (refusal.reason().orElse(null) instanceof AwsRefusal reason) {
+            return of(reason);
+        }
         if (refusal.is(KeyRule.UNENFORCED_AWS_POLICY)) {
             return unenforced("");
         }

@@ -1,9 +1,11 @@
 package io.craton.hsm.kms.aws;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.aws.AwsRefusal;
+import io.craton.hsm.core.aws.AwsRequirement;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.object.Attributes;
@@ -14,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -78,18 +79,24 @@ final class AwsGrants {
         if ((request.granteePrincipal() == null) == (request.granteeServicePrincipal() == null)) {
             throw Refusal.malformed("Give either GranteePrincipal or GranteeServicePrincipal.");
         }
-        AwsKey key = call.managed(request.keyId()).enabled();
+        ManagedKey key = call.managed(request.keyId())
+                .provided(AwsRequirement.NOT_DELETED, AwsRequirement.WITH_MATERIAL, AwsRequirement.NOT_DISABLED);
         String name = Objects.requireNonNullElse(request.name(), "");
         AwsMessage.inRange("The length of Name", name.length(), 0, MAX_NAME_CHARS);
         ObjectNode grant = Json.readObject(Json.write(request))
                 .orElseThrow()
                 .put("Name", name)
                 .remove(List.of("KeyId", "GrantTokens", "DryRun"));
-        // As at AWS, repeating a request gives the same grant if that has a name.
-        String id = Sha256.hex(Json.write(List.of(key.key().uid(), name.isEmpty() ? UUID.randomUUID() : grant)));
+        // As at AWS, an equal request gives the same grant if that has a name. Otherwise only a repetition does.
+        String identity = new String(
+                Json.write(name.isEmpty() ? List.of(call.requestId(), grant) : grant), StandardCharsets.UTF_8);
         grant.put("CreationDate", AwsMessage.seconds(call.keys().time().millis()));
-        store(call, key, new KeyEdit.SetAwsGrant(id, grant.toString()));
-        return new Created(id, id + key.id());
+        KeyEdit.AddAwsGrant edit = new KeyEdit.AddAwsGrant(identity, grant.toString());
+        AwsKey granted = call.isDryRun()
+                ? checkDryRun(call, key.read(), edit)
+                : key.changed(new KeyChange.Edit(List.of(edit), false));
+        String id = edit.idFor(granted.key().uid());
+        return new Created(id, id + granted.id());
     }
 
     /** Both revoking and retiring need the rights to change the key, because no caller is a principal of AWS. */
@@ -103,32 +110,34 @@ final class AwsGrants {
         if (keyId == null || id == null) {
             throw Refusal.malformed("Give KeyId and GrantId, or a GrantToken.");
         }
-        AwsKey key = call.managed(keyId);
-        if (!KeyPolicies.stored(call, key).grants().containsKey(id)) {
-            throw AwsError.NOT_FOUND.because("The key has no grant with this ID.");
+        ManagedKey key = call.managed(keyId);
+        KeyEdit edit = new KeyEdit.RemoveAwsGrant(id);
+        if (!call.isDryRun()) {
+            key.edit(edit);
+        } else if (!KeyPolicies.stored(call, checkDryRun(call, key.read(), edit))
+                .grants()
+                .containsKey(id)) {
+            throw AwsError.of(AwsRefusal.NO_SUCH_GRANT);
         }
-        store(call, key, new KeyEdit.SetAwsGrant(id, ""));
     }
 
-    private static void store(AwsCall call, AwsKey key, KeyEdit edit) {
+    /** Refuses what the token would refuse, and changes nothing. */
+    private static AwsKey checkDryRun(AwsCall call, AwsKey key, KeyEdit edit) {
         List<KeyEdit> edits = List.of(edit);
-        if (call.isDryRun()) {
-            if (!KeyEdits.rightsFor(edits).stream().allMatch(it -> call.keys().permits(it, key.key()))) {
-                throw AwsError.ACCESS_DENIED.because("A change of AWS's grants needs the rights create and destroy.");
-            }
-            call.keys()
-                    .tokenPolicy()
-                    .checkStored(KeyEdits.applied(edits, Attributes.NONE))
-                    .ifPresent(_ -> {
-                        throw AwsError.unenforced("");
-                    });
-        } else {
-            call.keys().edit(key.key(), edits);
+        if (!KeyEdits.rightsFor(edits).stream().allMatch(it -> call.keys().permits(it, key.key()))) {
+            throw AwsError.ACCESS_DENIED.because("A change of AWS's grants needs the rights create and destroy.");
         }
+        if (call.keys()
+                .tokenPolicy()
+                .checkStored(KeyEdits.applied(edits, Attributes.NONE))
+                .isPresent()) {
+            throw AwsError.unenforced("");
+        }
+        return key;
     }
 
     static AwsMessage list(AwsCall call, OfKey request) {
-        List<ObjectNode> grants = of(call, call.managed(request.keyId()))
+        List<ObjectNode> grants = of(call, call.managed(request.keyId()).read())
                 .filter(it -> matches(it, "GrantId", request.grantId())
                         && matches(it, "GranteePrincipal", request.granteePrincipal())
                         && matches(it, "GranteeServicePrincipal", request.granteeServicePrincipal()))

@@ -1,23 +1,24 @@
 package io.craton.hsm.kms.aws;
 
+import io.craton.hsm.core.aws.AwsKeyInfo;
+import io.craton.hsm.core.aws.AwsKeySpec;
+import io.craton.hsm.core.aws.AwsMaterial;
+import io.craton.hsm.core.aws.AwsRefusal;
+import io.craton.hsm.core.aws.PendingImport;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.Obstacle;
+import io.craton.hsm.core.key.Precondition;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Operation;
-import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
-import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -37,34 +38,25 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages, int versi
 
     private static final Pattern MULTI_REGION_ID = Pattern.compile("mrk-\\p{XDigit}{32}$");
 
-    AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages) {
-        this(id, key, spec, usages, KeyOperations.CURRENT);
-    }
-
     /** Empty for secrets, aliases, and keys that AWS KMS does not have. */
     static Optional<AwsKey> of(Key key) {
-        Attributes main = key.main().attributes();
-        return key.main().isKey()
-                ? AwsKeySpec.of(main)
-                        .flatMap(spec -> of(
-                                key.permanentName().orElseGet(key::name),
-                                key,
-                                spec,
-                                purpose -> purpose.isAllowedBy(main)))
-                : DeferredImport.PendingKey.of(key)
-                        .flatMap(it -> AwsKeySpec.of(it.spec())
-                                .flatMap(spec -> of(it.name(), key, spec, it.purposes()::contains)));
+        return AwsKeyInfo.of(key)
+                .map(it ->
+                        new AwsKey(it.id(), key, it.spec(), Usage.of(it.spec(), it.purposes()), KeyOperations.CURRENT));
     }
 
-    private static Optional<AwsKey> of(String id, Key key, AwsKeySpec spec, Predicate<KeyPurpose> isAllowed) {
-        List<Usage> usages = new ArrayList<>(spec.usages);
-        usages.removeIf(usage -> !isAllowed.test(usage.purpose));
-        return usages.isEmpty() || id.isEmpty() ? Optional.empty() : Optional.of(new AwsKey(id, key, spec, usages));
+    /** Refuses the key as the token's leader would. */
+    static Key checked(Key key, List<Precondition> preconditions) {
+        for (Precondition each : preconditions) {
+            each.refusal(key).ifPresent(reason -> {
+                throw Refusal.of(reason.fault()).because(reason);
+            });
+        }
+        return key;
     }
 
-    /** Signatures, MACs and RSA ciphertexts name no version, so each version of their key has an ARN of its own. */
     boolean hasArnPerVersion() {
-        return spec != AwsKeySpec.SYMMETRIC_DEFAULT;
+        return spec.hasArnPerVersion();
     }
 
     /** Every key works in all regions. As at AWS, the ID shows whether it was created as such a key. */
@@ -75,9 +67,7 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages, int versi
     /** 64 hexadecimal digits. Null, which responses omit, unless it is a symmetric encryption key. */
     @Nullable
     String materialId(int number) {
-        return hasArnPerVersion()
-                ? null
-                : key.uid() + "0".repeat(24) + HexFormat.of().toHexDigits(number);
+        return hasArnPerVersion() ? null : new AwsMaterial(key.uid(), number).id();
     }
 
     /** The ValidTo of an import. The version then counts as deleted, until it is imported again. */
@@ -126,7 +116,7 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages, int versi
         if (now.has(Obstacle.PENDING_DELETION)) {
             return "PendingDeletion";
         }
-        if (isPendingImport() || (now.has(Obstacle.SOFT_DELETED) && DeferredImport.manages(key))) {
+        if (isPendingImport() || (now.has(Obstacle.SOFT_DELETED) && PendingImport.isOriginOf(key))) {
             return "PendingImport";
         }
         if (now.isEnabled()) {
@@ -139,13 +129,15 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages, int versi
     @Nullable
     List<AwsAlgorithm> algorithms(Usage usage) {
         return usages.contains(usage)
-                ? spec.algorithms.stream().filter(it -> it.usage == usage).toList()
+                ? AwsAlgorithm.of(spec).stream().filter(it -> it.usage == usage).toList()
                 : null;
     }
 
     /** The state is left to the token, which records the attempt. */
     AwsKey usedFor(Usage usage, AwsAlgorithm algorithm) {
-        if (algorithm.usage != usage || !usages.contains(usage) || !spec.algorithms.contains(algorithm)) {
+        if (algorithm.usage != usage
+                || !usages.contains(usage)
+                || !AwsAlgorithm.of(spec).contains(algorithm)) {
             throw AwsError.INVALID_KEY_USAGE.because(
                     "A key of the type " + spec + " with the usage " + usage() + " cannot be used for " + usage
                             + " with " + algorithm + ". Its algorithms are " + algorithms(usage()) + ".");
@@ -155,21 +147,21 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages, int versi
 
     AwsKey withMaterial() {
         if (isPendingImport()) {
-            throw AwsError.INVALID_STATE.because("The key is pending import.");
+            throw AwsError.of(AwsRefusal.PENDING_IMPORT);
         }
         return this;
     }
 
     AwsKey notDeleted() {
         if (key.isSoftDeleted()) {
-            throw AwsError.INVALID_STATE.because("The key is pending deletion.");
+            throw AwsError.of(AwsRefusal.PENDING_DELETION);
         }
         return this;
     }
 
     AwsKey enabled() {
         if (notDeleted().withMaterial().chosen().state() == KeyState.DISABLED) {
-            throw AwsError.DISABLED.because("The key is disabled.");
+            throw AwsError.of(AwsRefusal.DISABLED);
         }
         return this;
     }

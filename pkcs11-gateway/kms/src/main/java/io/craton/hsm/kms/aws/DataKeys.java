@@ -2,6 +2,7 @@ package io.craton.hsm.kms.aws;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.aws.AwsKeySpec;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;

@@ -1,8 +1,15 @@
 package io.craton.hsm.kms.aws;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.aws.AwsKeySpec;
+import io.craton.hsm.core.aws.AwsMaterial;
+import io.craton.hsm.core.aws.AwsRefusal;
+import io.craton.hsm.core.aws.AwsRequirement;
+import io.craton.hsm.core.aws.AwsStagedMaterial;
+import io.craton.hsm.core.aws.PendingImport;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Hash;
@@ -14,6 +21,7 @@ import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.keys.transfer.TransportKeys;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.Json;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // Base64 in JSON.
 final class Imports {
     private static final int MAX_BYTES = 6_144;
+
+    /** Each failed attempt means that another request has changed the key's material. */
+    private static final int MAX_ATTEMPTS = 8;
 
     enum Expiration {
         KEY_MATERIAL_EXPIRES,
@@ -80,7 +91,7 @@ final class Imports {
     private Imports() {}
 
     static AwsMessage prepare(AwsCall call, Prepare request) {
-        AwsKey key = external(call, request.keyId());
+        AwsKey key = external(call, request.keyId()).read();
         Wrapping wrapping = request.wrappingAlgorithm();
         KeySpec spec = request.wrappingKeySpec().spec;
         if (spec.type() != KeyType.RSA) {
@@ -97,15 +108,34 @@ final class Imports {
         return new Prepared(call.arn(key), Json.write(token), info.toByteArray(), AwsKey.deletionSeconds(wrappingKey));
     }
 
+    /** The value is unwrapped for the key as it was read, so this begins again if another import came first. */
     static AwsMessage complete(AwsCall call, Import request) {
         long validTo = validToMillis(request, call.keys().time().millis());
         Octets material =
                 Octets.wrap(AwsMessage.sized("EncryptedKeyMaterial", request.encryptedKeyMaterial(), MAX_BYTES));
-        AwsKey key = external(call, request.keyId());
-        Optional<Integer> meant = version(key, request.keyMaterialId());
+        ManagedKey managed = external(call, request.keyId());
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            try {
+                return store(managed, request, material, validTo);
+            } catch (Refusal refusal) {
+                if (!DeferredImport.isOvertaken(refusal)) {
+                    throw refusal;
+                }
+            }
+        }
+        throw AwsError.of(AwsRefusal.OVERTAKEN);
+    }
+
+    private static AwsMessage store(ManagedKey managed, Import request, Octets material, long validTo) {
+        AwsCall call = managed.call();
+        Optional<AwsMaterial> named = material(request.keyMaterialId());
+        AwsKey key = named.map(managed::provided).orElse(managed).read();
+        Optional<Integer> meant = named.map(AwsMaterial::version);
         boolean isRotation =
-                request.importType() == ImportType.NEW_KEY_MATERIAL && DeferredImport.hasHadValue(key.key());
-        AwsError.unsupportedIf(isRotation && key.hasArnPerVersion(), "The rotation of an asymmetric or HMAC key");
+                request.importType() == ImportType.NEW_KEY_MATERIAL && PendingImport.hasHadValue(key.key());
+        if (isRotation && key.hasArnPerVersion()) {
+            throw AwsError.of(AwsRefusal.NOT_SYMMETRIC);
+        }
         ImportToken token = token(AwsMessage.sized("ImportToken", request.importToken(), MAX_BYTES), key);
         DeferredImport steps = new DeferredImport(call.keys(), key.id());
         TokenObject wrappingKey = steps.findWrappingKey(token.wrapping.mechanism, token.bits)
@@ -137,27 +167,39 @@ final class Imports {
     }
 
     /** Empty if the request names none. */
-    private static Optional<Integer> version(AwsKey key, @Nullable String materialId) {
-        return Optional.ofNullable(materialId)
-                .map(id -> key.key().versions().stream()
-                        .map(Key.Version::number)
-                        .filter(it -> id.equals(key.materialId(it)))
-                        .findFirst()
-                        .orElseThrow(
-                                () -> AwsError.NOT_FOUND.because("The key has no material with this KeyMaterialId.")));
+    private static Optional<AwsMaterial> material(@Nullable String id) {
+        return Optional.ofNullable(id)
+                .map(it -> AwsMaterial.withId(it).orElseThrow(() -> AwsError.of(AwsRefusal.NO_SUCH_MATERIAL)));
     }
 
     static AwsMessage withdraw(AwsCall call, Material request) {
-        AwsKey key = external(call, request.keyId());
-        Key.Version version = version(key, request.keyMaterialId())
-                .flatMap(key.key()::version)
-                .orElseGet(key::chosen);
-        if (version.stage() == Key.Stage.STAGED) {
-            call.keys().destroy(key.key().selecting(version), false);
-        } else if (!key.isPendingImport()) {
-            new DeferredImport(call.keys(), key.id()).withdraw(key.key(), key.spec().spec, key.usage().purpose);
+        ManagedKey external = external(call, request.keyId());
+        Optional<AwsMaterial> named = material(request.keyMaterialId());
+        ManagedKey key = named.map(external::provided).orElse(external);
+        int version = named.map(AwsMaterial::version).orElse(1);
+        if (version == 1) {
+            AwsKey pending = withdrawn(key);
+            return new Material(call.arn(pending), pending.materialId(version));
         }
-        return new Material(call.arn(key), key.materialId(version.number()));
+        String arn = key.provided(new AwsStagedMaterial(version))
+                .change(new KeyChange.OfVersions(List.of(version), new KeyChange.Destroy(false)))
+                .key()
+                .map(it -> call.arn(key.described(it)))
+                .orElseGet(() -> key.scope().arn(AwsCall.KEY + key.id().id()));
+        return new Material(arn, request.keyMaterialId());
+    }
+
+    /** As at AWS, this also succeeds for a key without material. */
+    private static AwsKey withdrawn(ManagedKey key) {
+        try {
+            return key.provided(AwsRequirement.WITH_MATERIAL, AwsRequirement.NOT_ROTATED)
+                    .changedBy(new DeferredImport(key.call().keys(), key.id().id())::withdraw);
+        } catch (Refusal refusal) {
+            if (!refusal.is(AwsRefusal.PENDING_IMPORT)) {
+                throw refusal;
+            }
+            return key.read();
+        }
     }
 
     private static ImportToken token(byte[] encoded, AwsKey key) {
@@ -172,12 +214,7 @@ final class Imports {
         throw AwsError.INVALID_IMPORT_TOKEN.because("The import token is damaged, or belongs to another key.");
     }
 
-    private static AwsKey external(AwsCall call, String keyId) {
-        AwsKey key = call.managed(keyId).notDeleted();
-        if (!DeferredImport.manages(key.key())) {
-            throw AwsError.UNSUPPORTED_OPERATION.because(
-                    "The key was not created with the Origin EXTERNAL, or an operator has rotated it.");
-        }
-        return key;
+    private static ManagedKey external(AwsCall call, String keyId) {
+        return call.managed(keyId).provided(AwsRequirement.NOT_DELETED, AwsRequirement.EXTERNAL);
     }
 }

@@ -3,13 +3,14 @@ package io.craton.hsm.kms.aws;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.aws.AwsKeySpec;
+import io.craton.hsm.core.aws.AwsRequirement;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.lifecycle.KeyHold;
-import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.StableIdentity;
@@ -119,8 +120,9 @@ final class KeyManagement {
     static AwsMessage create(AwsCall call, Create request) {
         AwsKeySpec spec = spec(request);
         Usage usage = Objects.requireNonNullElse(request.keyUsage(), Usage.ENCRYPT_DECRYPT);
-        if (!spec.usages.contains(usage)) {
-            throw Refusal.malformed("The KeyUsage of " + spec + " must be one of " + spec.usages + ".");
+        List<Usage> usages = Usage.of(spec, spec.purposes);
+        if (!usages.contains(usage)) {
+            throw Refusal.malformed("The KeyUsage of " + spec + " must be one of " + usages + ".");
         }
         Map<String, String> chosen = Tags.asMap(Objects.requireNonNullElse(request.tags(), List.of()));
         // LocalStack takes the key from this tag. Here, everyone who lists the tags would read it.
@@ -147,8 +149,9 @@ final class KeyManagement {
                                                 StableIdentity.permanentlyNamed(name))
                                         .bound()
                                         .with(texts));
-        Key key = KeyPolicies.storing(request.policy(), creation);
-        return described(call, new AwsKey(name, key, spec, List.of(usage)));
+        Key key = call.creating(name, () -> KeyPolicies.storing(request.policy(), creation));
+        // A repeated request gets the key of its first attempt, which had another random name.
+        return described(call, call.described(key, name));
     }
 
     private static AwsKeySpec spec(Create request) {
@@ -175,7 +178,6 @@ final class KeyManagement {
         if (!Aliases.isName(chosen) || chosen.startsWith(AwsCall.ALIAS)) {
             throw AwsError.TAG.because("The tag " + NAME_TAG + " must not begin with alias/. " + Aliases.NAME_RULE);
         }
-        call.requireFree(chosen);
         return chosen;
     }
 
@@ -212,7 +214,7 @@ final class KeyManagement {
 
     /** The token records when a key was used, but not with which operation of this API. */
     static AwsMessage lastUsage(AwsCall call, AwsMessage.OfKey request) {
-        AwsKey key = call.managed(request.keyId());
+        AwsKey key = call.managed(request.keyId()).read();
         long created = AwsKey.createdSeconds(key.key().versions().getFirst());
         Optional<Long> last = key.key().versions().stream()
                 .flatMap(it -> it.totals().used().stream())
@@ -239,13 +241,10 @@ final class KeyManagement {
     }
 
     static void setEnabled(AwsCall call, AwsMessage.OfKey request, boolean isEnabled) {
-        Key key = call.managed(request.keyId()).notDeleted().withMaterial().key();
-        boolean hadOwnHold = key.current().holds().contains(KeyHold.APPLICATION);
-        Key changed = call.keys().setEnabled(key, isEnabled);
-        if (isEnabled && !hadOwnHold && changed.state() == KeyState.DISABLED) {
-            throw AwsError.INVALID_STATE.because(
-                    "The current version was disabled through another interface. Enable it there.");
-        }
+        ManagedKey key =
+                call.managed(request.keyId()).provided(AwsRequirement.NOT_DELETED, AwsRequirement.WITH_MATERIAL);
+        (isEnabled ? key.provided(AwsRequirement.NOT_DISABLED_ELSEWHERE) : key)
+                .change(new KeyChange.SetHold(KeyHold.APPLICATION, !isEnabled));
     }
 
     static AwsMessage scheduleDeletion(AwsCall call, Delete request) {
@@ -254,24 +253,20 @@ final class KeyManagement {
                 Objects.requireNonNullElse(request.pendingWindowInDays(), MAX_WINDOW_DAYS),
                 MIN_WINDOW_DAYS,
                 MAX_WINDOW_DAYS);
-        AwsKey key = call.managed(request.keyId());
-        // After a restore, the deletion waits until it is scheduled again.
-        boolean isHeld = key.key().deletion().filter(ScheduledDeletion::isHeld).isPresent();
-        Key deleted = call.keys().softDelete((isHeld ? key : key.notDeleted()).key(), Duration.ofDays(days));
-        return new Scheduled(call.arn(key), AwsKey.deletionSeconds(deleted), "PendingDeletion", days);
+        AwsKey key = call.managed(request.keyId())
+                .provided(AwsRequirement.DELETABLE)
+                .changed(new KeyChange.ScheduleDeletion(Duration.ofDays(days).toMillis(), true));
+        return new Scheduled(call.arn(key), AwsKey.deletionSeconds(key.key()), "PendingDeletion", days);
     }
 
-    /** The key is disabled afterwards. */
+    /** The key is disabled afterwards, unless it is pending import. */
     static AwsMessage cancelDeletion(AwsCall call, AwsMessage.OfKey request) {
-        AwsKey key = call.managed(request.keyId());
-        if (!key.key().isSoftDeleted()) {
-            throw AwsError.INVALID_STATE.because("The key is not pending deletion.");
-        }
-        if (key.isPendingImport()) {
-            call.keys().cancelDeletion(key.key());
-        } else {
-            call.keys().cancelDeletionAndDisable(key.key());
-        }
+        AwsKey key = call.managed(request.keyId())
+                .provided(AwsRequirement.DELETED)
+                .changed(new KeyChange.Either(
+                        AwsRequirement.WITH_MATERIAL,
+                        new KeyChange.CancelDeletion(false, true),
+                        new KeyChange.CancelDeletion()));
         return new AwsMessage.OfKey(call.arn(key));
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.rules.KeyRule;
@@ -53,7 +52,7 @@ final class KeyPolicies {
     private KeyPolicies() {}
 
     static AwsMessage get(AwsCall call, Get request) {
-        AwsKey key = keyOf(call, request.keyId(), request.policyName());
+        AwsKey key = keyOf(call, request.keyId(), request.policyName()).read();
         ArnScope scope = call.scopeOf(key);
         String text = stored(call, key).text();
         return new Policy(text.isEmpty() ? DEFAULT.formatted(scope.partition(), scope.account()) : text, NAME);
@@ -65,8 +64,8 @@ final class KeyPolicies {
     }
 
     static void put(AwsCall call, Put request) {
-        Key key = keyOf(call, request.keyId(), request.policyName()).key();
-        storing(request.policy(), () -> call.keys().edit(key, List.of(edit(request.policy()))));
+        ManagedKey key = keyOf(call, request.keyId(), request.policyName());
+        storing(request.policy(), () -> key.edit(edit(request.policy())));
     }
 
     /** Makes a change that stores this policy, if there is one. If the token refuses the policy, the error says why. */
@@ -80,8 +79,8 @@ final class KeyPolicies {
         }
     }
 
-    private static AwsKey keyOf(AwsCall call, String keyId, @Nullable String policyName) {
-        AwsKey key = call.managed(keyId);
+    private static ManagedKey keyOf(AwsCall call, String keyId, @Nullable String policyName) {
+        ManagedKey key = call.managed(keyId);
         if (!Objects.requireNonNullElse(policyName, NAME).equals(NAME)) {
             throw AwsError.NOT_FOUND.because("A key has only the policy " + NAME + ".");
         }
@@ -180,7 +179,7 @@ final class KeyPolicies {
     }
 
     static AwsMessage list(AwsCall call, Page.OfKey request) {
-        call.managed(request.keyId());
+        call.managed(request.keyId()).read();
         return new Listed(Page.of(List.of(NAME), request).items(), false);
     }
 }

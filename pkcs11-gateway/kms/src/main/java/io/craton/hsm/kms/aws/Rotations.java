@@ -1,9 +1,16 @@
 package io.craton.hsm.kms.aws;
 
+import io.craton.hsm.core.aws.AwsRefusal;
+import io.craton.hsm.core.aws.AwsRequirement;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.usage.KeyUser;
-import io.craton.hsm.keys.transfer.DeferredImport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -53,33 +60,47 @@ final class Rotations {
     static void enable(AwsCall call, Enable request) {
         int days = Objects.requireNonNullElse(request.rotationPeriodInDays(), DEFAULT_DAYS);
         Duration period = Duration.ofDays(AwsMessage.inRange("RotationPeriodInDays", days, MIN_DAYS, MAX_DAYS));
-        Key key = rotatable(call, request.keyId()).key();
-        AwsError.unsupportedIf(key.constraints().isImportOnly(), "The automatic rotation of an imported key");
-        if (key.schedule().isEmpty()) {
-            call.keys().namedKeys().scheduleFromNow(key, period);
-        } else {
-            call.keys().namedKeys().change(key, List.of(), period);
-        }
+        long millis = period.toMillis();
+        // A new schedule counts from now, however old the key is.
+        KeyChange first = new KeyChange.SetSchedule(millis, RotationSchedule.LONGEST_OVERLAP.toMillis(), false, millis);
+        rotatable(call, request.keyId())
+                .provided(AwsRequirement.NOT_IMPORT_ONLY)
+                .change(new KeyChange.Either(
+                        AwsRequirement.NOT_SCHEDULED,
+                        first,
+                        new KeyChange.Edit(List.of(new KeyEdit.RotationPeriod(period)), false)));
     }
 
     static void disable(AwsCall call, AwsMessage.OfKey request) {
-        call.keys().namedKeys().change(rotatable(call, request.keyId()).key(), List.of(), Duration.ZERO);
+        rotatable(call, request.keyId()).edit(new KeyEdit.RotationPeriod(Duration.ZERO));
     }
 
+    /** Only the token knows whether the key gets a generated value, or the one that was imported for it. */
     static AwsMessage rotate(AwsCall call, AwsMessage.OfKey request) {
-        AwsKey key = rotatable(call, request.keyId());
-        if (!DeferredImport.manages(key.key())) {
-            call.keys().namedKeys().rotate(key.key());
-        } else if (key.key().inStage(Key.Stage.STAGED).isPresent()) {
-            call.keys().namedKeys().rotateToStaged(key.key());
-        } else {
-            throw AwsError.INVALID_STATE.because("First import material with the ImportType NEW_KEY_MATERIAL.");
+        ManagedKey key = rotatable(call, request.keyId());
+        AwsKey rotated;
+        try {
+            rotated = key.provided(AwsRequirement.NOT_EXTERNAL)
+                    .changedBy(it -> call.keys().rotation().rotate(it, VersionOptions.NEXT));
+        } catch (Refusal refusal) {
+            if (!refusal.is(AwsRefusal.EXTERNAL)) {
+                throw refusal;
+            }
+            rotated = promote(call, key);
         }
-        return new AwsMessage.OfKey(call.arn(key));
+        return new AwsMessage.OfKey(call.arn(rotated));
+    }
+
+    private static AwsKey promote(AwsCall call, ManagedKey key) {
+        try {
+            return key.provided(AwsRequirement.EXTERNAL).changedBy(call.keys().rotation()::promote);
+        } catch (Refusal refusal) {
+            throw refusal.is(KeyRefusal.NOT_STAGED) ? AwsError.of(AwsRefusal.EXTERNAL) : refusal;
+        }
     }
 
     static AwsMessage status(AwsCall call, AwsMessage.OfKey request) {
-        AwsKey key = call.managed(request.keyId());
+        AwsKey key = call.managed(request.keyId()).read();
         return key.key()
                 .schedule()
                 .filter(_ -> !key.key().isSoftDeleted())
@@ -92,7 +113,7 @@ final class Rotations {
     }
 
     static AwsMessage list(AwsCall call, Query request) {
-        AwsKey key = call.managed(request.keyId());
+        AwsKey key = call.managed(request.keyId()).read();
         List<Entry> rotations = key.key().versions().stream()
                 .filter(it -> isRotation(it) || request.includeKeyMaterial() == Included.ALL_KEY_MATERIAL)
                 .map(it -> entry(call, key, it))
@@ -120,9 +141,12 @@ final class Rotations {
                 isRotation ? (isAutomatic ? "AUTOMATIC" : "ON_DEMAND") : null);
     }
 
-    private static AwsKey rotatable(AwsCall call, String keyId) {
-        AwsKey key = call.managed(keyId).enabled();
-        AwsError.unsupportedIf(key.spec() != AwsKeySpec.SYMMETRIC_DEFAULT, "The rotation of an asymmetric or HMAC key");
-        return key;
+    private static ManagedKey rotatable(AwsCall call, String keyId) {
+        return call.managed(keyId)
+                .provided(
+                        AwsRequirement.NOT_DELETED,
+                        AwsRequirement.WITH_MATERIAL,
+                        AwsRequirement.NOT_DISABLED,
+                        AwsRequirement.SYMMETRIC);
     }
 }

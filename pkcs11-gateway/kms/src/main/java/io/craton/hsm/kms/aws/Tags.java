@@ -1,8 +1,8 @@
 package io.craton.hsm.kms.aws;
 
+import io.craton.hsm.core.aws.AwsRequirement;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.keys.FaultText;
@@ -40,18 +40,19 @@ final class Tags {
     }
 
     static void setDescription(AwsCall call, SetDescription request) {
-        Key key = call.managed(request.keyId()).notDeleted().key();
-        call.keys().edit(key, List.of(new KeyEdit.Description(request.description())));
+        call.managed(request.keyId())
+                .provided(AwsRequirement.NOT_DELETED)
+                .edit(new KeyEdit.Description(request.description()));
     }
 
     private static void change(AwsCall call, String keyId, Supplier<KeyEdit> edit) {
-        Key key = call.managed(keyId).notDeleted().key();
-        checked(() -> call.keys().edit(key, List.of(edit.get())));
+        ManagedKey key = call.managed(keyId).provided(AwsRequirement.NOT_DELETED);
+        checked(() -> key.edit(edit.get()));
     }
 
     static AwsMessage list(AwsCall call, Page.OfKey request) {
         List<Tag> tags = new ArrayList<>();
-        call.managed(request.keyId()).key().tags().forEach((name, value) -> tags.add(new Tag(name, value)));
+        call.managed(request.keyId()).read().key().tags().forEach((name, value) -> tags.add(new Tag(name, value)));
         Page<Tag> page = Page.of(tags, request);
         return new Listed(page.items(), page.next(), page.isTruncated());
     }

@@ -1,5 +1,6 @@
 package io.craton.hsm.kms.aws;
 
+import io.craton.hsm.core.aws.AwsKeySpec;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Hash;

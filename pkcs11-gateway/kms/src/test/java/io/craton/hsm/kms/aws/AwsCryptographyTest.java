@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.aws.AwsKeySpec;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -82,7 +83,9 @@ class AwsImportTest {
         Attributes placeholder = Placeholder.IMPORT.attributes("aes-256 encrypt").toBuilder()
                 .put(AttributeType.VENDOR_IMPORT_CHECK, key.main().bytes(AttributeType.VENDOR_IMPORT_CHECK))
                 .build();
-        fixture.keys().secrets().createPlaceholder("k.import", StableIdentity.inherited(placeholder, main), List.of());
+        fixture.keys()
+                .secrets()
+                .createPlaceholder("k.import", StableIdentity.inherited(placeholder, main), KeyCreation.DEFAULT);
     }
 
     @Test
@@ -156,31 +159,17 @@ class AwsImportTest {
     }
 
     @Test
-    void completesAnImportThatLeftItsPlaceholder() throws GeneralSecurityException {
-        Reply parameters = announce(client, "k", "'KeySpec':'HMAC_256','KeyUsage':'GENERATE_VERIFY_MAC',", OAEP);
+    void deletesTheMaterialOfAKeyThatHidesAPlaceholder() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "", OAEP);
         importValue(parameters, VALUE).ok();
-        DeferredImport steps = new DeferredImport(fixture.keys(), "k");
-        Attributes key = client.stored("k").main().attributes();
-        Attributes left = StableIdentity.inherited(
-                Placeholder.IMPORT.attributes(AwsKeySpec.HMAC_256.spec.name() + " sign").toBuilder()
-                        .put(
-                                AttributeType.VENDOR_IMPORT_CHECK,
-                                StableIdentity.importCheckOf(key).orElseThrow())
-                        .build(),
-                key);
-        fixture.keys().secrets().createPlaceholder("k.import", left, List.of());
-        assertThat(steps.placeholder()).isPresent();
-        Mac mac = Mac.getInstance("HmacSHA256");
-        mac.init(new SecretKeySpec(VALUE, "HmacSHA256"));
+        createPlaceholder(client.stored("k"));
+        byte[] blob = client.encrypt("k").bytes("CiphertextBlob");
 
-        client.call(
-                        "VerifyMac",
-                        "'KeyId':'k','MacAlgorithm':'HMAC_SHA_256','Message':'%s','Mac':'%s'",
-                        DATA,
-                        mac.doFinal(DATA))
-                .ok();
+        client.on("k", "DeleteImportedKeyMaterial").ok();
         importValue(parameters, VALUE).ok();
-        assertThat(steps.placeholder()).isEmpty();
+
+        assertThat(client.decrypt(blob).bytes("Plaintext")).isEqualTo(DATA);
+        assertThat(new DeferredImport(fixture.keys(), "k").placeholder()).isEmpty();
     }
 
     @Test

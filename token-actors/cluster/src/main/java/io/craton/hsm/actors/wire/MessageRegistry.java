@@ -35,6 +35,13 @@ import io.craton.hsm.actors.view.TokenUsage;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.aws.AwsAlias;
+import io.craton.hsm.core.aws.AwsKeyId;
+import io.craton.hsm.core.aws.AwsMaterial;
+import io.craton.hsm.core.aws.AwsRefusal;
+import io.craton.hsm.core.aws.AwsRequirement;
+import io.craton.hsm.core.aws.AwsStagedMaterial;
+import io.craton.hsm.core.aws.SameMaterial;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.device.Arrangement;
 import io.craton.hsm.core.device.DeviceBinding;
@@ -54,6 +61,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.CreationBasis;
 import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
@@ -510,7 +518,6 @@ public final class MessageRegistry {
             new Entry(1123, KeyEdit.Description.class),
             new Entry(1124, KeyEdit.ContentType.class),
             new Entry(1130, KeyEdit.SetAwsPolicy.class),
-            new Entry(1131, KeyEdit.SetAwsGrant.class),
             new Entry(1132, KeyEdit.VaultCreation.class),
             new Entry(1133, KeyEdit.SetAzureNote.class),
             new Entry(1134, AzureNote.class));
@@ -570,6 +577,22 @@ public final class MessageRegistry {
             new Entry(1502, ClientChange.Position.class),
             new Entry(1503, RepeatRefusal.class));
 
+    /** 1360 to 1399: what the AWS API requires of keys, and its aliases, grants and imports. */
+    private static final List<Entry> AWS = List.of(
+            new Entry(1360, AwsRefusal.class),
+            new Entry(1361, AwsRequirement.class),
+            new Entry(1362, AwsKeyId.class),
+            new Entry(1363, AwsAlias.class),
+            new Entry(1364, AwsMaterial.class),
+            new Entry(1365, AwsStagedMaterial.class),
+            new Entry(1366, SameMaterial.class),
+            new Entry(1367, CreationBasis.class),
+            new Entry(1368, CreationBasis.Relation.class),
+            new Entry(1369, KeyChange.Either.class),
+            new Entry(1370, KeyChange.AssignAlias.class),
+            new Entry(1371, KeyEdit.AddAwsGrant.class),
+            new Entry(1372, KeyEdit.RemoveAwsGrant.class));
+
     private static final MessageRegistry STANDARD = new MessageRegistry(Stream.of(
                     VALUES,
                     ROUTING,
@@ -581,6 +604,7 @@ public final class MessageRegistry {
                     LIMITS,
                     KEYS,
                     KEY_COMMANDS,
+                    AWS,
                     REPETITIONS,
                     EDITS,
                     BACKUPS,

@@ -17,6 +17,12 @@ import io.craton.hsm.actors.view.TokenUsage;
 import io.craton.hsm.actors.wire.Cases;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.aws.AwsAlias;
+import io.craton.hsm.core.aws.AwsKeyId;
+import io.craton.hsm.core.aws.AwsMaterial;
+import io.craton.hsm.core.aws.AwsRequirement;
+import io.craton.hsm.core.aws.AwsStagedMaterial;
+import io.craton.hsm.core.aws.SameMaterial;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.device.Arrangement;
 import io.craton.hsm.core.device.DeviceBinding;
@@ -33,6 +39,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.CreationBasis;
 import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
@@ -251,7 +258,8 @@ class TravellingMessagesTest {
                                 new KeyEdit.RemoveTags(List.of("c")),
                                 new KeyEdit.Description("d"),
                                 new KeyEdit.SetAwsPolicy("{}", true),
-                                new KeyEdit.SetAwsGrant("a", "{}"),
+                                new KeyEdit.AddAwsGrant("{}", "{}"),
+                                new KeyEdit.RemoveAwsGrant("a"),
                                 new KeyEdit.SetAzureNote(AzureNote.ROTATION_POLICY, "{}"),
                                 new KeyEdit.ContentType("e")),
                         true),
@@ -262,6 +270,16 @@ class TravellingMessagesTest {
                 new KeyChange.Purge(),
                 new KeyChange.Promote(new PinnedGrants(List.of(List.of("slot=1 id=01 allow=use")))),
                 new KeyChange.Rename("web"),
+                new KeyChange.Either(AwsRequirement.DELETED, new KeyChange.AssignAlias("a"), new KeyChange.Purge()),
+                new KeyChange.OfOther(
+                        new AwsKeyId("k", 1)
+                                .target()
+                                .provided(
+                                        new AwsAlias("a"),
+                                        new AwsMaterial("0a", 2),
+                                        new AwsStagedMaterial(2),
+                                        new SameMaterial(OBJECT)),
+                        new KeyChange.Purge()),
                 new KeyChange.UndoRotation(2, 1),
                 new KeyChange.DestroyIfDue(),
                 new KeyChange.All(new KeyChange.Purge(), new KeyChange.RemoveSchedule()),
@@ -276,7 +294,12 @@ class TravellingMessagesTest {
                         Optional.of(new VersionOptions(1, 2, Staging.NEVER)),
                         Optional.of(PLAN),
                         objects),
-                new KeyCommand.Create(REQUESTER, objects, KeyCreation.DEFAULT.followedBy(changes)),
+                new KeyCommand.Create(
+                        REQUESTER,
+                        objects,
+                        KeyCreation.DEFAULT
+                                .followedBy(changes)
+                                .basedOn(CreationBasis.Relation.IMPORT, KeyTarget.of(OBJECT))),
                 new KeyCommand.ReplaceCertificates(REQUESTER, KeyTarget.of(OBJECT), objects)));
         Stream.of(
                         new SecretChange.Write(Optional.of(3), List.of(), List.of(), changes),

@@ -130,7 +130,7 @@ public final class VersionedSecrets {
     public Key create(String name, Octets value) {
         NameRules.check(name);
         checkSize(value.length());
-        return create(name, value(value), List.of());
+        return create(name, value(value), KeyCreation.DEFAULT);
     }
 
     /**
@@ -138,31 +138,15 @@ public final class VersionedSecrets {
      *
      * @throws Refusal NAME_TAKEN if a key or such a placeholder has the name
      */
-    public Key createPlaceholder(String name, Attributes placeholder, List<KeyEdit> edits) {
+    public Key createPlaceholder(String name, Attributes placeholder, KeyCreation creation) {
         NameRules.check(name);
-        return create(name, placeholder, edits);
+        return create(name, placeholder, creation);
     }
 
-    /**
-     * Needs the rights to create and destroy the placeholder. A second change records the time, also if the subject
-     * stays the same: SPIRE deletes the keys whose aliases nobody has updated for two weeks.
-     */
-    public void setSubject(Key placeholder, String subject) {
-        Attributes change = Attributes.builder()
-                .putText(AttributeType.VENDOR_SUBJECT, subject)
-                .build();
-        token.inSession(session -> new HsmRequest.SetAttributes(session, placeholder.selected(), Template.of(change)));
-        // The token records the time of an edit only if that changes something.
-        keys.edit(
-                placeholder,
-                List.of(new KeyEdit.Description("Updated at " + keys.time().instant())));
-    }
-
-    private Key create(String name, Attributes content, List<KeyEdit> edits) {
-        Template first = Template.of(object(name, KeyEdits.applied(edits, content)));
+    private Key create(String name, Attributes content, KeyCreation creation) {
+        Template first = Template.of(object(name, content));
         try {
-            return token.createKey(
-                    name, KeyCreation.DEFAULT.with(edits), session -> new HsmRequest.CreateObject(session, first));
+            return token.createKey(name, creation, session -> new HsmRequest.CreateObject(session, first));
         } catch (Refusal refusal) {
             throw Placeholder.standsForKey(content) ? refusal : explained(refusal, name);
         }

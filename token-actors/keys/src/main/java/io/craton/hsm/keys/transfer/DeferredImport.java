@@ -3,20 +3,28 @@ package io.craton.hsm.keys.transfer;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.aws.AwsRefusal;
+import io.craton.hsm.core.aws.AwsRequirement;
+import io.craton.hsm.core.aws.PendingImport;
+import io.craton.hsm.core.aws.SameMaterial;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.key.CreationBasis;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.Staging;
-import io.craton.hsm.core.lifecycle.KeyHold;
-import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -42,9 +50,8 @@ import java.util.stream.Stream;
 
 /**
  * A two-step import, as in AWS KMS: the key is declared first, and its value arrives later. Until then, a
- * {@link Placeholder} named {@code NAME.import} holds its identity, type and tags. The key hides the placeholder, so
- * that a single change completes the import. Methods block, throw a {@link Refusal}, and can be repeated after an
- * unknown outcome.
+ * {@link Placeholder} named {@code NAME.import} holds its identity, type and tags. One change replaces either with the
+ * other. Methods block, throw a {@link Refusal}, and can be repeated after an unknown outcome.
  */
 public record DeferredImport(KeyService keys, String name) {
     /** Leaves room for the suffixes of the placeholder and the wrapping keys. */
@@ -54,64 +61,25 @@ public record DeferredImport(KeyService keys, String name) {
 
     private static final Duration WRAPPING_KEY_LIFETIME = Duration.ofDays(1);
 
-    /** The name, type and purposes of a key that waits for its value. */
-    public record PendingKey(String name, KeySpec spec, Set<KeyPurpose> purposes) {
-        /** Empty for other objects, and if the placeholder was damaged through PKCS#11. */
-        public static Optional<PendingKey> of(Key object) {
-            try {
-                return Placeholder.IMPORT
-                        .subject(object.main().attributes())
-                        .map(it -> it.split(" ", -1))
-                        .filter(words -> words.length == 2 && object.name().endsWith(SUFFIX))
-                        .map(words -> new PendingKey(
-                                object.name().substring(0, object.name().length() - SUFFIX.length()),
-                                KeySpec.named(words[0]),
-                                KeyPurpose.parse(words[1])));
-            } catch (Refusal _) {
-                return Optional.empty();
-            }
-        }
-    }
-
     /** @param texts the tags, the description and the AWS policy of the key */
     public Key announce(KeySpec spec, KeyPurpose purpose, List<KeyEdit> texts) {
-        return announce(spec, purpose, KeyEdits.applied(texts, StableIdentity.permanentlyNamed(name)));
-    }
-
-    /** @param like has the identity and the texts of the key, and the check of its value if that was imported before */
-    private Key announce(KeySpec spec, KeyPurpose purpose, Attributes like) {
         NameRules.check(name);
-        Attributes.Builder placeholder =
-                KeyEdits.describedLike(like, Placeholder.IMPORT.attributes(spec.name() + " " + purpose.word()))
-                        .toBuilder();
-        like.bytes(AttributeType.VENDOR_IMPORT_CHECK)
-                .ifPresent(it -> placeholder.put(AttributeType.VENDOR_IMPORT_CHECK, it));
+        Attributes placeholder = PendingImport.attributes(spec, purpose).toBuilder()
+                .putAll(StableIdentity.permanentlyNamed(name))
+                .build();
         return keys.secrets()
-                .createPlaceholder(name + SUFFIX, StableIdentity.inherited(placeholder.build(), like), List.of());
+                .createPlaceholder(name + SUFFIX, KeyEdits.applied(texts, placeholder), KeyCreation.DEFAULT);
     }
 
     /** It counts only while no key has the name. */
     public Optional<Key> placeholder() {
         return keys.lookUp(KeySelector.name(name + SUFFIX))
-                .filter(it -> PendingKey.of(it).isPresent());
+                .filter(it -> PendingImport.of(it).isPresent());
     }
 
-    /** Whether this class has imported the key, or is waiting for it. */
-    public static boolean manages(Key key) {
-        return PendingKey.of(key).isPresent()
-                || (!key.main().isGenerated()
-                        && hasHadValue(key)
-                        && (!isRotated(key)
-                                || !StableIdentity.hasFixedValue(key.main().attributes())));
-    }
-
-    private static boolean isRotated(Key key) {
-        return key.versions().getLast().number() > 1;
-    }
-
-    /** Whether a value was imported for the key or its placeholder, so that it accepts no other. */
-    public static boolean hasHadValue(Key key) {
-        return key.main().attributes().has(AttributeType.VENDOR_IMPORT_CHECK);
+    /** Whether {@link #complete} or {@link #stage} was refused because the key is no longer as the caller has read it. */
+    public static boolean isOvertaken(Refusal refusal) {
+        return refusal.is(KeyRefusal.NO_SUCH_KEY) || refusal.is(AwsRefusal.OVERTAKEN);
     }
 
     /** A key that can only unwrap with the mechanism. It is destroyed a day after the last call. */
@@ -182,17 +150,13 @@ public record DeferredImport(KeyService keys, String name) {
      *     imports
      */
     public Optional<Integer> complete(Key present, KeySpec spec, Material material, IntPredicate isMeant) {
-        placeholder()
-                .ifPresent(it -> require(it.main().attributes(), "replace " + Wording.quote(it.name()), Right.DESTROY));
-        Optional<Integer> number = inspect(present, spec, material)
+        return inspect(present, spec, material)
                 .flatMap(value -> present.main().isKey()
                         ? present.versions().stream()
                                 .filter(it -> isMeant.test(it.number()) && value.isValueOf(it))
                                 .findFirst()
                                 .map(it -> renew(present, it, material.validToMillis()))
                         : fill(present, value, material));
-        number.flatMap(_ -> placeholder()).ifPresent(it -> keys.destroy(it, true));
-        return number;
     }
 
     /**
@@ -209,9 +173,10 @@ public record DeferredImport(KeyService keys, String name) {
                         .map(it -> renew(key, it, material.validToMillis()));
             }
             List<KeyEdit> end = List.of(new KeyEdit.SoftDeletionAt(material.validToMillis()));
+            VersionOptions next = VersionOptions.NEXT.staging(Staging.ALWAYS).with(end, Attributes.NONE);
             Key added = new WrappedImport(keys.namedKeys(), material.wrappingKey()::handle)
-                    .addVersion(key, material.wrapped(), Staging.ALWAYS, end);
-            return Optional.of(added.versions().getLast().number());
+                    .addVersion(asRead(key), next, material.wrapped());
+            return Optional.of(added.selectedVersion().number());
         });
     }
 
@@ -241,9 +206,9 @@ public record DeferredImport(KeyService keys, String name) {
 
     private int renew(Key key, Key.Version version, long validToMillis) {
         if (version.constraints().deletionMillis() != validToMillis) {
-            keys.edit(
-                    key.selecting(version),
-                    List.of(new KeyEdit.SoftDeletion(false), new KeyEdit.SoftDeletionAt(validToMillis)));
+            List<KeyEdit> end = List.of(new KeyEdit.SoftDeletion(false), new KeyEdit.SoftDeletionAt(validToMillis));
+            keys.change(
+                    asRead(key), new KeyChange.OfVersions(List.of(version.number()), new KeyChange.Edit(end, false)));
         }
         return version.number();
     }
@@ -256,67 +221,40 @@ public record DeferredImport(KeyService keys, String name) {
                 .equals(value.check())) {
             return Optional.empty();
         }
-        Attributes own = KeyEdits.describedLike(
-                whole(placeholder),
-                Attributes.builder()
-                        .put(AttributeType.VENDOR_IMPORT_CHECK, value.check())
-                        .build());
+        Attributes own = Attributes.builder()
+                .put(AttributeType.VENDOR_IMPORT_CHECK, value.check())
+                .build();
         KeyProperties properties = KeyProperties.DEFAULT
-                .withPurposes(PendingKey.of(placeholder).orElseThrow().purposes())
+                .withPurposes(PendingImport.of(placeholder).orElseThrow().purposes())
                 .bound()
-                .withPart(
-                        value.spec().type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY,
-                        StableIdentity.inherited(own, announced))
+                .withPart(value.spec().type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY, own)
                 .with(List.of(new KeyEdit.ImportOnly(true), new KeyEdit.SoftDeletionAt(material.validToMillis())));
-        new WrappedImport(keys.namedKeys(), material.wrappingKey()::handle)
-                .importKey(
-                        new KeyEstablishment.NewKey(name, value.spec(), properties), Duration.ZERO, material.wrapped());
+        KeyEstablishment.NewKey key = new KeyEstablishment.NewKey(name, value.spec(), properties);
+        OperationSpec use = material.wrapped().use(material.wrappingKey().handle());
+        // The value was inspected, so its size needs no second check.
+        keys.token()
+                .create(
+                        name,
+                        properties.creation().basedOn(CreationBasis.Relation.IMPORT, asRead(placeholder)),
+                        session ->
+                                key.unwrapped(session, use, material.wrapped().value(), ""));
         return Optional.of(1);
     }
 
-    /**
-     * Destroys a key that this class {@link #manages}, and waits for the same value again. The token refuses this if the
-     * key has a restriction that the next import would undo, so an expiry is lifted first. The key is disabled for that,
-     * and stays so if the process dies.
-     */
-    public void withdraw(Key key, KeySpec spec, KeyPurpose purpose) {
-        if (isRotated(key)) {
-            throw Refusal.conflict(
-                    "The key has had several values, and could not get their versions back. Disable it, or schedule its deletion.");
-        }
-        // The token checks this too, but does not tell the caller why the identity of the key is refused.
-        require(key.main().attributes(), "destroy this key", Right.DESTROY);
-        VersionConstraints before = key.current().constraints();
-        boolean isDisabled = key.current().holds().equals(List.of(KeyHold.APPLICATION));
-        boolean expires = before.deletionMillis() != VersionConstraints.NEVER
-                && !before.isDeleted()
-                && (isDisabled || key.current().status().validity().recorded() == KeyState.ACTIVE);
-        if (expires) {
-            keys.setEnabled(key, false);
-            keys.edit(key, List.of(new KeyEdit.SoftDeletion(false)));
-        }
-        try {
-            placeholder().ifPresent(it -> keys.destroy(it, true));
-            announce(spec, purpose, whole(key));
-            keys.destroy(key, true);
-        } catch (Refusal refusal) {
-            // After an unknown outcome, the placeholder may be all that is left of the key.
-            if (Set.of(ProblemKind.CONFLICT, ProblemKind.NOT_ALLOWED, ProblemKind.FULL)
-                    .contains(refusal.kind())) {
-                if (expires) {
-                    keys.edit(key, List.of(new KeyEdit.SoftDeletionAt(before.deletionMillis())));
-                    keys.setEnabled(key, !isDisabled);
-                }
-                // A concurrent request may have destroyed the key, which then needs its placeholder.
-                keys.find(key.selected());
-                placeholder().ifPresent(it -> keys.destroy(it, true));
-            }
-            throw refusal;
-        }
+    /** The key, if it is not pending deletion and still has the material that the caller has seen. */
+    private KeyTarget asRead(Key key) {
+        return KeyTarget.of(new KeySelector.WithPermanentName(name), SameMaterial.as(key), AwsRequirement.NOT_DELETED);
     }
 
-    /** A {@link Key} lacks the AWS policy. */
-    private Attributes whole(Key key) {
-        return keys.object(key.main().handle()).attributes();
+    /**
+     * Destroys an imported key, and waits for the same value again. The token refuses this if the key has a restriction
+     * that the next import would undo. Returns the placeholder.
+     */
+    public Key withdraw(KeyTarget key) {
+        return keys.secrets()
+                .createPlaceholder(
+                        name + SUFFIX,
+                        Placeholder.IMPORT.attributes(""),
+                        KeyCreation.DEFAULT.basedOn(CreationBasis.Relation.WITHDRAWAL, key));
     }
 }

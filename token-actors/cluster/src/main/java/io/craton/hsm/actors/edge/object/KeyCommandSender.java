@@ -116,6 +116,7 @@ public record KeyCommandSender(TokenClient tokens, SessionService sessions) {
             case KeyChange.UseCopy use -> new MissingRight(Denial.USE_NOT_GRANTED, Right.of(use.operation()));
             case KeyChange.Edit it
             when !KeyEdits.rightsFor(it.edits()).contains(Right.LIFECYCLE) -> Denial.CHANGE_NOT_GRANTED;
+            case KeyChange.AssignAlias _ -> Denial.CHANGE_NOT_GRANTED;
             case KeyChange.Single it -> it.destroys() ? Denial.DESTROY_NOT_GRANTED : Denial.LIFECYCLE_NOT_GRANTED;
         };
     }
