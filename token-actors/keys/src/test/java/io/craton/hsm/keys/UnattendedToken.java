@@ -54,15 +54,9 @@ public final class UnattendedToken implements AutoCloseable {
     public final List<String> requests = new CopyOnWriteArrayList<>();
 
     private final Map<String, ResidentSessions> sessions = new ConcurrentHashMap<>();
-    private final int cacheBytes;
 
     public UnattendedToken(FakeCluster cluster) {
-        this(cluster, 1 << 20);
-    }
-
-    public UnattendedToken(FakeCluster cluster, int cacheBytes) {
         this.cluster = cluster;
-        this.cacheBytes = cacheBytes;
         cluster.consensus().lead("n1");
         slot = cluster.freshSlot();
         TestApplication.initialize(cluster, slot);
@@ -74,7 +68,7 @@ public final class UnattendedToken implements AutoCloseable {
     }
 
     public ResidentSessions sessions(String node) {
-        return sessions.computeIfAbsent(node, _ -> new ResidentSessions(recording(node), 16, cacheBytes));
+        return sessions.computeIfAbsent(node, _ -> new ResidentSessions(recording(node), 16));
     }
 
     private HsmService recording(String node) {

@@ -61,6 +61,16 @@ final class PartRecords {
         return new TokenEvent.PartsDestroyed(handles(proto.getHandlesList()));
     }
 
+    static HandlesProto write(TokenEvent.KeysOutdated event) {
+        return HandlesProto.newBuilder().addAllHandles(values(event.objects())).build();
+    }
+
+    static TokenEvent readOutdated(HandlesProto proto) {
+        Check.known(proto);
+        Check.within(1, TokenLimits.MAX_OBJECTS, proto.getHandlesCount(), "outdated objects");
+        return new TokenEvent.KeysOutdated(handles(proto.getHandlesList()));
+    }
+
     static KeyRequestDoneProto write(TokenEvent.KeyRequestDone event) {
         return KeyRequestDoneProto.newBuilder()
                 .setCause(SharedRecords.write(event.cause()))

@@ -116,6 +116,7 @@ public final class TokenEventCodec {
             case TokenEvent.KeyRotated it -> proto.setKeyRotated(RotationRecords.write(it));
             case TokenEvent.PartsRecorded it -> proto.setPartsRecorded(PartRecords.write(it));
             case TokenEvent.PartsDestroyed it -> proto.setPartsDestroyed(PartRecords.write(it));
+            case TokenEvent.KeysOutdated it -> proto.setKeysOutdated(PartRecords.write(it));
             case TokenEvent.DeletionScheduled it -> proto.setDeletionScheduled(RotationRecords.write(it));
             case TokenEvent.KeyRequestDone it -> proto.setKeyRequestDone(PartRecords.write(it));
             case TokenEvent.ObjectChanged it ->
@@ -248,6 +249,7 @@ public final class TokenEventCodec {
             case KEY_ROTATED -> RotationRecords.read(proto.getKeyRotated());
             case PARTS_RECORDED -> PartRecords.read(proto.getPartsRecorded());
             case PARTS_DESTROYED -> PartRecords.read(proto.getPartsDestroyed());
+            case KEYS_OUTDATED -> PartRecords.readOutdated(proto.getKeysOutdated());
             case DELETION_SCHEDULED -> RotationRecords.read(proto.getDeletionScheduled());
             case KEY_REQUEST_DONE -> PartRecords.read(proto.getKeyRequestDone());
             case OBJECT_CHANGED -> event(proto.getObjectChanged());

@@ -1,16 +1,18 @@
 package io.craton.hsm.core.hsm;
 
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.DeviceHealth;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.mechanism.ServedMechanism;
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.secret.SecretStore;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -68,8 +70,14 @@ public abstract class ForwardingHsm implements HsmService {
     }
 
     @Override
-    public OptionalLong leasedStamp(SlotId slot) {
-        return next.leasedStamp(slot);
+    public boolean isLoggedIn(ApplicationId application, SlotId slot) {
+        return next.isLoggedIn(application, slot);
+    }
+
+    @Override
+    public Optional<KeyQuestion.Answer> cachedAnswer(
+            ApplicationId application, SlotId slot, KeyQuestion question, AccessPolicy policy) {
+        return next.cachedAnswer(application, slot, question, policy);
     }
 
     @Override

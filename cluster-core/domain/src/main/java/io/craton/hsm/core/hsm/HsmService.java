@@ -1,16 +1,18 @@
 package io.craton.hsm.core.hsm;
 
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.DeviceHealth;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.mechanism.ServedMechanism;
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.secret.SecretStore;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -70,12 +72,15 @@ public interface HsmService {
      */
     long stamp(SlotId slot);
 
+    /** Whether this node knows from its lease that the application is logged in to the token. Never blocks. */
+    boolean isLoggedIn(ApplicationId application, SlotId slot);
+
     /**
-     * The {@link #stamp}, if this node holds a lease on the token. Every acknowledged change that has increased the
-     * stamp is then included in it. What was read after one call therefore stays valid while later calls return the
-     * same stamp. Never blocks.
+     * The answer to an earlier lookup for a use that the application has made with these grants, if no acknowledged change
+     * has altered it since. Only its counts can be out of date. Never blocks, and takes no lock.
      */
-    OptionalLong leasedStamp(SlotId slot);
+    Optional<KeyQuestion.Answer> cachedAnswer(
+            ApplicationId application, SlotId slot, KeyQuestion question, AccessPolicy policy);
 
     /**
      * Whether this node knows from its lease that the slot has the same token as at this {@link TokenView#stamp}, with

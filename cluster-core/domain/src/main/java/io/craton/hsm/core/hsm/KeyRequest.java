@@ -66,10 +66,7 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
     /** How recent the description of a key must be. Only {@link #LATEST} always needs a leadership check. */
     enum Freshness {
         LATEST,
-        /**
-         * The caller is about to use the key. The counts and schedules of a key that is found can be out of date, and a
-         * namesake that was created since the token's stamp last changed can be missed.
-         */
+        /** The caller is about to use the key. The node caches the answer; see {@link HsmService#cachedAnswer}. */
         FOR_USE
     }
 
@@ -91,8 +88,7 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
     record Search(KeyScope scope, Octets term, ObjectHandle after) implements KeyRequest<SearchPage> {}
 
     /**
-     * The first page of a {@link Search} for an object that the caller is about to use. It is faster, but a page with results
-     * can lack objects that were created since the token's stamp last changed.
+     * The first page of a {@link Search} for an object that the caller is about to use. It is faster, and the node caches a page with results.
      */
     record LookUp(KeyScope scope, Octets term) implements KeyRequest<SearchPage> {}
 

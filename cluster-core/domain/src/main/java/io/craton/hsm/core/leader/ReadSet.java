@@ -13,6 +13,8 @@ import io.craton.hsm.core.token.ObjectReader;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenKeys;
 import io.craton.hsm.core.token.TokenState;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +27,14 @@ import java.util.stream.Stream;
  * does not come from the index depends on every object. Not thread-safe.
  */
 public final class ReadSet {
+    /** An answer for which the index has named more objects is not cached; see {@link OutdatedKeys}. */
+    static final int MAX_CACHED_CANDIDATES = 32;
+
     private final TokenKeys keys;
     private final boolean isIndexed;
     private final Set<Long> terms = new HashSet<>();
     private final Set<ObjectHandle> objects = new HashSet<>();
+    private int candidates;
 
     private ReadSet(TokenKeys keys, boolean isIndexed) {
         this.keys = keys;
@@ -63,7 +69,7 @@ public final class ReadSet {
      */
     public static Stream<Long> marksOf(ObjectHandle object, TokenState state) {
         return Stream.concat(
-                handlesOf(object, state),
+                Stream.of(object.value(), keyOf(object, state).value()),
                 state.outline(object).stream().flatMap(it -> ObjectCatalog.decode(it.terms()).stream()));
     }
 
@@ -72,25 +78,27 @@ public final class ReadSet {
      *
      * @param changed the {@linkplain #marksOf marks} of the changed objects, before and after the change
      */
-    public boolean overlaps(Set<Long> changed) {
-        return !changed.isEmpty()
-                && (!isIndexed
-                        || terms.stream().anyMatch(changed::contains)
-                        || objects.stream()
-                                .flatMap(object -> handlesOf(object, keys.state()))
-                                .anyMatch(changed::contains));
+    public boolean overlaps(Collection<Long> changed) {
+        return !changed.isEmpty() && (!isIndexed || !Collections.disjoint(marks(), changed));
     }
 
-    /** The object's own handle, and the one that all parts and versions of its key have in common. */
-    private static Stream<Long> handlesOf(ObjectHandle object, TokenState state) {
+    /** The marks of which every later change of the answer has one. Empty if the answer must not be cached. */
+    public List<Long> marksForCache() {
+        return isIndexed && candidates <= MAX_CACHED_CANDIDATES ? List.copyOf(marks()) : List.of();
+    }
+
+    /** An object leaves its key only by a change that has the mark of that key, so its own handle is not needed. */
+    private Set<Long> marks() {
+        Set<Long> marks = new HashSet<>(terms);
+        objects.forEach(object -> marks.add(keyOf(object, keys.state()).value()));
+        return marks;
+    }
+
+    /** The handle that all parts and versions of the object's key have in common. */
+    private static ObjectHandle keyOf(ObjectHandle object, TokenState state) {
         ObjectHandle main =
                 state.lifecycles().parts().of(object).map(PartRecord::main).orElse(object);
-        ObjectHandle series = state.lifecycles()
-                .versions()
-                .of(main)
-                .map(VersionRecord::series)
-                .orElse(main);
-        return Stream.of(object.value(), series.value());
+        return state.lifecycles().versions().of(main).map(VersionRecord::series).orElse(main);
     }
 
     private final class Recorder implements ObjectReader {
@@ -106,7 +114,10 @@ public final class ReadSet {
         @Override
         public Stream<ObjectHandle> candidates(List<Long> wanted, ObjectHandle after) {
             terms.addAll(keys.reader().storedForms(wanted));
-            return keys.reader().candidates(wanted, after).peek(objects::add);
+            return keys.reader().candidates(wanted, after).peek(object -> {
+                objects.add(object);
+                candidates++;
+            });
         }
 
         @Override

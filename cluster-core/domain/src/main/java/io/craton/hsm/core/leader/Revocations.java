@@ -3,15 +3,13 @@ package io.craton.hsm.core.leader;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.lease.LateHolders;
 import io.craton.hsm.core.lease.LeaseLedger;
+import io.craton.hsm.core.lease.RecentRevocations;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.lease.Settlement;
 import java.time.Duration;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -50,9 +48,7 @@ public final class Revocations {
     private final LeaseLedger ledger;
     private final Settlement settlement;
     private final LateHolders late = new LateHolders();
-
-    /** The marks of the objects in each unsettled revocation, by its stamp. Holders do not need them. */
-    private final NavigableMap<Long, Set<Long>> marks = new TreeMap<>();
+    private final RecentRevocations recent = new RecentRevocations();
 
     private long sentNanos;
     private boolean isTicking;
@@ -73,7 +69,7 @@ public final class Revocations {
      */
     void begin(long stamp) {
         if (stamp > Revocation.NO_STAMP) {
-            announce(Revocation.everything(stamp), Set.of());
+            announce(Revocation.everything(stamp));
         }
     }
 
@@ -91,6 +87,11 @@ public final class Revocations {
         return ledger.granted(node, heldStamp, grantStamp, timers.nanoTime());
     }
 
+    /** What a grant carries for a node that has this stamp; see {@link RecentRevocations#after}. */
+    public List<Revocation> missedAt(long heldStamp) {
+        return recent.after(heldStamp);
+    }
+
     /** See {@link LeaseLedger#givenBack}. */
     public void givenBack(String node, long grantTerm, long grant) {
         if (grantTerm == term) {
@@ -106,9 +107,8 @@ public final class Revocations {
         release();
     }
 
-    /** @param changed see {@link ReadSet#overlaps} */
-    void announce(Revocation taken, Set<Long> changed) {
-        marks.put(taken.toStamp(), changed);
+    void announce(Revocation taken) {
+        recent.add(taken);
         settlement.add(taken);
         send(taken);
         release();
@@ -116,8 +116,7 @@ public final class Revocations {
 
     /** Selects the unsettled revocations that a search or lookup by the application may reveal. */
     public Predicate<Revocation> shownBy(ReadSet read, ApplicationId application) {
-        return taken ->
-                taken.isShownTo(application) || read.overlaps(Objects.requireNonNull(marks.get(taken.toStamp())));
+        return taken -> taken.isShownTo(application) || read.overlaps(taken.marks());
     }
 
     /** Runs {@code answer} once all revocations up to {@code stamp} have taken effect. */
@@ -164,9 +163,6 @@ public final class Revocations {
     private void release() {
         holders.predecessorsStoppedNanos().ifPresent(ledger::predecessorsStopped);
         if (settlement.release(timers.nanoTime())) {
-            List<Revocation> rest = settlement.unsettled();
-            marks.headMap(rest.isEmpty() ? Long.MAX_VALUE : rest.getFirst().toStamp())
-                    .clear();
             holders.nodes().forEach(node -> holders.settled(node, ledger.settledStamp()));
         }
         if (!settlement.isIdle() && !isTicking) {

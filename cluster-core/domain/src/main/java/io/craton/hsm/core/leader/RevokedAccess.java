@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 
 /** Collects what a batch of events revokes from lease holders, so that it can be sent in one message. */
 public final class RevokedAccess {
+    /** A larger revocation might not fit into a message, so it revokes everything. */
+    private static final int MAX_SIZE = 32_768;
+
     private final List<ObjectHandle> objects = new ArrayList<>();
     private final List<ApplicationId> applications = new ArrayList<>();
     private final List<ApplicationId> loggedOut = new ArrayList<>();
@@ -28,6 +31,7 @@ public final class RevokedAccess {
             case TokenCommand.DestroyObject _,
                     TokenCommand.ChangeObject _,
                     TokenCommand.ChangeKey _,
+                    TokenCommand.CreateObjects _,
                     TokenCommand.LogOut _,
                     TokenCommand.CloseSession _,
                     TokenCommand.CloseParkedSession _,
@@ -56,8 +60,7 @@ public final class RevokedAccess {
                     TokenCommand.ReserveEncryptions _,
                     TokenCommand.FindResult _,
                     TokenCommand.ReportUses _,
-                    TokenCommand.Duplicate _,
-                    TokenCommand.CreateObjects _ -> false;
+                    TokenCommand.Duplicate _ -> false;
         };
     }
 
@@ -76,6 +79,7 @@ public final class RevokedAccess {
                     TokenEvent.Restoring _ -> fromStamp = Revocation.NO_STAMP;
             case TokenEvent.ObjectChanged it -> objects.add(it.object().handle());
             case TokenEvent.ObjectDestroyed it -> objects.add(it.object());
+            case TokenEvent.KeysOutdated it -> mark(it.objects(), before, after);
             case TokenEvent.KeyEvent it -> objects.addAll(it.revoked());
             case TokenEvent.LoggedIn it -> applications.add(it.cause().request().application());
             case TokenEvent.LockedOut it -> out(it.cause().request().application());
@@ -109,10 +113,14 @@ public final class RevokedAccess {
                 // These revoke nothing, but lease holders still get the new stamp.
             }
         }
-        for (ObjectHandle object : objects.subList(earlier, objects.size())) {
+        mark(objects.subList(earlier, objects.size()), before, after);
+        return !(event instanceof TokenEvent.LoggedIn);
+    }
+
+    private void mark(List<ObjectHandle> changed, TokenState before, TokenState after) {
+        for (ObjectHandle object : changed) {
             Stream.of(before, after).flatMap(it -> ReadSet.marksOf(object, it)).forEach(marks::add);
         }
-        return !(event instanceof TokenEvent.LoggedIn);
     }
 
     private void out(ApplicationId application) {
@@ -120,14 +128,11 @@ public final class RevokedAccess {
         loggedOut.add(application);
     }
 
-    /** See {@link ReadSet#overlaps}. */
-    Set<Long> marks() {
-        return marks;
-    }
-
     Optional<Revocation> taken() {
-        return toStamp < 0
-                ? Optional.empty()
-                : Optional.of(new Revocation(fromStamp, toStamp, objects, applications, loggedOut));
+        if (toStamp < 0) {
+            return Optional.empty();
+        }
+        Revocation named = new Revocation(fromStamp, toStamp, objects, applications, loggedOut, List.copyOf(marks));
+        return Optional.of(named.size() > MAX_SIZE ? Revocation.everything(toStamp) : named);
     }
 }

@@ -327,7 +327,7 @@ public final class TokenLeader {
         Batch batch = Objects.requireNonNull(writing);
         state = now;
         writing = null;
-        batch.revoked.taken().ifPresent(taken -> revocations.announce(taken, batch.revoked.marks()));
+        batch.revoked.taken().ifPresent(revocations::announce);
         batch.continuations.forEach(Runnable::run);
         wake();
     }

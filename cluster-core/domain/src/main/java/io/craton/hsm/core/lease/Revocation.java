@@ -11,13 +11,15 @@ import java.util.List;
  * @param objects the objects that were destroyed or changed
  * @param applications the applications whose login changed
  * @param loggedOut those applications that are now logged out
+ * @param marks stand for the names and the keys that the changes concern; see {@code ReadSet}
  */
 public record Revocation(
         long fromStamp,
         long toStamp,
         List<ObjectHandle> objects,
         List<ApplicationId> applications,
-        List<ApplicationId> loggedOut) {
+        List<ApplicationId> loggedOut,
+        List<Long> marks) {
     /** A stamp that no holder has. */
     public static final long NO_STAMP = 0;
 
@@ -25,11 +27,17 @@ public record Revocation(
         objects = List.copyOf(objects);
         applications = List.copyOf(applications);
         loggedOut = List.copyOf(loggedOut);
+        marks = List.copyOf(marks);
     }
 
     /** Revokes everything up to {@code toStamp}. */
     public static Revocation everything(long toStamp) {
-        return new Revocation(NO_STAMP, toStamp, List.of(), List.of(), List.of());
+        return new Revocation(NO_STAMP, toStamp, List.of(), List.of(), List.of(), List.of());
+    }
+
+    /** The number of values in it, as a measure of its memory and of its message. */
+    public int size() {
+        return 2 + objects.size() + 2 * (applications.size() + loggedOut.size()) + marks.size();
     }
 
     private boolean isEverything() {

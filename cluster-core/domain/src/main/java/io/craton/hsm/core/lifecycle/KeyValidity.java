@@ -7,6 +7,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.separation.UseEffects;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * Everything that the state of a key depends on, except the time.
@@ -61,6 +62,20 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis, V
 
     public boolean dependsOnTime() {
         return startMillis != Long.MIN_VALUE || endMillis != Long.MAX_VALUE || constraints.dependsOnTime();
+    }
+
+    /** The first of its dates after this time, or {@link Long#MAX_VALUE}. Until then, the state stays the same. */
+    public long nextDateAfter(long millis) {
+        return LongStream.of(
+                        startMillis,
+                        endMillis,
+                        constraints.notBeforeMillis(),
+                        constraints.expiresMillis(),
+                        constraints.processStartMillis(),
+                        constraints.deletionMillis())
+                .filter(date -> date > millis)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** The restrictions of both. */

@@ -133,6 +133,23 @@ public final class SearchDigests {
         return List.of(term(Kind.LABEL, 0, name), ofMetadata(ObjectMetadata.term(name)));
     }
 
+    /** The terms by which a lookup that would find this object has found other objects so far. */
+    public static Stream<Long> ofNamesakes(Attributes object) {
+        return Stream.of(
+                        value(object, AttributeType.LABEL).map(SearchDigests::ofName),
+                        value(object, AttributeType.LABEL).map(SearchDigests::ofAnyCase),
+                        value(object, AttributeType.ID).map(it -> List.of(term(Kind.ID, 0, it))),
+                        value(object, AttributeType.VENDOR_KEY_UID)
+                                .map(it -> List.of(term(Kind.KEY_UID, 0, it), ofMetadata(ObjectMetadata.term(it)))),
+                        value(object, AttributeType.VENDOR_PERMANENT_NAME)
+                                .map(it -> List.of(term(Kind.PERMANENT_NAME, 0, it), term(Kind.LABEL, 0, it))),
+                        Optional.of(ObjectMetadata.of(object).terms().stream()
+                                .map(SearchDigests::ofMetadata)
+                                .toList()))
+                .flatMap(Optional::stream)
+                .flatMap(List::stream);
+    }
+
     /** Includes the class, because anyone can create many public keys with the value of one private key. */
     public static long ofPublicKey(ObjectClass objectClass, Octets info) {
         return term(Kind.PUBLIC_KEY, objectClass.id(), info);

@@ -162,7 +162,7 @@ public sealed interface TokenEvent {
             return List.of();
         }
 
-        /** The objects that lease holders must drop. The event increases the stamp exactly if there are any. */
+        /** The objects that lease holders must drop. The event increases the stamp if there are any. */
         default List<ObjectHandle> revoked() {
             return Stream.concat(written().stream().map(StoredObject::handle), destroyed().stream())
                     .toList();
@@ -255,6 +255,13 @@ public sealed interface TokenEvent {
     /** @param device the token's device from now on; it changes only in the write that creates the token */
     record DeviceLedgerChanged(Optional<DeviceBinding> device, List<PendingKey> noted, List<String> forgotten)
             implements KeyEvent {}
+
+    /**
+     * Increases the stamp, so that nodes drop the lookups that these objects concern. The objects themselves stay cached.
+     *
+     * @param objects new objects with the name of an older one, and keys with another part or schedule
+     */
+    record KeysOutdated(List<ObjectHandle> objects) implements KeyEvent {}
 
     /** Ends the events of a {@link KeyCommand} in a session, and keeps its result for a retry. */
     record KeyRequestDone(Cause cause, List<ObjectHandle> objects) implements KeyEvent {}

@@ -212,6 +212,7 @@ final class TokenEvolution {
                 state.withLifecycles(keys.with(keys.duplicates().with(it.object(), it.isBackup())));
             case TokenEvent.DeviceLedgerChanged it ->
                 state.withLifecycles(keys.with(keys.devices().with(it.device(), it.noted(), it.forgotten())));
+            case TokenEvent.KeysOutdated _ -> state.restamped();
             case TokenEvent.KeyRequestDone it -> remember(state, it.cause(), new Result.Objects(it.objects()));
         };
         return event.revoked().isEmpty() ? next : next.restamped();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.core.lease.Revocation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -88,8 +89,22 @@ class RevocationsTest {
         assertThat(revocations.mayGrant("far", 6)).isTrue();
     }
 
+    @Test
+    void givesANodeWhatItHasMissedOnlyWhileItKnowsAllOfThat() {
+        revoke(2);
+        revoke(3);
+        revoke(4);
+        assertThat(revocations.missedAt(2)).extracting(Revocation::toStamp).containsExactly(3L, 4L);
+        assertThat(revocations.missedAt(4)).isEmpty();
+        assertThat(revocations.missedAt(0)).isEmpty();
+
+        revocations.announce(new Revocation(4, 5, List.of(), List.of(), List.of(), Collections.nCopies(8_188, 7L)));
+        assertThat(revocations.missedAt(3)).extracting(Revocation::toStamp).containsExactly(4L, 5L);
+        assertThat(revocations.missedAt(2)).isEmpty();
+    }
+
     private void revoke(long stamp) {
-        revocations.announce(new Revocation(stamp - 1, stamp, List.of(), List.of(), List.of()), Set.of());
+        revocations.announce(new Revocation(stamp - 1, stamp, List.of(), List.of(), List.of(), List.of()));
     }
 
     private boolean isWaiting() {

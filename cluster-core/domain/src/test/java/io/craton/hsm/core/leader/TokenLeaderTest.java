@@ -220,7 +220,7 @@ class TokenLeaderTest {
     void answersAReadThatWaitedForARevocationWithoutASecondCheck() {
         leader.recovered(STATE);
         revocations.granted("far", 1, 1);
-        revocations.announce(Revocation.everything(2), Set.of());
+        revocations.announce(Revocation.everything(2));
         leader.execute(_ -> leader.read(Revocation::isLoss, _ -> done.add("reader")));
         run();
         assertThat(done).isEmpty();

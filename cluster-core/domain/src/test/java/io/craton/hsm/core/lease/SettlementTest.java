@@ -22,7 +22,7 @@ final class SettlementTest {
     @Test
     void withholdsWhatShowsTheLossUntilTheHolderHasConfirmed() {
         ledger.granted("n3", 4, 4, 0);
-        settlement.add(new Revocation(4, 5, List.of(KEY), List.of(), List.of()));
+        settlement.add(new Revocation(4, 5, List.of(KEY), List.of(), List.of(), List.of()));
         assertThat(settlement.defers(taken -> taken.isShownTo(ANN, KEY), () -> told.add("gone")))
                 .isTrue();
         assertThat(settlement.release(10)).isFalse();
@@ -37,7 +37,7 @@ final class SettlementTest {
     @Test
     void answersUnaffectedRequestsImmediately() {
         ledger.granted("n3", 4, 4, 0);
-        settlement.add(new Revocation(4, 5, List.of(KEY), List.of(BOB), List.of(BOB)));
+        settlement.add(new Revocation(4, 5, List.of(KEY), List.of(BOB), List.of(BOB), List.of()));
         assertThat(settlement.defers(taken -> taken.isShownTo(ANN, OTHER), () -> told.add("never")))
                 .isFalse();
         assertThat(settlement.defers(taken -> taken.isShownTo(BOB, OTHER), () -> told.add("logged out")))
@@ -51,7 +51,7 @@ final class SettlementTest {
     @Test
     void aLoginIsNoLoss() {
         ledger.granted("n3", 4, 4, 0);
-        settlement.add(new Revocation(4, 5, List.of(), List.of(ANN), List.of()));
+        settlement.add(new Revocation(4, 5, List.of(), List.of(ANN), List.of(), List.of()));
         assertThat(settlement.defers(Revocation::isLoss, () -> told.add("never")))
                 .isFalse();
         assertThat(settlement.defers(taken -> taken.isShownTo(ANN), () -> told.add("never")))

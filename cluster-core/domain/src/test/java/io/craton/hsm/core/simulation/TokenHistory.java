@@ -109,6 +109,7 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.UnattendedChanged _,
                     TokenEvent.KeyRotated _,
                     TokenEvent.PartsRecorded _,
+                    TokenEvent.KeysOutdated _,
                     TokenEvent.PartsDestroyed _,
                     TokenEvent.DeletionScheduled _,
                     TokenEvent.TokenConfigured _,

@@ -93,9 +93,10 @@ final class EdgeActor extends AbstractBehavior<EdgeMessage> {
             return;
         }
         EdgeToken token = wiring.registry().token(it.slot());
-        if (token.revoked(it)) {
+        if (token.revoked(it.term(), it.revocation())) {
             // This does not wait for the commit. The logout request does, in ObjectService.loggedOut.
-            it.loggedOut()
+            it.revocation()
+                    .loggedOut()
                     .forEach(application -> wiring.registry().residencies().sessionsOf(application, it.slot()).stream()
                             .forEach(session -> session.changes().loggedOut()));
         }

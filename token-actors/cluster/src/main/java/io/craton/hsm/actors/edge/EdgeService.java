@@ -22,6 +22,7 @@ import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Slice;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.DeviceHealth;
 import io.craton.hsm.core.fault.Fault;
@@ -39,6 +40,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.Pace;
 import io.craton.hsm.core.mechanism.ServedMechanism;
@@ -52,7 +54,6 @@ import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -199,8 +200,16 @@ final class EdgeService implements HsmService {
     }
 
     @Override
-    public OptionalLong leasedStamp(SlotId slot) {
-        return registry.isKnownSlot(slot) ? registry.token(slot).leasedStamp() : OptionalLong.empty();
+    public boolean isLoggedIn(ApplicationId application, SlotId slot) {
+        return registry.isKnownSlot(slot) && registry.token(slot).isUserUnderLease(application);
+    }
+
+    @Override
+    public Optional<KeyQuestion.Answer> cachedAnswer(
+            ApplicationId application, SlotId slot, KeyQuestion question, AccessPolicy policy) {
+        return registry.isKnownSlot(slot)
+                ? Optional.ofNullable(registry.token(slot).cachedAnswer(application, question, policy))
+                : Optional.empty();
     }
 
     @Override

@@ -24,6 +24,9 @@ public final class NodeMemory {
     /** Rounded up to the sizes of its slots, this fills at most three quarters of the locked memory. */
     private static final long LOCKED_BYTES = 24L << 20;
 
+    /** Up to this much free heap, a budget has its first percentage. Of the rest, it has its second one. */
+    private static final long SMALL_HEAP_BYTES = 512L << 20;
+
     /** The head of a token is encoded in one array. */
     private static final long MAX_GROUP_BYTES = 2L << 30;
 
@@ -38,7 +41,7 @@ public final class NodeMemory {
          */
         TOKEN_OBJECTS("token-objects", 20),
         /** What the leaders of tokens keep on the heap, such as recent changes. Divided among the groups. */
-        TOKEN_STATE("token-state", 45),
+        TOKEN_STATE("token-state", 45, 15),
         /** What tokens record about processes: sessions, logins and results. Divided among the groups. */
         TOKEN_SESSIONS("token-sessions", 5),
 
@@ -48,18 +51,24 @@ public final class NodeMemory {
         /** Long requests and replies that are being read, answered or sent. */
         REQUESTS("requests", 8),
 
-        /** Cached token objects and searches. */
-        CACHES("caches", 7),
+        /** Cached token objects, names and searches. A heap of 2 GB has room for an application's 100,000 secret keys. */
+        CACHES("caches", 7, 37),
 
         /** The key material of session objects and cached objects. It is not on the heap. */
         LOCKED("locked", 0);
 
         private final String id;
         private final int percent;
+        private final int percentOfLargeHeap;
 
         Budget(String id, int percent) {
+            this(id, percent, percent);
+        }
+
+        Budget(String id, int percent, int percentOfLargeHeap) {
             this.id = id;
             this.percent = percent;
+            this.percentOfLargeHeap = percentOfLargeHeap;
         }
 
         /** @param sizeBytes the size of the heap, or of the data disk */
@@ -67,8 +76,11 @@ public final class NodeMemory {
             return switch (this) {
                 case LOCKED -> LOCKED_BYTES;
                 case TOKEN_OBJECTS -> sizeBytes / 100 * percent;
-                case TOKEN_STATE, TOKEN_SESSIONS, SESSIONS, REQUESTS, CACHES ->
-                    Math.max(sizeBytes - RESERVED_BYTES, sizeBytes / 4) / 100 * percent;
+                case TOKEN_STATE, TOKEN_SESSIONS, SESSIONS, REQUESTS, CACHES -> {
+                    long free = Math.max(sizeBytes - RESERVED_BYTES, sizeBytes / 4) / 100;
+                    long small = Math.min(free, SMALL_HEAP_BYTES / 100);
+                    yield small * percent + (free - small) * percentOfLargeHeap;
+                }
             };
         }
     }
@@ -169,6 +181,11 @@ public final class NodeMemory {
     /** A new charge for the objects that are cached because {@code owner} has used them. */
     public FootprintCharge forCachedObjects(OwnerId owner, SlotId slot) {
         return new FootprintCharge(caches.open(owner, slot), locked.open(owner, slot));
+    }
+
+    /** A new charge for the keys that {@code owner} has found by name. It shares its room with the owner's cached objects. */
+    public MemoryBudget.Charge forCachedNames(OwnerId owner, SlotId slot) {
+        return caches.open(owner, slot);
     }
 
     /** A new charge for cached searches. They belong to no single application. */

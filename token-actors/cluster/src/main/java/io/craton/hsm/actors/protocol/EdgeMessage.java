@@ -8,9 +8,9 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.Invalidation;
+import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.limit.UseBlock;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -20,20 +20,8 @@ public sealed interface EdgeMessage extends ClusterMessage {
     /**
      * A revocation from a token's leader. The node drops the named entries, or everything if it missed an earlier
      * revocation, and then confirms.
-     *
-     * @param objects objects that were destroyed or changed
-     * @param applications applications whose login changed
-     * @param loggedOut those applications that are now logged out
      */
-    record Revoke(
-            SlotId slot,
-            long term,
-            long fromStamp,
-            long toStamp,
-            List<ObjectHandle> objects,
-            List<ApplicationId> applications,
-            List<ApplicationId> loggedOut,
-            ActorRef<TokenMessage> confirmTo)
+    record Revoke(SlotId slot, long term, Revocation revocation, ActorRef<TokenMessage> confirmTo)
             implements EdgeMessage {}
 
     /** All revocations up to {@code stamp} have taken effect everywhere. Nodes remember this for the next leader. */

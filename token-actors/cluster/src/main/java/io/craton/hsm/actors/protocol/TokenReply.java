@@ -18,6 +18,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyQuestion;
+import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
@@ -89,6 +90,7 @@ public sealed interface TokenReply extends ClusterMessage {
      * @param material sealed under the cluster key, bound to the object's uid
      * @param holders the keys whose grants also cover it, if it is a public key or certificate
      * @param login of the application that asked
+     * @param missed comes with a lease; see {@link Renewed}
      */
     record LeasedObject(
             ObjectHandle object,
@@ -101,11 +103,13 @@ public sealed interface TokenReply extends ClusterMessage {
             List<ObjectHandle> holders,
             Optional<Role> login,
             long term,
-            long stamp)
+            long stamp,
+            List<Revocation> missed)
             implements TokenReply {}
 
     /** The recorded state of a key at {@code stamp}, and whether it has usage limits, with a lease. */
-    record LeasedKeyState(ObjectHandle key, KeyValidity validity, boolean isLimited, long term, long stamp)
+    record LeasedKeyState(
+            ObjectHandle key, KeyValidity validity, boolean isLimited, long term, long stamp, List<Revocation> missed)
             implements TokenReply {}
 
     record Described(TokenDescription token) implements TokenReply {}
@@ -125,8 +129,14 @@ public sealed interface TokenReply extends ClusterMessage {
 
     record KeysRead(KeyQuestion.Answer answer) implements KeyReply {}
 
-    /** Sent without a leadership check, so the answer is valid only under a lease that covers the object. */
-    record LookedUp(KeyQuestion.Answer answer, LeasedObject object) implements KeyReply {}
+    /**
+     * Sent without a leadership check, so the answer is valid only under a lease that covers the object.
+     *
+     * @param marks a revocation with one of them ends the answer
+     * @param validMillis the time until a date of one of its keys passes
+     */
+    record LookedUp(KeyQuestion.Answer answer, LeasedObject object, List<Long> marks, long validMillis)
+            implements KeyReply {}
 
     record Inspected(TokenDetails token) implements TokenReply {}
 
@@ -163,6 +173,10 @@ public sealed interface TokenReply extends ClusterMessage {
 
     record Limits(LimitStatus status) implements TokenReply {}
 
-    /** @param grant identifies the grant when the lease is released */
-    record Renewed(long term, long stamp, long grant, TokenPolicy policy) implements TokenReply {}
+    /**
+     * @param grant identifies the grant when the lease is released
+     * @param missed the revocations since the stamp in the request; empty if the leader no longer knows them all
+     */
+    record Renewed(long term, long stamp, long grant, TokenPolicy policy, List<Revocation> missed)
+            implements TokenReply {}
 }

@@ -48,18 +48,7 @@ record LeaseHolders(TokenEnvironment environment, SlotId slot, Tenure tenure, Ac
 
     @Override
     public void revoke(String node, Revocation taken) {
-        environment
-                .edges()
-                .apply(node)
-                .tell(new EdgeMessage.Revoke(
-                        slot,
-                        tenure.term(),
-                        taken.fromStamp(),
-                        taken.toStamp(),
-                        taken.objects(),
-                        taken.applications(),
-                        taken.loggedOut(),
-                        token));
+        environment.edges().apply(node).tell(new EdgeMessage.Revoke(slot, tenure.term(), taken, token));
     }
 
     @Override

@@ -48,6 +48,7 @@ import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenState.Identity;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -244,7 +245,7 @@ final class TokenReader {
 
     TokenReply renew(TokenState state, TokenMessage.RenewLease it) {
         long grant = revocations.granted(it.node(), it.heldStamp(), state.stamp());
-        return new TokenReply.Renewed(term, state.stamp(), grant, state.policy());
+        return new TokenReply.Renewed(term, state.stamp(), grant, state.policy(), revocations.missedAt(it.heldStamp()));
     }
 
     KeyClock clock() {
@@ -264,25 +265,35 @@ final class TokenReader {
                 scan.step(vault.keys(state)).map(due -> new TokenReply.KeysRead(new KeyQuestion.DueListed(due)));
     }
 
-    /** Empty unless exactly one key is found. */
+    /** Empty unless something is found, and the answer is complete. It comes with the object that was found first. */
     Optional<Read> lookUp(TokenState state, TokenMessage.LookUp it, Requester.InSession by) {
+        long nowMillis = clock().millis();
         Read plain = keys(state, it.plain());
         KeyQuestion.Answer answer = ((TokenReply.KeysRead) plain.reply()).answer();
-        return onlyKey(answer)
-                .map(key ->
-                        object(state, by.application(), by.handle(), key.selected(), false, TokenReader::isLeasable))
-                .filter(TokenReply.LeasedObject.class::isInstance)
-                .map(object ->
-                        new Read(new TokenReply.LookedUp(answer, (TokenReply.LeasedObject) object), plain.readSet()));
+        List<Key> found = keysIn(answer);
+        List<Long> marks = found.isEmpty() ? List.of() : plain.readSet().marksForCache();
+        if (marks.isEmpty()) {
+            return Optional.empty();
+        }
+        long validMillis = found.stream()
+                        .flatMap(key -> key.versions().stream())
+                        .mapToLong(version -> version.status().validity().nextDateAfter(nowMillis))
+                        .min()
+                        .orElseThrow()
+                - nowMillis;
+        ObjectHandle first = found.getFirst().selected();
+        return object(state, by.application(), by.handle(), first, OptionalLong.empty(), TokenReader::isLeasable)
+                        instanceof TokenReply.LeasedObject object
+                ? Optional.of(new Read(new TokenReply.LookedUp(answer, object, marks, validMillis), plain.readSet()))
+                : Optional.empty();
     }
 
-    private static Optional<Key> onlyKey(KeyQuestion.Answer answer) {
+    private static List<Key> keysIn(KeyQuestion.Answer answer) {
         return switch (answer) {
-            case KeyQuestion.Found(Key key) -> Optional.of(key);
+            case KeyQuestion.Found(Key key) -> List.of(key);
             case KeyQuestion.Searched(SearchPage page)
-            when page.isLast() && page.hits().size() == 1 ->
-                Optional.of(page.hits().getFirst().key());
-            case KeyQuestion.Answer _ -> Optional.empty();
+            when page.isLast() -> page.hits().stream().map(SearchPage.Hit::key).toList();
+            case KeyQuestion.Answer _ -> List.of();
         };
     }
 
@@ -309,7 +320,8 @@ final class TokenReader {
                 state.lifecycles().states().of(it.key()).validity(),
                 !state.lifecycles().limits().key(it.key()).limits().isEmpty(),
                 term,
-                state.stamp());
+                state.stamp(),
+                revocations.missedAt(it.heldStamp()));
     }
 
     /** The object with a lease. */
@@ -332,7 +344,13 @@ final class TokenReader {
     }
 
     private TokenReply object(TokenState state, TokenMessage.LeaseObject it, boolean granted) {
-        return object(state, it.application(), it.session(), it.object(), granted, TokenReader::isLeasable);
+        return object(
+                state,
+                it.application(),
+                it.session(),
+                it.object(),
+                granted ? OptionalLong.of(it.heldStamp()) : OptionalLong.empty(),
+                TokenReader::isLeasable);
     }
 
     /** The key with its material, if the PIN was given for this use. */
@@ -341,16 +359,17 @@ final class TokenReader {
                         state, it.application(), it.session(), it.key(), it.use(), TimeOfDay.CLOCK.millis())
                 .isPresent();
         return mayUse
-                ? object(state, it.application(), it.session(), it.key(), false, _ -> true)
+                ? object(state, it.application(), it.session(), it.key(), OptionalLong.empty(), _ -> true)
                 : new TokenReply.Refusal(Fault.USER_NOT_LOGGED_IN);
     }
 
+    /** @param heldStamp present if the object comes with a lease */
     private TokenReply object(
             TokenState state,
             ApplicationId application,
             SessionHandle session,
             ObjectHandle handle,
-            boolean granted,
+            OptionalLong heldStamp,
             Predicate<Attributes> withMaterial) {
         if (!state.hasSession(application, session)) {
             return new TokenReply.Refusal(Fault.SESSION_HANDLE_INVALID);
@@ -364,7 +383,7 @@ final class TokenReader {
         Constraints constraints = state.lifecycles().states().of(handle).constraints();
         return new TokenReply.LeasedObject(
                 handle,
-                granted,
+                heldStamp.isPresent(),
                 object.get().uid(),
                 state.lifecycles().states().overlay(handle, attributes),
                 constraints.ofVersion(),
@@ -373,7 +392,8 @@ final class TokenReader {
                 vault.keys(state).holdersOf(handle),
                 state.login(application),
                 term,
-                state.stamp());
+                state.stamp(),
+                heldStamp.isPresent() ? revocations.missedAt(heldStamp.getAsLong()) : List.of());
     }
 
     /**

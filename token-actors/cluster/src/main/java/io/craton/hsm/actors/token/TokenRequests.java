@@ -10,6 +10,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.leader.ChangeOutcome;
+import io.craton.hsm.core.leader.OutdatedKeys;
 import io.craton.hsm.core.leader.Revocations;
 import io.craton.hsm.core.leader.RevokedAccess;
 import io.craton.hsm.core.leader.TokenLeader;
@@ -101,7 +102,7 @@ final class TokenRequests implements AutoCloseable {
 
     /** See {@link TokenLeader.Host#complete}. */
     Decision<TokenEvent> complete(TokenState state, Decision<TokenEvent> decision) {
-        return numbering.completed(limits.withLimitsMoved(state, decision));
+        return OutdatedKeys.completed(vault.keys(state), numbering.completed(limits.withLimitsMoved(state, decision)));
     }
 
     private long randomNumber() {

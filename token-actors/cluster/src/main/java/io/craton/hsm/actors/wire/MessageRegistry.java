@@ -89,6 +89,7 @@ import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.UsefulLimit;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lease.Invalidation;
+import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
@@ -273,6 +274,7 @@ public final class MessageRegistry {
             new Entry(302, EdgeMessage.Settled.class),
             new Entry(305, EdgeMessage.Invalidate.class),
             new Entry(306, Invalidation.class),
+            new Entry(1520, Revocation.class),
             new Entry(330, TokenMessage.FindGranted.class),
             new Entry(331, RateReport.class),
             new Entry(332, RateReport.Taken.class));

@@ -83,7 +83,7 @@ public final class TokenTraffic extends Setup {
      */
     synchronized boolean admits(Object message, Runnable sendAgain) {
         if (message instanceof EdgeMessage.Revoke it) {
-            revoked(it.slot(), it.toStamp());
+            revoked(it.slot(), it.revocation().toStamp());
         } else if (message instanceof EdgeMessage.Settled it) {
             revoked(it.slot(), it.stamp());
         } else if (isMeasuring && message instanceof ToSlot(int _, TokenMessage sent)) {

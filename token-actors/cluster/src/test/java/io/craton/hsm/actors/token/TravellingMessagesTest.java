@@ -67,6 +67,7 @@ import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lease.Invalidation;
+import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
@@ -141,6 +142,8 @@ class TravellingMessagesTest {
     private static final ObjectHandle OBJECT = ObjectHandle.ofToken(8);
     private static final ApplicationId APPLICATION =
             new ApplicationId(Octets.ofHex("000102030405060708090a0b0c0d0e0f"));
+    private static final Revocation REVOCATION =
+            new Revocation(17, 19, List.of(OBJECT), List.of(APPLICATION), List.of(APPLICATION), List.of(-1L, 6L));
     private static final Cause CAUSE = new Cause(new RequestId(APPLICATION, 12), 11);
     private static final Octets BLOB = Octets.ofHex("c0ffee");
     private static final Attributes ATTRIBUTES = Attributes.builder()
@@ -353,14 +356,13 @@ class TravellingMessagesTest {
 
     @Test
     void carriesRevocations() {
-        assertTravels(new EdgeMessage.Revoke(
-                SLOT, 4, 17, 19, List.of(OBJECT), List.of(APPLICATION), List.of(APPLICATION), token));
+        assertTravels(new EdgeMessage.Revoke(SLOT, 4, REVOCATION, token));
         assertTravels(new EdgeMessage.Settled(SLOT, 19));
         assertTravels(
                 new EdgeMessage.RecallUses(SLOT, OBJECT, LimitedOperation.SIGN, new UseBlock("n2/0011", 1, 2, 3)));
         assertTravels(new EdgeMessage.Invalidate(SLOT, new Invalidation(4, 7, 9, List.of(0L, 1L << 40)), token));
         assertTravels(new EdgeMessage.Evict(SLOT, APPLICATION, Optional.of(SESSION)));
-        assertTravels(new EdgeMessage.Revoke(SLOT, 4, 0, 1, List.of(), List.of(), List.of(), token));
+        assertTravels(new EdgeMessage.Revoke(SLOT, 4, Revocation.everything(1), token));
     }
 
     /** Other nodes cannot send commands that the token creates only after a PIN check or with its own keys. */
@@ -517,7 +519,8 @@ class TravellingMessagesTest {
                         List.of(OBJECT),
                         Optional.empty(),
                         4,
-                        21),
+                        21,
+                        List.of(REVOCATION)),
                 new TokenReply.Refusal(Fault.ACTION_PROHIBITED, Optional.of(KeyRefusal.NOT_DUE)),
                 new TokenReply.Refusal(Fault.ATTRIBUTE_READ_ONLY, Optional.of(KeyRule.KEY_GAINS_USE)),
                 new TokenReply.KeyDone(
@@ -542,7 +545,7 @@ class TravellingMessagesTest {
                                                 Optional.of(KeyRefusal.NOT_GRANTED))))),
                         Optional.of(new TokenReply.Refusal(Fault.DEVICE_MEMORY))),
                 new TokenReply.KeysRead(new KeyQuestion.Found(KEY)),
-                new TokenReply.LeasedKeyState(OBJECT, KeyValidity.UNRESTRICTED, true, 3, 4),
+                new TokenReply.LeasedKeyState(OBJECT, KeyValidity.UNRESTRICTED, true, 3, 4, List.of(REVOCATION)),
                 new TokenReply.Resealed(3),
                 new TokenReply.LookedUp(
                         new KeyQuestion.Searched(new SearchPage(List.of(), OBJECT, true)),
@@ -557,7 +560,10 @@ class TravellingMessagesTest {
                                 List.of(),
                                 Optional.empty(),
                                 4,
-                                21)),
+                                21,
+                                List.of()),
+                        List.of(-1L, 6L),
+                        500),
                 new TokenReply.Statistics(List.of(new KeyStatistics(
                         OBJECT,
                         new KeyTotals(Optional.of(BY), Optional.of(USES)),
@@ -574,7 +580,12 @@ class TravellingMessagesTest {
                         .with(KeyLimits.parse("sign=5/day,one-time-keys=32").orElseThrow())
                         .status(9)),
                 new TokenReply.ReservedForAnyKey(256, List.of(Octets.wrap(new byte[16]))),
-                new TokenReply.Renewed(4, 21, -7, new TokenPolicy(KeyPolicy.COMPATIBLE, List.of(Exemption.values()))),
+                new TokenReply.Renewed(
+                        4,
+                        21,
+                        -7,
+                        new TokenPolicy(KeyPolicy.COMPATIBLE, List.of(Exemption.values())),
+                        List.of(REVOCATION)),
                 new TokenReply.Described(new TokenDescription(view, 9, 4, 2, 1, 3, 0, 1, 5)),
                 new TokenReply.Inspected(new TokenDetails(
                         new TokenDescription(view, 9, 4, 2, 1, 3, 0, 1, 5),

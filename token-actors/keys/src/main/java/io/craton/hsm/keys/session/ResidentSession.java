@@ -6,6 +6,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyScope;
@@ -15,29 +16,27 @@ import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.keys.token.KeyCaller;
+import io.craton.hsm.keys.token.KeyWording;
 import java.time.Duration;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** An application's session with an unattended token, which serves many requests at once. Thread-safe. */
 final class ResidentSession {
     private final HsmService hsm;
     private final ApplicationId application;
     private final SessionHandle handle;
-    private final KeyNameCache names;
 
     /** The latest view. It has the label and the device that the token had at the login. */
     private volatile TokenView token;
-
-    /** The leased stamp at which the session was last found open, under its label. Stamps are not negative. */
-    private volatile long checkedStamp = -1;
 
     /** The token keeps the results from the lowest of these numbers on. Guarded by this, as are the next two fields. */
     private final NavigableSet<Long> unanswered = new TreeSet<>();
@@ -46,16 +45,9 @@ final class ResidentSession {
     private long usedNanos;
 
     /** Opens the session and logs in. If that fails, nothing stays open. */
-    ResidentSession(
-            HsmService hsm,
-            Peer.Named peer,
-            Principal principal,
-            TokenView token,
-            KeyNameCache names,
-            long deadlineNanos) {
+    ResidentSession(HsmService hsm, Peer.Named peer, Principal principal, TokenView token, long deadlineNanos) {
         this.hsm = hsm;
         this.token = token;
-        this.names = names;
         this.application = hsm.admit(peer).application();
         try {
             handle = Refusal.valueOf(ask(principal, deadlineNanos, new HsmRequest.OpenSession(token.slot(), true)));
@@ -86,8 +78,8 @@ final class ResidentSession {
         if (!principal.policy().sees(handle.slot())) {
             return false;
         }
-        OptionalLong stamp = hsm.leasedStamp(handle.slot());
-        if (stamp.isPresent() && stamp.getAsLong() == checkedStamp) {
+        // The application has no other session, so its login ends with this one.
+        if (hsm.isLoggedIn(application, handle.slot()) && hsm.hasSameToken(token.slot(), token.stamp())) {
             return true;
         }
         Outcome<?> view = ask(principal, deadlineNanos, new HsmRequest.GetSession(handle));
@@ -102,20 +94,12 @@ final class ResidentSession {
             }
             token = now;
         }
-        stamp.ifPresent(it -> checkedStamp = it);
         return true;
     }
 
-    private <T> Optional<T> cached(Class<T> type, KeySelector name, Principal principal, Supplier<Optional<T>> lookUp) {
-        OptionalLong leased = hsm.leasedStamp(handle.slot());
-        if (leased.isEmpty()) {
-            return lookUp.get();
-        }
-        return names.get(type, name, leased.getAsLong(), principal.policy()).or(() -> {
-            Optional<T> found = lookUp.get();
-            found.ifPresent(it -> names.put(name, it, leased.getAsLong(), principal.policy()));
-            return found;
-        });
+    private KeyQuestion.@Nullable Answer cached(KeyQuestion question, Principal principal) {
+        return hsm.cachedAnswer(application, handle.slot(), question, principal.policy())
+                .orElse(null);
     }
 
     KeyCaller caller(Principal principal, long deadlineNanos) {
@@ -132,13 +116,17 @@ final class ResidentSession {
 
             @Override
             public Optional<Key> key(KeySelector selector, Supplier<Optional<Key>> lookUp) {
-                return cached(Key.class, selector, principal, lookUp);
+                return cached(new KeyQuestion.Find(selector), principal) instanceof KeyQuestion.Found(Key key)
+                        ? Optional.of(key)
+                        : lookUp.get();
             }
 
             @Override
             public SearchPage found(String term, Supplier<SearchPage> search) {
-                return cached(SearchPage.class, KeySelector.name(term), principal, () -> Optional.of(search.get()))
-                        .orElseThrow();
+                KeyQuestion question = new KeyQuestion.Search(KeyWording.utf8(term), FoundObjects.START);
+                return cached(question, principal) instanceof KeyQuestion.Searched(SearchPage page)
+                        ? page
+                        : search.get();
             }
 
             @Override
@@ -160,7 +148,6 @@ final class ResidentSession {
     }
 
     void end() {
-        names.close();
         hsm.applicationEnded(application);
     }
 

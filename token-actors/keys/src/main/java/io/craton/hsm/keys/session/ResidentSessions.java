@@ -29,9 +29,6 @@ import java.util.concurrent.TimeUnit;
  * is idle. Applications do not share one, because crypto permits are queued by its owner. Thread-safe.
  */
 public final class ResidentSessions {
-    /** For the cached keys of all applications and tokens: several thousand keys with a few versions each. */
-    private static final int MAX_CACHED_BYTES = 16 << 20;
-
     /** Creating a token in another slot does not change the stamp of the only token. */
     private static final long RELISTING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -53,8 +50,6 @@ public final class ResidentSessions {
     private final HsmService hsm;
     private final int maxSessions;
     private final Semaphore room;
-    private final int maxCachedBytes;
-    private final Semaphore cacheRoom;
     private final Map<Application, Granted> grantedTokens = new ConcurrentHashMap<>();
     private final Map<Name, ResidentSession> sessions = new ConcurrentHashMap<>();
 
@@ -66,24 +61,13 @@ public final class ResidentSessions {
      * @param maxSessions for all applications and tokens together; each also takes room in its token
      */
     public ResidentSessions(HsmService hsm, int maxSessions) {
-        this(hsm, maxSessions, MAX_CACHED_BYTES);
-    }
-
-    public ResidentSessions(HsmService hsm, int maxSessions, int maxCachedBytes) {
         this.hsm = hsm;
         this.maxSessions = maxSessions;
         this.room = new Semaphore(maxSessions);
-        this.maxCachedBytes = maxCachedBytes;
-        this.cacheRoom = new Semaphore(maxCachedBytes);
     }
 
     int count() {
         return sessions.size();
-    }
-
-    /** The estimated heap of the cached keys. */
-    int cachedBytes() {
-        return maxCachedBytes - cacheRoom.availablePermits();
     }
 
     /** The labels of the granted tokens, sorted. This asks each of them. */
@@ -192,9 +176,7 @@ public final class ResidentSessions {
             throw Refusal.of(Fault.SESSION_COUNT, "This node has no room for another session. Try again later.");
         }
         try {
-            // No application can take all the room.
-            KeyNameCache names = new KeyNameCache(cacheRoom, maxCachedBytes / 2);
-            ResidentSession session = new ResidentSession(hsm, application, principal, token, names, deadlineNanos);
+            ResidentSession session = new ResidentSession(hsm, application, principal, token, deadlineNanos);
             sessions.put(name, session);
             return session;
         } catch (RuntimeException e) {

@@ -26,12 +26,12 @@ public interface KeyCaller {
         return Optional.empty();
     }
 
-    /** The result of {@code lookUp}, or an earlier one that the token has not changed since. */
+    /** The result of {@code lookUp}, or an earlier one that no change has altered since. */
     default Optional<Key> key(KeySelector selector, Supplier<Optional<Key>> lookUp) {
         return lookUp.get();
     }
 
-    /** As {@link #key}, for the first page of a search. An earlier result can lack objects that were created since. */
+    /** As {@link #key}, for the first page of a search. */
     default SearchPage found(String term, Supplier<SearchPage> search) {
         return search.get();
     }

@@ -45,8 +45,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -58,7 +56,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ResidentSessionsTest {
     private static final byte[] DATA = utf8("a message");
     private static final List<String> FOLLOWERS = List.of("n2", "n3");
-    private static final int CACHE_BYTES = 64 * 1024;
     private static final String USE = "keys=all allow=use";
 
     private final FakeCluster cluster;
@@ -67,7 +64,7 @@ class ResidentSessionsTest {
 
     ResidentSessionsTest(FakeCluster cluster) {
         this.cluster = cluster;
-        token = new UnattendedToken(cluster, CACHE_BYTES);
+        token = new UnattendedToken(cluster);
         key = token.generate("web", "ec");
     }
 
@@ -83,6 +80,10 @@ class ResidentSessionsTest {
 
     private Optional<String> defaultToken(String node) {
         return token.sessions(node).defaultToken(UnattendedToken.peer("shop"), token.policy(USE), deadline());
+    }
+
+    private boolean isLeased(String node) {
+        return cluster.service(node).hasSameToken(token.slot, Long.MAX_VALUE);
     }
 
     /** Returns when a signature by name is the only request on both followers. */
@@ -112,30 +113,14 @@ class ResidentSessionsTest {
     }
 
     @Test
-    void looksUpOnlyTheNameAgainAfterAnotherKeyWasDestroyed() {
-        // A renewal that overtakes the revocation makes a node drop everything, so a round can need more.
-        await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> {
-            warmUp();
-            token.at("n1").destroy(token.generate("short-lived", "aes"), true);
-            token.requests.clear();
-
-            assertThat(defaultToken("n2")).contains("demo");
-            sign("n2");
-
-            assertThat(token.requests).containsExactly("GetSession", "Find", "Sign");
-        });
-    }
-
-    @Test
     void seesARotationThatItMissedWhileItWasCutOff() {
         warmUp();
         cluster.cut("n3");
         token.at("n1").rotation().rotate(key, Duration.ofHours(1), Staging.NEVER);
 
-        assertThat(cluster.service("n3").leasedStamp(token.slot)).isEmpty();
+        assertThat(isLeased("n3")).isFalse();
         cluster.heal("n3");
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> cluster.service("n3").leasedStamp(token.slot).isPresent());
+        await().atMost(Duration.ofMinutes(1)).until(() -> isLeased("n3"));
         assertThat(sign("n3").version()).isEqualTo(2);
     }
 
@@ -189,7 +174,6 @@ class ResidentSessionsTest {
 
         FOLLOWERS.forEach(node -> assertRefused(() -> sign(node), ProblemKind.PIN_LOCKED, "was revoked"));
         assertThat(token.sessions("n2").count()).isZero();
-        assertThat(token.sessions("n2").cachedBytes()).isZero();
     }
 
     @Test
@@ -212,7 +196,7 @@ class ResidentSessionsTest {
 
         token.relabel("other");
 
-        assertThat(cluster.service("n3").leasedStamp(token.slot)).isEmpty();
+        assertThat(isLeased("n3")).isFalse();
         assertThat(first).succeedsWithin(Duration.ofMinutes(1));
     }
 
@@ -241,19 +225,6 @@ class ResidentSessionsTest {
         token.relabel("demo");
 
         FOLLOWERS.forEach(node -> assertRefused(() -> sign(node), ProblemKind.CONFLICT, "only unattended tokens"));
-    }
-
-    @Test
-    void keepsTheCachedKeysOfAnApplicationWithinHalfOfTheRoom() {
-        IntStream.range(0, 16).forEach(i -> token.generate("key-" + i, "ec"));
-        warmUp();
-        int before = token.sessions("n2").cachedBytes();
-
-        IntStream.range(0, 16)
-                .forEach(i -> token.at("n2", "shop", USE).operations().key("key-" + i));
-
-        assertThat(17 * before).isGreaterThan(CACHE_BYTES);
-        assertThat(token.sessions("n2").cachedBytes()).isBetween(before + 1, CACHE_BYTES / 2);
     }
 
     @Test
@@ -326,20 +297,5 @@ class ResidentSessionsTest {
                 () -> keys.generate("slow", KeySpec.named("rsa"), KeyProperties.DEFAULT),
                 ProblemKind.TOO_MANY_REQUESTS,
                 "waiting");
-    }
-
-    @Test
-    void aFullCacheKeepsTheNamesThatWereFoundLast() {
-        int maxBytes = 256 * 1024;
-        KeyNameCache cache = new KeyNameCache(new Semaphore(maxBytes), maxBytes);
-        List<String> names =
-                IntStream.range(0, 5000).mapToObj(it -> "key-" + it).toList();
-
-        names.forEach(it -> cache.put(KeySelector.name(it), key, 1, AccessPolicy.NONE));
-
-        Predicate<String> isCached = it ->
-                cache.get(Key.class, KeySelector.name(it), 1, AccessPolicy.NONE).isPresent();
-        assertThat(names.subList(4990, 5000)).allMatch(isCached);
-        assertThat(names.subList(0, 4000)).noneMatch(isCached);
     }
 }

@@ -203,14 +203,13 @@ public final class KeyRequestHandler {
             return ask(call, scope, question);
         }
         Requester by = requester(call, scope);
+        long asked = System.nanoTime();
+        // A reply without a leadership check is valid only if this node's lease covers it.
         return tokens.ask(call, scope.slot(), to -> new TokenMessage.LookUp(by, question, to))
                 .flatMap(reply ->
-                        isValid(call, token, reply) ? Outcome.done(reply.answer()) : ask(call, scope, question));
-    }
-
-    /** A reply without a leadership check is valid only if this node's lease covers it. */
-    private static boolean isValid(Call call, EdgeToken token, TokenReply.KeyReply reply) {
-        return !(reply instanceof TokenReply.LookedUp it) || token.storeIfLeased(call.application(), it);
+                        reply instanceof TokenReply.LookedUp it && !token.storeIfLeased(call, question, it, asked)
+                                ? ask(call, scope, question)
+                                : Outcome.done(reply.answer()));
     }
 
     private Outcome<ObjectPage> objects(Call call, KeyScope scope, ObjectQuery query) {

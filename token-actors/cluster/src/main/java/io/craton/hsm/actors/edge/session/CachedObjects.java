@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +39,17 @@ final class CachedObjects {
     private record Entry(EdgeObject object, Share share) {}
 
     private final Function<OwnerId, FootprintCharge> charges;
+    private final Consumer<ObjectHandle> removed;
     private final Map<ObjectHandle, Entry> entries = new ConcurrentHashMap<>();
     private final Map<OwnerId, Share> shares = new HashMap<>();
 
-    /** @param charges opens a new charge for an application */
-    CachedObjects(Function<OwnerId, FootprintCharge> charges) {
+    /**
+     * @param charges opens a new charge for an application
+     * @param removed is told of each object that is no longer cached
+     */
+    CachedObjects(Function<OwnerId, FootprintCharge> charges, Consumer<ObjectHandle> removed) {
         this.charges = charges;
+        this.removed = removed;
     }
 
     @Nullable
@@ -61,13 +67,24 @@ final class CachedObjects {
         remove(handle);
         Share share = shares.computeIfAbsent(owner, _ -> new Share(charges.apply(owner)));
         Footprint added = object.footprint();
-        while (!share.charge.tryResize(share.footprint.plus(added)) && share.footprint.heapBytes() > KEPT_BYTES) {
-            remove(share.handles.getFirst());
+        boolean mayDisplace = true;
+        while (mayDisplace && !share.charge.tryResize(share.footprint.plus(added))) {
+            mayDisplace = displaceOldest(owner);
         }
         share.handles.add(handle);
         share.footprint = share.footprint.plus(added);
         share.charge.resize(share.footprint);
         entries.put(handle, new Entry(object, share));
+    }
+
+    /** Closes the application's oldest object. Returns false if it has no more than it may always keep. */
+    boolean displaceOldest(OwnerId owner) {
+        Share share = shares.get(owner);
+        if (share == null || share.footprint.heapBytes() <= KEPT_BYTES) {
+            return false;
+        }
+        remove(share.handles.getFirst());
+        return true;
     }
 
     /** Closes the object, if it is cached. */
@@ -79,6 +96,7 @@ final class CachedObjects {
             share.footprint = share.footprint.minus(entry.object().footprint());
             share.charge.resize(share.footprint);
             entry.object().close();
+            removed.accept(handle);
         }
     }
 

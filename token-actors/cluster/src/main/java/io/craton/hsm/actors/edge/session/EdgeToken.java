@@ -2,29 +2,34 @@ package io.craton.hsm.actors.edge.session;
 
 import io.craton.hsm.actors.memory.FootprintCharge;
 import io.craton.hsm.actors.memory.NodeMemory;
-import io.craton.hsm.actors.protocol.EdgeMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.FifoCache;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.device.DeviceBinding;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.lease.HeldLease;
 import io.craton.hsm.core.lease.HeldLease.Entries;
+import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.lease.SearchCache;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects and logins of one token that this node caches under its lease. They may be used only while the lease is
+ * The objects, names and logins of one token that this node caches under its lease. They may be used only while the lease is
  * valid, which is checked before each use and again before its result is returned. Reads take no lock.
  */
 public final class EdgeToken {
@@ -44,6 +49,9 @@ public final class EdgeToken {
 
     /** The recorded states of the keys that copies were made from. */
     private final FifoCache<ObjectHandle, KeyStateGate.Original> originals = new FifoCache<>(MAX_ORIGINALS);
+
+    /** What the applications that are logged in have found by name. Changed only under the lock of this. */
+    private final Map<ApplicationId, KeyNameCache> names = new ConcurrentHashMap<>();
 
     private final SearchCache searches;
 
@@ -75,7 +83,8 @@ public final class EdgeToken {
         this.slot = slot;
         this.transit = transit;
         this.memory = memory;
-        this.objects = new CachedObjects(owner -> memory.forCachedObjects(owner, slot));
+        this.objects = new CachedObjects(
+                owner -> memory.forCachedObjects(owner, slot), object -> dropNamesWith(object.value()));
         this.searches = new SearchCache(System.nanoTime(), memory.forSearches(slot)::tryResize);
     }
 
@@ -110,12 +119,6 @@ public final class EdgeToken {
         return lease.stamp();
     }
 
-    /** The stamp and the validity come from the same lease. */
-    public OptionalLong leasedStamp() {
-        HeldLease held = lease;
-        return held.isValidAt(System.nanoTime()) ? OptionalLong.of(held.stamp()) : OptionalLong.empty();
-    }
-
     public boolean isLeased() {
         return lease.isValidAt(System.nanoTime());
     }
@@ -142,15 +145,26 @@ public final class EdgeToken {
         return isLeased() ? Optional.ofNullable(logins.get(application)) : Optional.empty();
     }
 
+    public boolean isUserUnderLease(ApplicationId application) {
+        return isLeased() && isUser(application);
+    }
+
+    /** See {@code HsmService.cachedAnswer}. The lease is checked first, as in {@link #original}. */
+    public KeyQuestion.@Nullable Answer cachedAnswer(
+            ApplicationId application, KeyQuestion question, AccessPolicy grants) {
+        HeldLease held = lease;
+        long now = System.nanoTime();
+        KeyNameCache cache = held.isValidAt(now) ? names.get(application) : null;
+        return cache == null ? null : cache.get(question, grants, now);
+    }
+
     private boolean isUser(ApplicationId application) {
         return logins.get(application) == Role.USER;
     }
 
     /** Applies a renewal that was requested at {@code askedNanos}. */
     public synchronized void renewed(TokenReply.Renewed reply, long askedNanos) {
-        HeldLease before = lease;
-        granted(reply.term(), reply.stamp(), askedNanos);
-        if (lease != before) {
+        if (granted(reply.term(), reply.stamp(), reply.missed(), askedNanos)) {
             grant = reply.grant();
         }
         if (!closed && lease.covers(reply.term(), reply.stamp())) {
@@ -158,16 +172,21 @@ public final class EdgeToken {
         }
     }
 
-    private void granted(long term, long stamp, long askedNanos) {
-        if (!closed) {
-            apply(lease.granted(term, stamp, askedNanos), List.of(), List.of());
+    /** Returns whether the grant has changed the lease. */
+    private boolean granted(long term, long stamp, List<Revocation> missed, long askedNanos) {
+        if (closed) {
+            return false;
         }
+        missed.forEach(revocation -> revoked(term, revocation));
+        HeldLease before = lease;
+        apply(before.granted(term, stamp, askedNanos));
+        return lease != before;
     }
 
     /** Drops everything and ends the lease. Returns the grant to release at the leader. */
     public synchronized Grant giveBack() {
         Grant latest = new Grant(lease.term(), grant);
-        apply(lease.givenBack(System.nanoTime()), List.of(), List.of());
+        apply(lease.givenBack(System.nanoTime()));
         searches.clear();
         return latest;
     }
@@ -187,7 +206,7 @@ public final class EdgeToken {
      */
     synchronized void store(ApplicationId application, TokenReply.LeasedObject reply, long askedNanos) {
         if (reply.granted()) {
-            granted(reply.term(), reply.stamp(), askedNanos);
+            granted(reply.term(), reply.stamp(), reply.missed(), askedNanos);
         }
         if (!lease.covers(reply.term(), reply.stamp())) {
             return;
@@ -214,10 +233,50 @@ public final class EdgeToken {
         objects.put(application.owner(), reply.object(), object);
     }
 
-    /** Caches the object. Returns false unless a valid lease covers the reply, which may then be a deposed leader's. */
-    public synchronized boolean storeIfLeased(ApplicationId application, TokenReply.LookedUp reply) {
-        store(application, reply.object(), System.nanoTime());
-        return isLeased() && lease.covers(reply.object().term(), reply.object().stamp());
+    /**
+     * Caches the object, and for an application also the answer. Returns false unless a valid lease covers the reply, which
+     * may then be a deposed leader's, or older than a revocation.
+     */
+    public synchronized boolean storeIfLeased(
+            Call call, KeyQuestion question, TokenReply.LookedUp reply, long askedNanos) {
+        ApplicationId application = call.application();
+        store(application, reply.object(), askedNanos);
+        if (!isLeased() || !lease.covers(reply.object().term(), reply.object().stamp())) {
+            return false;
+        }
+        // Nobody waits until this node knows of a login, so only the end of one is sure to drop these entries in time.
+        if (isUser(application) && call.principal() instanceof Principal.Application) {
+            keepAnswer(call, question, reply, askedNanos);
+        }
+        return true;
+    }
+
+    private void keepAnswer(Call call, KeyQuestion question, TokenReply.LookedUp reply, long askedNanos) {
+        OwnerId owner = call.application().owner();
+        ObjectHandle handle = reply.object().object();
+        EdgeObject object = Objects.requireNonNull(objects.get(handle));
+        KeyNameCache cache =
+                names.computeIfAbsent(call.application(), _ -> new KeyNameCache(memory.forCachedNames(owner, slot)));
+        cache.put(
+                question,
+                new CachedAnswer(reply, object, askedNanos),
+                call.policy(),
+                () -> objects.displaceOldest(owner));
+        if (!object.isLive()) {
+            cache.forget(handle.value());
+        }
+    }
+
+    private void dropNamesWith(long mark) {
+        names.values().forEach(cache -> cache.forget(mark));
+    }
+
+    private void dropLogin(ApplicationId application) {
+        logins.remove(application);
+        KeyNameCache cache = names.remove(application);
+        if (cache != null) {
+            cache.close();
+        }
     }
 
     /** The token's policy, if this node knows it for certain. The lease is checked first, as in {@link #original}. */
@@ -234,7 +293,7 @@ public final class EdgeToken {
 
     /** Caches the recorded state of a key, in the same way as an object. */
     synchronized void store(TokenReply.LeasedKeyState reply, long askedNanos) {
-        granted(reply.term(), reply.stamp(), askedNanos);
+        granted(reply.term(), reply.stamp(), reply.missed(), askedNanos);
         if (lease.covers(reply.term(), reply.stamp())) {
             originals.put(reply.key(), new KeyStateGate.Original(reply.validity(), reply.isLimited()));
         }
@@ -254,27 +313,27 @@ public final class EdgeToken {
     /**
      * Drops the revoked entries, after which the revocation may be confirmed. Returns false if it was already known.
      */
-    public synchronized boolean revoked(EdgeMessage.Revoke message) {
+    public synchronized boolean revoked(long term, Revocation revocation) {
         HeldLease before = lease;
-        apply(
-                before.revoked(message.term(), message.fromStamp(), message.toStamp()),
-                message.objects(),
-                message.applications());
+        HeldLease.Revision revision = before.revoked(term, revocation.fromStamp(), revocation.toStamp());
+        if (revision.entries() == Entries.DROP_NAMED) {
+            revocation.applications().forEach(this::dropLogin);
+            revocation.marks().forEach(this::dropNamesWith);
+            revocation.objects().forEach(originals::remove);
+            revocation.objects().forEach(objects::remove);
+        }
+        apply(revision);
         return lease != before;
     }
 
-    private void apply(
-            HeldLease.Revision revision, List<ObjectHandle> namedObjects, List<ApplicationId> namedApplications) {
+    private void apply(HeldLease.Revision revision) {
         if (revision.entries() == Entries.DROP_ALL) {
+            names.keySet().forEach(this::dropLogin);
             objects.clear();
             logins.clear();
             originals.clear();
             policy = null;
             clearedStamp = revision.lease().stamp();
-        } else if (revision.entries() == Entries.DROP_NAMED) {
-            namedApplications.forEach(logins::remove);
-            namedObjects.forEach(originals::remove);
-            namedObjects.forEach(objects::remove);
         }
         lease = revision.lease();
     }
