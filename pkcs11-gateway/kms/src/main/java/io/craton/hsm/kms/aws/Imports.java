@@ -15,11 +15,10 @@ import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.keys.lifecycle.WrappedImport;
-import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.keys.transfer.TransportKeys;
-import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.Json;
 import java.util.List;
 import java.util.Optional;
@@ -103,9 +102,13 @@ final class Imports {
         }
         int bits = Integer.parseInt(spec.size());
         Key wrappingKey = new DeferredImport(call.keys(), key.id()).wrappingKey(wrapping.mechanism, bits);
-        Octets info = call.keys().publicKey(wrappingKey, KeyOperations.CURRENT).info();
+        Octets info = publicKey(wrappingKey);
         ImportToken token = new ImportToken(key.id(), wrapping, bits, TransportKeys.fingerprint(info));
         return new Prepared(call.arn(key), Json.write(token), info.toByteArray(), AwsKey.deletionSeconds(wrappingKey));
+    }
+
+    private static Octets publicKey(Key wrappingKey) {
+        return wrappingKey.main().bytes(AttributeType.PUBLIC_KEY_INFO);
     }
 
     /** The value is unwrapped for the key as it was read, so this begins again if another import came first. */
@@ -138,12 +141,12 @@ final class Imports {
         }
         ImportToken token = token(AwsMessage.sized("ImportToken", request.importToken(), MAX_BYTES), key);
         DeferredImport steps = new DeferredImport(call.keys(), key.id());
-        TokenObject wrappingKey = steps.findWrappingKey(token.wrapping.mechanism, token.bits)
-                .filter(it -> TransportKeys.fingerprint(it.publicKey()).equals(token.fingerprint))
+        Key wrappingKey = steps.findWrappingKey(token.wrapping.mechanism, token.bits)
+                .filter(it -> TransportKeys.fingerprint(publicKey(it)).equals(token.fingerprint))
                 .orElseThrow(() -> AwsError.EXPIRED_IMPORT_TOKEN.because(
                         "The wrapping key no longer exists. Call GetParametersForImport again."));
         var wrapped = new WrappedImport.Wrapped(token.wrapping.mechanism, token.wrapping.hash, material);
-        var value = new DeferredImport.Material(wrappingKey, wrapped, validTo);
+        var value = new DeferredImport.Material(wrappingKey.main().handle(), wrapped, validTo);
         Optional<Integer> version = isRotation
                 ? steps.stage(key.withMaterial().key(), key.spec().spec, value)
                 : steps.complete(key.key(), key.spec().spec, value, it -> meant.orElse(it) == it);

@@ -10,6 +10,7 @@ import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.VersionOptions;
+import io.craton.hsm.core.repeat.RepeatRefusal;
 import io.craton.hsm.core.usage.KeyUser;
 import java.time.Duration;
 import java.util.List;
@@ -83,7 +84,8 @@ final class Rotations {
             rotated = key.provided(AwsRequirement.NOT_EXTERNAL)
                     .changedBy(it -> call.keys().rotation().rotate(it, VersionOptions.NEXT));
         } catch (Refusal refusal) {
-            if (!refusal.is(AwsRefusal.EXTERNAL)) {
+            // A repetition is recognised before its preconditions, and the first attempt may have promoted.
+            if (!refusal.is(AwsRefusal.EXTERNAL) && !refusal.is(RepeatRefusal.SEVERAL_CHANGES)) {
                 throw refusal;
             }
             rotated = promote(call, key);

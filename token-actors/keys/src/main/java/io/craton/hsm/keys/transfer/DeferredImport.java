@@ -1,15 +1,13 @@
 package io.craton.hsm.keys.transfer;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.aws.AwsRefusal;
 import io.craton.hsm.core.aws.AwsRequirement;
 import io.craton.hsm.core.aws.PendingImport;
 import io.craton.hsm.core.aws.SameMaterial;
-import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.CreationBasis;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
@@ -34,19 +32,16 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.StableIdentity;
+import io.craton.hsm.core.repeat.RepeatRefusal;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.exchange.SessionKeys;
 import io.craton.hsm.keys.lifecycle.WrappedImport;
 import io.craton.hsm.keys.token.ObjectCreator;
-import io.craton.hsm.keys.token.TokenObject;
-import io.craton.hsm.keys.token.TokenRefusals;
 import io.craton.hsm.keys.use.KeyEstablishment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntPredicate;
-import java.util.stream.Stream;
 
 /**
  * A two-step import, as in AWS KMS: the key is declared first, and its value arrives later. Until then, a
@@ -59,7 +54,8 @@ public record DeferredImport(KeyService keys, String name) {
 
     private static final String SUFFIX = Placeholder.IMPORT_SUFFIX;
 
-    private static final Duration WRAPPING_KEY_LIFETIME = Duration.ofDays(1);
+    private static final KeyChange END_OF_WRAPPING_KEY =
+            new KeyChange.ScheduleDeletion(Duration.ofDays(1).toMillis(), false);
 
     /** @param texts the tags, the description and the AWS policy of the key */
     public Key announce(KeySpec spec, KeyPurpose purpose, List<KeyEdit> texts) {
@@ -84,28 +80,46 @@ public record DeferredImport(KeyService keys, String name) {
 
     /** A key that can only unwrap with the mechanism. It is destroyed a day after the last call. */
     public Key wrappingKey(Mechanism mechanism, int bits) {
-        String label = wrappingLabel(mechanism, bits);
-        Attributes named = TransportKeys.privateKey(label, restrictions(mechanism));
-        require(
-                named,
-                "schedule the deletion of the wrapping key " + Wording.quote(label),
-                Right.LIFECYCLE,
-                Right.DESTROY);
-        TokenObject key = new TransportKeys(keys).prepare(label, bits, restrictions(mechanism));
-        return keys.scheduleDeletion(keys.find(key.handle()), WRAPPING_KEY_LIFETIME);
+        Optional<Key> known = findWrappingKey(mechanism, bits);
+        if (known.isPresent()) {
+            return kept(known.get());
+        }
+        KeyCreation creation = KeyCreation.DEFAULT.followedBy(List.of(END_OF_WRAPPING_KEY));
+        try {
+            return new TransportKeys(keys)
+                    .generate(wrappingLabel(mechanism, bits), bits, restrictions(mechanism), creation);
+        } catch (Refusal refusal) {
+            // A simultaneous request may have generated it.
+            return kept(Optional.of(refusal)
+                    .filter(it -> it.is(KeyRefusal.NAME_TAKEN))
+                    .flatMap(_ -> asWrappingKey(
+                            keys.lookUp(KeySelector.name(wrappingLabel(mechanism, bits))), mechanism, bits))
+                    .orElseThrow(() -> refusal));
+        }
     }
 
-    /** The token checks the rights again. This check keeps a refused request from leaving the objects of its first steps. */
-    private void require(Attributes object, String action, Right... rights) {
-        if (!Stream.of(rights).allMatch(it -> keys.token().permits(it, object))) {
-            throw TokenRefusals.notGranted(
-                    Fault.ACTION_PROHIBITED, action, String.join(",", Right.words(Set.of(rights))));
+    private Key kept(Key wrappingKey) {
+        try {
+            return keys.changed(KeyTarget.of(wrappingKey), END_OF_WRAPPING_KEY);
+        } catch (Refusal refusal) {
+            if (!refusal.is(RepeatRefusal.SEVERAL_CHANGES)) {
+                throw refusal;
+            }
+            // An earlier attempt of this request has generated it, and scheduled its end.
+            return keys.find(wrappingKey.selected());
         }
     }
 
     /** Empty if there was no such {@link #wrappingKey}, or if it has been destroyed. */
-    public Optional<TokenObject> findWrappingKey(Mechanism mechanism, int bits) {
-        return new TransportKeys(keys).find(wrappingLabel(mechanism, bits), restrictions(mechanism));
+    public Optional<Key> findWrappingKey(Mechanism mechanism, int bits) {
+        return asWrappingKey(
+                keys.operations().lookUp(KeySelector.name(wrappingLabel(mechanism, bits))), mechanism, bits);
+    }
+
+    /** Any other key with the name could decrypt the material, or have a known value. */
+    private Optional<Key> asWrappingKey(Optional<Key> named, Mechanism mechanism, int bits) {
+        Attributes wanted = TransportKeys.privateKey(wrappingLabel(mechanism, bits), restrictions(mechanism));
+        return named.filter(it -> it.main().attributes().matches(wanted));
     }
 
     /**
@@ -132,7 +146,7 @@ public record DeferredImport(KeyService keys, String name) {
      *
      * @param validToMillis from which it cannot be used until it is imported again, or {@link VersionConstraints#NEVER}
      */
-    public record Material(TokenObject wrappingKey, WrappedImport.Wrapped wrapped, long validToMillis) {}
+    public record Material(ObjectHandle wrappingKey, WrappedImport.Wrapped wrapped, long validToMillis) {}
 
     /** What a wrapped value is. */
     private record Inspected(KeySpec spec, Octets check) {
@@ -174,7 +188,7 @@ public record DeferredImport(KeyService keys, String name) {
             }
             List<KeyEdit> end = List.of(new KeyEdit.SoftDeletionAt(material.validToMillis()));
             VersionOptions next = VersionOptions.NEXT.staging(Staging.ALWAYS).with(end, Attributes.NONE);
-            Key added = new WrappedImport(keys.namedKeys(), material.wrappingKey()::handle)
+            Key added = new WrappedImport(keys.namedKeys(), material::wrappingKey)
                     .addVersion(asRead(key), next, material.wrapped());
             return Optional.of(added.selectedVersion().number());
         });
@@ -185,8 +199,7 @@ public record DeferredImport(KeyService keys, String name) {
         WrappedImport.Wrapped wrapped = material.wrapped();
         Attributes facts = WrappedImport.explained(
                 spec.toString(),
-                () -> new SessionKeys(keys)
-                        .inspect(spec.type(), wrapped.use(material.wrappingKey().handle()), wrapped.value()));
+                () -> new SessionKeys(keys).inspect(spec.type(), wrapped.use(material.wrappingKey()), wrapped.value()));
         Octets check = StableIdentity.importCheckOf(facts)
                 .orElseThrow(() -> Refusal.conflict("The token has no check value for keys of this type and length."));
         Optional<KeySpec> found =
@@ -230,7 +243,7 @@ public record DeferredImport(KeyService keys, String name) {
                 .withPart(value.spec().type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY, own)
                 .with(List.of(new KeyEdit.ImportOnly(true), new KeyEdit.SoftDeletionAt(material.validToMillis())));
         KeyEstablishment.NewKey key = new KeyEstablishment.NewKey(name, value.spec(), properties);
-        OperationSpec use = material.wrapped().use(material.wrappingKey().handle());
+        OperationSpec use = material.wrapped().use(material.wrappingKey());
         // The value was inspected, so its size needs no second check.
         keys.token()
                 .create(

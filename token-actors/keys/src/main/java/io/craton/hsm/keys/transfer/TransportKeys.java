@@ -129,20 +129,15 @@ public record TransportKeys(KeyService keys) {
         return prepare(label.text(), BITS, Attributes.NONE);
     }
 
-    /**
-     * Also for the labels that the key service makes itself, which may be reserved.
-     *
-     * @param only restrictions of the private key that replace those of a transport key
-     */
+    /** Also for the labels that the key service makes itself, which may be reserved. See {@link #generate}. */
     TokenObject prepare(String label, int bits, Attributes only) {
-        return find(label, only).orElseGet(() -> generate(label, bits, only));
+        return keys.token().search(privateKey(label, only)).stream()
+                .findFirst()
+                .orElseGet(() -> TokenObject.of(
+                        generate(label, bits, only, KeyCreation.DEFAULT).main()));
     }
 
-    Optional<TokenObject> find(String label, Attributes only) {
-        return keys.token().search(privateKey(label, only)).stream().findFirst();
-    }
-
-    /** The attributes by which the result of {@link #prepare} is known. */
+    /** The attributes by which the result of {@link #generate} is known. */
     static Attributes privateKey(String label, Attributes only) {
         return OWN.toBuilder()
                 .putAll(only)
@@ -150,7 +145,8 @@ public record TransportKeys(KeyService keys) {
                 .build();
     }
 
-    private TokenObject generate(String label, int bits, Attributes only) {
+    /** @param only restrictions of the private key that replace those of a transport key */
+    Key generate(String label, int bits, Attributes only, KeyCreation creation) {
         Attributes identity = ObjectCreator.identity(label, ObjectCreator.randomId());
         Attributes publicKey = identity.toBuilder()
                 .putAll(PUBLIC_KEY)
@@ -160,16 +156,15 @@ public record TransportKeys(KeyService keys) {
                 .build();
         Attributes privateKey =
                 identity.toBuilder().putAll(PRIVATE_KEY).putAll(only).build();
-        return keys.object(keys.token()
-                .create(
+        return keys.token()
+                .createKey(
                         label,
-                        KeyCreation.DEFAULT,
+                        creation,
                         session -> new HsmRequest.GenerateKeyPair(
                                 session,
                                 Mechanism.RSA_PKCS_KEY_PAIR_GEN,
                                 Template.of(publicKey),
-                                Template.of(privateKey)))
-                .privateKey());
+                                Template.of(privateKey)));
     }
 
     /** Reads the public key of another token's transport key, and checks it against the confirmed fingerprint. */
