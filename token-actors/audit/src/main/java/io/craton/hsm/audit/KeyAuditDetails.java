@@ -60,13 +60,14 @@ final class KeyAuditDetails {
             HsmRequest<?> request, AuditAction whole, Outcome<?> outcome, KeyReport report, RecordNames names) {
         if (!(request instanceof KeyRequest.Change || request instanceof KeyRequest.ChangeSecret)) {
             SlotId slot = RequestDescription.of(request).slot();
+            KeyReport.Added described = addsVersion(request) ? addition(report).orElse(null) : null;
             AuditAction own = located(request, whole, outcome, report, names);
             return slot == null || !outcome.isDone()
                     ? List.of(own)
                     : Stream.concat(
                                     Stream.of(own),
                                     report.steps().stream()
-                                            .filter(it -> !(it instanceof KeyReport.Added))
+                                            .filter(it -> !it.equals(described))
                                             .map(it -> of(it, slot)))
                             .toList();
         }
@@ -84,6 +85,12 @@ final class KeyAuditDetails {
                 .map(it -> it.with(objects(objects)))
                 .toList();
         return asked.isEmpty() ? List.of(whole) : asked;
+    }
+
+    private static boolean addsVersion(HsmRequest<?> request) {
+        return request instanceof KeyRequest.Adding
+                || request instanceof KeyRequest.RotateIfDue
+                || request instanceof KeyRequest.Unwrap;
     }
 
     /** Only the leader knows which version a new one follows. */
@@ -143,6 +150,11 @@ final class KeyAuditDetails {
         SlotId slot = request.scope().slot();
         return switch (change) {
             case KeyChange.Single it -> Stream.of(about(of(it), request, report, names));
+            case KeyChange.RequireAbsent _ -> Stream.empty();
+            case KeyChange.OfOlderVersions it ->
+                it.steps()
+                        .map(step -> about(of(step), slot, request.target(), names)
+                                .with(List.of(detail("before_version", it.number()))));
             case KeyChange.Promote it -> it.steps().map(step -> about(of(step), request, report, names));
             case KeyChange.All it -> it.changes().stream().flatMap(each -> asked(each, request, report, names));
             // The selected version is not the one that changes, so the record names the key without a handle.

@@ -150,7 +150,8 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      * Stores the next version from a given value. A key gets its public key, and the other attributes of a generated
      * version. The token sets the labels.
      *
-     * @param templates a private key with its certificates, a secret key, or a data object
+     * @param templates a private key with its certificates, a secret key, or a data object. Further keys become further
+     *     versions, with {@link VersionOptions#ofHistory}.
      */
     record AddVersion(SessionHandle session, KeyTarget target, VersionOptions options, List<Template> templates)
             implements Adding {

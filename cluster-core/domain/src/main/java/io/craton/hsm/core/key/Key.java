@@ -50,6 +50,9 @@ public record Key(
     /** The {@link #origin} of a key that an operator has generated. */
     public static final String GENERATED = "generated";
 
+    /** How long a rotation keeps the previous version active, unless its caller or a schedule chooses. */
+    public static final Duration DEFAULT_OVERLAP = Duration.ofDays(7);
+
     /** A key has at most one staged and one current version. */
     public enum Stage {
         /** Waits for an operator to make it current. */
@@ -367,7 +370,7 @@ public record Key(
 
     /** The overlap of a rotation whose caller chooses none. */
     public Duration defaultOverlap() {
-        return overlapOr(Duration.ofDays(7));
+        return overlapOr(DEFAULT_OVERLAP);
     }
 
     /** The overlap of the key's schedule, if it has one. */

@@ -26,6 +26,8 @@ public sealed interface KeyChange {
             case All it -> it.changes().stream().flatMap(KeyChange::steps);
             case OfVersions it -> it.change().steps();
             case OfOther it -> it.change().steps();
+            case OfOlderVersions it -> it.change().steps();
+            case RequireAbsent _ -> Stream.empty();
             case Promote _ -> Stream.of(new CompleteRotation(RotationSchedule.MAX_MILLIS, false));
             case Either it -> Stream.concat(it.ifMet().steps(), it.otherwise().steps());
             case Single it -> Stream.of(it);
@@ -58,6 +60,12 @@ public sealed interface KeyChange {
 
     /** Makes one of two changes. A request without an answer is recorded as the first, which should be the usual one. */
     record Either(Precondition condition, KeyChange ifMet, KeyChange otherwise) implements KeyChange {}
+
+    /** Changes each version before the one with this number, oldest first, or none. */
+    record OfOlderVersions(int number, KeyChange change) implements KeyChange {}
+
+    /** Changes nothing, and is refused as OTHER_EXISTS if the requester finds this key. */
+    record RequireAbsent(KeyTarget other) implements KeyChange {}
 
     /** Changes another key, as a part of the same command. */
     record OfOther(KeyTarget target, KeyChange change) implements KeyChange {}

@@ -13,13 +13,16 @@ import java.util.Optional;
  * @param ignoresCase whether the label is also taken if another key has it with other capital letters
  * @param then changes of the new key that are made together with its creation, with the rights that they need
  * @param basis for a placeholder, and for the key that replaces one
+ * @param hasHistory whether each further private or secret key among the objects begins a further version. The result
+ *     lists only the objects of the first.
  */
 public record KeyCreation(
         int firstVersion,
         List<KeyEdit> edits,
         boolean ignoresCase,
         List<KeyChange> then,
-        Optional<CreationBasis> basis) {
+        Optional<CreationBasis> basis,
+        boolean hasHistory) {
     /** A key that begins with version 1. */
     public static final KeyCreation DEFAULT = new KeyCreation(1);
 
@@ -28,7 +31,7 @@ public record KeyCreation(
     }
 
     public KeyCreation(int firstVersion, List<KeyEdit> edits) {
-        this(firstVersion, edits, false, List.of(), Optional.empty());
+        this(firstVersion, edits, false, List.of(), Optional.empty(), false);
     }
 
     public KeyCreation {
@@ -39,18 +42,23 @@ public record KeyCreation(
     }
 
     public KeyCreation with(List<KeyEdit> chosen) {
-        return new KeyCreation(firstVersion, chosen, ignoresCase, then, basis);
+        return new KeyCreation(firstVersion, chosen, ignoresCase, then, basis, hasHistory);
     }
 
     public KeyCreation ignoringCase(boolean chosen) {
-        return new KeyCreation(firstVersion, edits, chosen, then, basis);
+        return new KeyCreation(firstVersion, edits, chosen, then, basis, hasHistory);
     }
 
     public KeyCreation followedBy(List<KeyChange> chosen) {
-        return new KeyCreation(firstVersion, edits, ignoresCase, chosen, basis);
+        return new KeyCreation(firstVersion, edits, ignoresCase, chosen, basis, hasHistory);
     }
 
     public KeyCreation basedOn(CreationBasis.Relation relation, KeyTarget key) {
-        return new KeyCreation(firstVersion, edits, ignoresCase, then, Optional.of(new CreationBasis(relation, key)));
+        return new KeyCreation(
+                firstVersion, edits, ignoresCase, then, Optional.of(new CreationBasis(relation, key)), hasHistory);
+    }
+
+    public KeyCreation withHistory() {
+        return new KeyCreation(firstVersion, edits, ignoresCase, then, basis, true);
     }
 }

@@ -36,6 +36,15 @@ public enum KeyRefusal implements Reason.WithFault {
     TOO_MANY_VERSIONS("The key has " + VersionLedger.MAX_VERSIONS + " versions. Destroy some old ones."),
     TOO_LARGE("The token is full, or the key has too many public keys and certificates."),
     CHANGED("The key was changed while its successor was generated. Try again."),
+    OTHER_UID("The key or secret has another uid, so it is not the one that you have seen. Nothing was changed."),
+    NO_SUCH_VERSION(Fault.ARGUMENTS_BAD, "The key or secret has no such version."),
+    NOT_READABLE("The key is not exportable."),
+    OTHER_EXISTS("Another key or a setting of the token rules out this change."),
+    VERSIONS_IN_USE("Set the minimum encryption and decryption versions to the oldest version that you keep, or higher,"
+            + " before you destroy the older versions."),
+    INVALID_OLDEST(
+            Fault.ARGUMENTS_BAD,
+            "The oldest version to keep must be between the oldest and the latest one of the key."),
     NO_NEW_VALUE(Fault.ARGUMENTS_BAD, "The request has no value for the new version."),
     NOT_IMPORTED("The latest version of the key was generated, so it takes no imported versions."),
     WOULD_BE_READABLE("The key is exportable, so a wrapped version of it would be readable. Rotate it."),

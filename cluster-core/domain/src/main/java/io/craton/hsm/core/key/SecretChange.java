@@ -40,11 +40,18 @@ public sealed interface SecretChange {
         }
     }
 
-    /** Edits the secret. If there is none, the object becomes a secret that has only settings. */
-    record Configure(List<KeyEdit> edits, List<KeyEdit> ofNewSecret) implements SecretChange {
+    /**
+     * Edits the secret.
+     *
+     * @param resets further edits, which need no right unless they change something
+     * @param creates whether the object becomes a secret that has only settings, if there is none
+     */
+    record Configure(List<KeyEdit> edits, List<KeyEdit> resets, boolean creates, List<KeyEdit> ofNewSecret)
+            implements SecretChange {
         @Override
         public Stream<KeyChange> changes() {
-            return Stream.of(new KeyChange.Edit(edits, false));
+            return Stream.of(new KeyChange.Edit(
+                    Stream.concat(edits.stream(), resets.stream()).toList(), false));
         }
     }
 

@@ -42,6 +42,16 @@ public record VersionOptions(
         this(ifVersion, overlapMillis, staging, List.of());
     }
 
+    /** For a version that another system has made after the one with this number. */
+    public static VersionOptions ofHistory(int predecessor) {
+        return NEXT.after(predecessor).staging(Staging.NEVER);
+    }
+
+    /** Whether the caller needs exactly the next number for its version, even if the key has its value already. */
+    public boolean needsNextNumber() {
+        return ifVersion != ANY_VERSION && staging == Staging.NEVER;
+    }
+
     /** Only if this version is the current one. */
     public VersionOptions after(int version) {
         return new VersionOptions(version, overlapMillis, prefersSchedule, staging, edits, size, then, pinned);

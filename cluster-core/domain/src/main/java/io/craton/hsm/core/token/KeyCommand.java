@@ -123,7 +123,7 @@ public sealed interface KeyCommand {
      *
      * @param options empty to take them from the rotation schedule, which must be due
      * @param plan what the objects were made from; refused as CHANGED if it is out of date
-     * @param objects the main part first. A node that could make none sends the command all the same, to get the result of
+     * @param objects the main part first. Each further private or secret key begins a further version. A node that could make none sends the command all the same, to get the result of
      *     an earlier attempt or a refusal that is true. NO_NEW_VALUE says that there is neither.
      * @param isSupplied whether the requester has given the value
      * @param isStaged whether to stage it whatever the schedule says

@@ -1,18 +1,29 @@
 package io.craton.hsm.core.token;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyQuestion;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyReport;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.SecretChange;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.ObjectClass;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The decision about a {@link KeyCommand}, with what its answer needs. */
 public record KeyDecision(KeyCommand command, KeyClock clock, Decision<TokenEvent> decision, KeyReport report) {
+    /** What an answer may spend on the public keys of older versions. It is enough for 230 of RSA-4096. */
+    private static final int MAX_PUBLIC_KEY_BYTES = 128 * 1024;
+
     /**
      * The answer to a command that is carried out, now or earlier.
      *
@@ -21,7 +32,7 @@ public record KeyDecision(KeyCommand command, KeyClock clock, Decision<TokenEven
     public KeyChangeResult result(TokenKeys after, List<ObjectHandle> objects) {
         KeyViews views = new KeyViews(after, command.by(), clock);
         Optional<Key> key = selectsNew(command) ? created(after, views, objects) : changed(views, objects);
-        return new KeyChangeResult(key, objects, report);
+        return new KeyChangeResult(key.map(it -> withPublicKeys(after, it)), objects, report);
     }
 
     /** Whether the answer is about the key or version that the command adds. */
@@ -29,6 +40,49 @@ public record KeyDecision(KeyCommand command, KeyClock clock, Decision<TokenEven
         return command instanceof KeyCommand.Create
                 || command instanceof KeyCommand.AddVersion
                 || (command instanceof KeyCommand.ChangeSecret it && it.change() instanceof SecretChange.Write);
+    }
+
+    /** The answer to a refused command. If the name of a new key is taken, it has the key that the requester finds by it. */
+    public KeyChangeResult refusal(TokenKeys keys) {
+        Optional<Key> holder =
+                command instanceof KeyCommand.Create it && decision.equals(Decision.refused(KeyRefusal.NAME_TAKEN))
+                        ? keys.read(keys.numbered(it.objects())).stream()
+                                .findFirst()
+                                .flatMap(part -> namesake(keys, part, it.creation()))
+                        : Optional.empty();
+        return new KeyChangeResult(holder.map(it -> withPublicKeys(keys, it)), List.of(), report);
+    }
+
+    private Optional<Key> namesake(TokenKeys keys, Key.Part part, KeyCreation creation) {
+        KeySelector.Named name = new KeySelector.Named(
+                new String(part.label().toByteArray(), StandardCharsets.UTF_8), part.kind(), creation.ignoresCase());
+        return new KeyViews(keys, command.by(), clock).answer(new KeyQuestion.Find(name))
+                        instanceof KeyQuestion.Found(Key key)
+                ? Optional.of(key).filter(name::isNameOf)
+                : Optional.empty();
+    }
+
+    /** Transit's answers list the public key of every version, which a view has only for two. Newer ones come first. */
+    private static Key withPublicKeys(TokenKeys keys, Key key) {
+        List<Key.Version> versions = new ArrayList<>(key.versions());
+        int bytes = 0;
+        for (int i = versions.size() - 1; i >= 0 && bytes < MAX_PUBLIC_KEY_BYTES; i--) {
+            Key.Version version = versions.get(i);
+            Key.Part main = version.main();
+            if (main.is(ObjectClass.PRIVATE_KEY)
+                    && main.bytes(AttributeType.PUBLIC_KEY_INFO).isEmpty()) {
+                Octets info = keys.part(main.handle()).orElse(main).bytes(AttributeType.PUBLIC_KEY_INFO);
+                List<Key.Part> parts = new ArrayList<>(version.parts());
+                parts.set(
+                        0,
+                        main.with(main.attributes().toBuilder()
+                                .put(AttributeType.PUBLIC_KEY_INFO, info)
+                                .build()));
+                versions.set(i, version.with(List.copyOf(parts)));
+                bytes += info.length();
+            }
+        }
+        return new Key(key.id(), List.copyOf(versions), key.selected(), key.schedule(), key.deletion());
     }
 
     /** A new public key or certificate may have joined an older key. */

@@ -101,12 +101,13 @@ final class KeyTransaction {
             case KeyCommand.Create it
             when it.creation().basis().isPresent() ->
                 new PlaceholderDecisions(this, it).decide(it.creation().basis().get());
-            case KeyCommand.Create it -> create(it.objects(), it.creation());
+            case KeyCommand.Create it -> new VersionSequence(this).create(it);
             // The object may be gone, or be one that only a later backup has.
             case KeyCommand.Apply it
             when it.change() instanceof KeyChange.RepeatState && target.isPresent() -> apply(target.get(), it.change());
             case KeyCommand.Apply it -> findTarget(it.target()).flatMap(key -> apply(key, it.change()));
-            case KeyCommand.AddVersion it -> findTarget(it.target()).flatMap(key -> rotate(key, it));
+            case KeyCommand.AddVersion it ->
+                findTarget(it.target()).flatMap(key -> new VersionSequence(this).add(key, it));
             case KeyCommand.ReplaceCertificates it ->
                 findTarget(it.target())
                         .flatMap(key -> step(key, now -> new KeyDecisions(now, key, clock).replaceCertificates(it)));
@@ -190,19 +191,6 @@ final class KeyTransaction {
                 .flatMap(created -> followedBy(created, creation.then()));
     }
 
-    private Outcome<Result> rotate(ObjectHandle key, KeyCommand.AddVersion command) {
-        KeyAccess before = access();
-        return addVersion(key, command).map(added -> {
-            new RotationDecisions(before, clock)
-                    .step(key, command, objectsOf(added))
-                    .ifPresent(step -> {
-                        name(before.keys(), step.key());
-                        report(step);
-                    });
-            return added;
-        });
-    }
-
     /** The result lists the new objects. */
     Outcome<Result> addVersion(ObjectHandle key, KeyCommand.AddVersion command) {
         return step(key, now -> new RotationDecisions(now, clock).add(key, command))
@@ -228,6 +216,9 @@ final class KeyTransaction {
             case KeyChange.OfVersions it -> each(versions(key, it.numbers()), main -> apply(main, it.change()));
             case KeyChange.Either it ->
                 apply(key, find(KeyTarget.of(key).provided(it.condition())).isDone() ? it.ifMet() : it.otherwise());
+            case KeyChange.OfOlderVersions it ->
+                each(olderVersions(key, it.number()), main -> apply(main, it.change()));
+            case KeyChange.RequireAbsent it -> absent(it.other());
             case KeyChange.OfOther it -> find(it.target()).flatMap(other -> apply(other, it.change()));
             case KeyChange.Promote it ->
                 new RotationDecisions(access(), clock)
@@ -235,6 +226,21 @@ final class KeyTransaction {
                         .flatMap(step -> applyOne(step.key(), step.change()));
             case KeyChange.Single it -> applyOne(key, it);
         };
+    }
+
+    private Outcome<Result> absent(KeyTarget other) {
+        return find(other).isRefused(KeyRefusal.NO_SUCH_KEY)
+                ? Outcome.done(Result.NOTHING)
+                : Outcome.refused(KeyRefusal.OTHER_EXISTS);
+    }
+
+    private List<ObjectHandle> olderVersions(ObjectHandle key, int number) {
+        return versions(
+                key,
+                access().keys().seriesOf(key).stream()
+                        .map(it -> it.number())
+                        .filter(it -> it < number)
+                        .toList());
     }
 
     private Outcome<Result> applyOne(ObjectHandle key, KeyChange.Single change) {

@@ -288,7 +288,8 @@ final class RotationDecisions {
             Member current, List<Part> parts, KeyCommand.AddVersion it) {
         Octets publicKey = parts.getFirst().bytes(AttributeType.PUBLIC_KEY_INFO);
         return keys.seriesOf(current.version().key()).reversed().stream()
-                .filter(_ -> !publicKey.isEmpty())
+                .filter(_ -> !publicKey.isEmpty()
+                        && it.options().filter(VersionOptions::needsNextNumber).isEmpty())
                 .flatMap(version -> keys.part(version.key()).stream())
                 .filter(main -> main.bytes(AttributeType.PUBLIC_KEY_INFO).equals(publicKey))
                 .findFirst()

@@ -8,6 +8,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
@@ -18,6 +19,8 @@ import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.Placeholder;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +34,7 @@ record SecretDecisions(KeyTransaction transaction, KeyCommand.ChangeSecret comma
         if (found instanceof Outcome.Done<ObjectHandle>(ObjectHandle secret)) {
             return switch (command.change()) {
                 case SecretChange.Write it -> writeNext(secret, it);
-                case SecretChange.Configure it -> transaction.apply(secret, new KeyChange.Edit(it.edits(), false));
+                case SecretChange.Configure it -> configure(secret, it);
                 case SecretChange.Destroy it ->
                     // The current version needs more rights, so it goes first.
                     KeyTransaction.each(
@@ -44,9 +47,22 @@ record SecretDecisions(KeyTransaction transaction, KeyCommand.ChangeSecret comma
         }
         return switch (command.change()) {
             case SecretChange.Write it -> writeFirst(name, it);
-            case SecretChange.Configure it -> create(name, it.ofNewSecret(), it.edits());
+            case SecretChange.Configure it ->
+                it.creates() ? create(name, it.ofNewSecret(), it.edits()) : found.asRefusal();
             case SecretChange.Destroy _ -> found.asRefusal();
         };
+    }
+
+    private Outcome<Result> configure(ObjectHandle secret, SecretChange.Configure change) {
+        KeyConstraints settings = settingsOf(secret);
+        Attributes texts = keys().part(secret).map(Key.Part::attributes).orElse(Attributes.NONE);
+        Stream<KeyEdit> resets = change.resets().stream()
+                .filter(it -> !KeyEdits.applied(List.of(it), settings).equals(settings)
+                        || !KeyTags.of(KeyEdits.applied(List.of(it), texts)).equals(KeyTags.of(texts)));
+        return transaction.apply(
+                secret,
+                new KeyChange.Edit(
+                        Stream.concat(change.edits().stream(), resets).toList(), false));
     }
 
     private Outcome<Result> writeFirst(KeySelector.Named name, SecretChange.Write write) {

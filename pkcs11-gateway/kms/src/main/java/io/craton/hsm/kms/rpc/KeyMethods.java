@@ -5,12 +5,15 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyExpectation;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Precondition;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.keys.certificate.KeyCertificates;
@@ -44,6 +47,7 @@ import java.util.stream.Collectors;
 final class KeyMethods {
     private static final int DEFAULT_PAGE = 100;
     private static final int MAX_PAGE = 250;
+    private static final int MAX_UID_CHARS = 256;
 
     private KeyMethods() {}
 
@@ -123,31 +127,37 @@ final class KeyMethods {
 
     private static Message rotate(RpcCall call, RotateKeyRequest request) {
         Fields.require("current_version", request.getCurrentVersion() != 0);
-        Key key = call.find(request.getName());
-        if (key.current().number() != request.getCurrentVersion()) {
-            throw Refusal.conflict("The current version of " + call.keys().inWords(key) + " is "
-                    + key.current().number() + ". If you are repeating a request, it may have taken effect.");
-        }
-        Duration overlap =
-                request.hasOverlapSeconds() ? Duration.ofSeconds(request.getOverlapSeconds()) : key.defaultOverlap();
-        return KeyMessages.of(call.keys(), call.keys().rotation().rotate(key, overlap, Staging.IF_NEEDED));
+        VersionOptions next =
+                VersionOptions.NEXT.after(request.getCurrentVersion()).staging(Staging.IF_NEEDED);
+        VersionOptions options = request.hasOverlapSeconds()
+                ? next.overlap(Duration.ofSeconds(request.getOverlapSeconds()))
+                : next.defaultOverlap(Key.DEFAULT_OVERLAP);
+        return KeyMessages.of(
+                call.keys(),
+                call.change(
+                        request.getName(), false, key -> call.keys().rotation().rotate(key, options)));
     }
 
     private static Message destroy(RpcCall call, DestroyKeyRequest request) {
         Fields.require("uid", !request.getUid().isEmpty());
-        Key key = call.find(request.getName(), request.getSecret());
-        if (!key.uid().equals(request.getUid())) {
-            throw Refusal.conflict(KeyWording.capitalized(call.keys().inWords(key))
-                    + " has another uid, so it is not the one that you have seen. Nothing was destroyed.");
+        if (request.getUid().length() > MAX_UID_CHARS) {
+            throw Refusal.malformed("The field uid must be the uid of a key.");
         }
-        Key selected = request.hasVersion() ? key.selecting(call.version(key, request.getVersion())) : key;
-        if (request.hasVersion() && key.main().is(ObjectClass.DATA)) {
-            // This keeps the number of the current version, on which a repeated PutSecret relies.
-            call.keys().secrets().destroy(key.name(), List.of(request.getVersion()));
-        } else {
-            call.keys().destroy(selected, !request.hasVersion());
-        }
-        return DestroyKeyResponse.getDefaultInstance();
+        return call.change(request.getName(), request.getSecret(), key -> {
+            Precondition seen = new KeyExpectation.Uid(request.getUid());
+            Precondition exists = new KeyExpectation.HasVersion(request.getVersion());
+            if (!request.hasVersion()) {
+                call.keys().change(key.provided(seen), new KeyChange.Destroy(true));
+            } else if (request.getSecret()) {
+                // This keeps the number of the current version, on which a repeated PutSecret relies.
+                call.keys().secrets().destroy(request.getName(), request.getVersion(), seen, exists);
+            } else {
+                KeyChange version =
+                        new KeyChange.OfVersions(List.of(request.getVersion()), new KeyChange.Destroy(false));
+                call.keys().change(key.provided(seen, exists), version);
+            }
+            return DestroyKeyResponse.getDefaultInstance();
+        });
     }
 
     private static Message publicKey(RpcCall call, GetPublicKeyRequest request) {

@@ -6,11 +6,15 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyExpectation;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.use.KeyOperations;
+import java.util.function.Function;
 
 /**
  * What a handler works with.
@@ -35,7 +39,7 @@ record RpcCall(KeyService keys, SecretArrays arrays, long deadlineNanos, int bod
 
     /** Asks the token's leader. The label of an old version is refused, so that it never stands for the whole key. */
     Key find(String name, boolean isSecret) {
-        Key key = keys.find(isSecret ? KeySelector.secret(name) : KeySelector.name(name));
+        Key key = keys.find(selector(name, isSecret));
         if (Placeholder.standsForKey(key.main().attributes())) {
             throw new Refusal(
                     ProblemKind.NOT_FOUND,
@@ -46,6 +50,29 @@ record RpcCall(KeyService keys, SecretArrays arrays, long deadlineNanos, int bod
                     + " is the label of one version. Give the name of the key, and the version separately.");
         }
         return key;
+    }
+
+    /** Makes a change of what {@link #find} would find. Only a refusal costs a read, which explains it. */
+    <T> T change(String name, boolean isSecret, Function<KeyTarget, T> change) {
+        try {
+            return change.apply(KeyTarget.of(selector(name, isSecret), new KeyExpectation.NoPlaceholder()));
+        } catch (Refusal refusal) {
+            if (refusal.is(KeyRefusal.NO_SUCH_KEY)) {
+                find(name, isSecret);
+            }
+            if (refusal.is(KeyRefusal.NOT_CURRENT)) {
+                Key key = find(name, isSecret);
+                throw Refusal.conflict("The current version of " + keys.inWords(key) + " is "
+                        + key.current().number() + ". If you are repeating a request, it may have taken effect.");
+            }
+            throw refusal.is(KeyRefusal.NO_SUCH_VERSION)
+                    ? new Refusal(ProblemKind.NOT_FOUND, KeyRefusal.NO_SUCH_VERSION.text())
+                    : refusal;
+        }
+    }
+
+    private static KeySelector selector(String name, boolean isSecret) {
+        return isSecret ? KeySelector.secret(name) : KeySelector.name(name);
     }
 
     Key.Version version(Key key, int number) {

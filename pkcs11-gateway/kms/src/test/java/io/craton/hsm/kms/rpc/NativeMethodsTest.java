@@ -28,6 +28,8 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import javax.crypto.Cipher;
 import javax.crypto.KEM;
 import javax.crypto.KeyAgreement;
@@ -183,6 +185,19 @@ class NativeMethodsTest {
 
         assertThat(call("RotateKey", "'currentVersion':1").problem()).isEqualTo("conflict");
         assertThat(call("Encrypt", "").bytes("ciphertext")).startsWith(1, 0, 0, 0, 2);
+    }
+
+    @Test
+    void rotatesOnceForSimultaneousRequestsThatNameTheSameVersion() {
+        create("aes");
+
+        List<Result> results = IntStream.range(0, 6)
+                .boxed()
+                .gather(Gatherers.mapConcurrent(6, _ -> call("RotateKey", "'currentVersion':1")))
+                .toList();
+
+        assertThat(results).filteredOn(it -> it.problem().equals("conflict")).hasSize(5);
+        assertThat(call("GetKey", "").at("versions")).hasSize(2);
     }
 
     @Test

@@ -16,7 +16,6 @@ import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.SearchPage;
@@ -305,8 +304,7 @@ final class TokenReader {
         TokenReply plain = TokenReplies.of(admitted);
         TokenReply first = plain instanceof TokenReply.Repeated it ? it.first() : plain;
         if (first instanceof TokenReply.Refusal refusal) {
-            KeyChangeResult nothing = new KeyChangeResult(Optional.empty(), List.of(), decided.report());
-            return new TokenReply.KeyDone(nothing, Optional.of(refusal));
+            return new TokenReply.KeyDone(decided.refusal(vault.keys(state)), Optional.of(refusal));
         }
         List<ObjectHandle> objects = first instanceof TokenReply.Answer(Result.Objects it) ? it.handles() : List.of();
         TokenReply done = new TokenReply.KeyDone(decided.result(vault.keys(state), objects), Optional.empty());

@@ -69,6 +69,7 @@ import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyDependencies;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyExpectation;
 import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
@@ -570,7 +571,15 @@ public final class MessageRegistry {
             new Entry(1340, PinnedGrants.class),
             new Entry(1341, KeyOrigin.class),
             new Entry(1342, KeyChange.Promote.class),
-            new Entry(1343, ModeRefusal.class));
+            new Entry(1343, ModeRefusal.class),
+            new Entry(1344, KeyChange.OfOlderVersions.class),
+            new Entry(1345, KeyChange.RequireAbsent.class),
+            new Entry(1346, KeyExpectation.NoPlaceholder.class),
+            new Entry(1347, KeyExpectation.Uid.class),
+            new Entry(1348, KeyExpectation.HasVersion.class),
+            new Entry(1349, KeyExpectation.CurrentVersion.class),
+            new Entry(1350, KeyExpectation.Readable.class),
+            new Entry(1351, KeyExpectation.CanBeginAt.class));
 
     /** 1500 to 1519: the IDs that clients give their requests. */
     private static final List<Entry> REPETITIONS = List.of(

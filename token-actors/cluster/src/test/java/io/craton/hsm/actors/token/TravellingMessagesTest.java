@@ -48,6 +48,7 @@ import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyDependencies;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyExpectation;
 import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
@@ -271,6 +272,15 @@ class TravellingMessagesTest {
                 new KeyChange.AllocateUses(LimitedOperation.PROTECT_BYTES, 16),
                 new KeyChange.UseCopy(Operation.WRAP, Mechanism.AES_KEY_WRAP, 16),
                 new KeyChange.Purge(),
+                new KeyChange.OfOlderVersions(3, new KeyChange.Destroy(false)),
+                new KeyChange.RequireAbsent(KeyTarget.of(
+                        KeySelector.name("web"),
+                        new KeyExpectation.NoPlaceholder(),
+                        new KeyExpectation.Uid("0a"),
+                        new KeyExpectation.HasVersion(1),
+                        new KeyExpectation.CurrentVersion(2),
+                        new KeyExpectation.Readable(),
+                        new KeyExpectation.CanBeginAt(2))),
                 new KeyChange.Promote(new PinnedGrants(List.of(List.of("slot=1 id=01 allow=use")))),
                 new KeyChange.Rename("web"),
                 new KeyChange.Either(AwsRequirement.DELETED, new KeyChange.AssignAlias("a"), new KeyChange.Purge()),
@@ -306,7 +316,7 @@ class TravellingMessagesTest {
                 new KeyCommand.ReplaceCertificates(REQUESTER, KeyTarget.of(OBJECT), objects)));
         Stream.of(
                         new SecretChange.Write(Optional.of(3), List.of(), List.of(), changes),
-                        new SecretChange.Configure(List.of(new KeyEdit.KeptVersions(2)), List.of()),
+                        new SecretChange.Configure(List.of(new KeyEdit.KeptVersions(2)), List.of(), true, List.of()),
                         new SecretChange.Destroy(List.of(1, 2)))
                 .forEach(change ->
                         commands.add(new KeyCommand.ChangeSecret(REQUESTER, KeyTarget.of(OBJECT), change, objects)));

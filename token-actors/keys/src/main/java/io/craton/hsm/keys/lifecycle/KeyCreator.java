@@ -18,23 +18,34 @@ import java.util.function.Function;
 public record KeyCreator(TokenKeyAccess access) {
 
     public Key generate(String name, KeySpec spec, KeyProperties properties) {
+        return generate(name, spec, properties, properties.creation(), access.token()::explained);
+    }
+
+    Key generate(
+            String name,
+            KeySpec spec,
+            KeyProperties properties,
+            KeyCreation creation,
+            TokenAccess.Explanation explanation) {
         NameRules.check(name);
         TokenAccess token = access.token();
         Function<ObjectClass, Template> part = it -> Template.of(spec.template(name, properties, it));
         return spec.type().isSecret()
                 ? token.createKey(
                         name,
-                        properties.creation(),
+                        creation,
                         session -> new HsmRequest.GenerateKey(
-                                session, spec.mechanism(), part.apply(ObjectClass.SECRET_KEY)))
+                                session, spec.mechanism(), part.apply(ObjectClass.SECRET_KEY)),
+                        explanation)
                 : token.createKey(
                         name,
-                        properties.creation(),
+                        creation,
                         session -> new HsmRequest.GenerateKeyPair(
                                 session,
                                 spec.mechanism(),
                                 part.apply(ObjectClass.PUBLIC_KEY),
-                                part.apply(ObjectClass.PRIVATE_KEY)));
+                                part.apply(ObjectClass.PRIVATE_KEY)),
+                        explanation);
     }
 
     /** @param version the number of its first version */

@@ -1,22 +1,28 @@
 package io.craton.hsm.keys.lifecycle;
 
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyEdits;
+import io.craton.hsm.core.key.KeyExpectation;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.NameRules;
-import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
@@ -25,11 +31,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The import of a key from another system with all its versions under their numbers, so that data which names a version
- * stays readable. Each version is one change. If the token already has the first versions, the import adds the rest, so it
- * can be repeated after a failure, and after the key was rotated at its source.
+ * stays readable. If the token already has the first versions, the import adds the rest, so it can be repeated after the key
+ * was rotated at its source.
+ *
+ * <p>One change stores {@link ObjectCreator#MAX_PER_CHANGE} objects. A new key with more is unfinished until its last change:
+ * it does not encrypt, sign or rotate, and can be deleted. A failure destroys it. If that fails too, repeating the import
+ * completes it.
  *
  * @param properties with the constraints of the key
  * @param period of the rotation schedule; zero for none
@@ -54,22 +65,102 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
     public Key run(NamedKeys named, int first, List<SuppliedKey> versions) {
         TokenKeyAccess keys = named.keys();
         check(first, versions.size());
-        if (versions.size() > 1 || !period.isZero()) {
-            named.require(Right.LIFECYCLE, name, spec, "add versions or a schedule to a key");
-        }
-
         List<Attributes> facts = versions.stream().map(it -> checked(keys, it)).toList();
-        Key key = keys.lookUp(KeySelector.name(name))
-                .map(found -> resumed(keys, found, first, facts))
-                .orElseGet(() -> new KeyCreator(keys).importKey(name, versions.getFirst(), properties, first));
-        for (SuppliedKey next : versions.subList(key.versions().size(), versions.size())) {
-            Key added = named.rotation().addVersion(key, next, NamedKeys.overlapOf(key), Staging.NEVER);
-            key = added.selecting(added.version(key.current().number() + 1).orElseThrow());
-            if (key.selectedVersion().stage() != Key.Stage.CURRENT) {
-                throw Refusal.conflict("The key was rotated during the import. Delete it, and import it again.");
+        Key created;
+        try {
+            created = create(keys, first, versions);
+        } catch (Refusal refusal) {
+            if (refusal.kind() != ProblemKind.NAME_TAKEN) {
+                throw refusal;
             }
+            Key found = resumed(keys, keys.lookUp(KeySelector.name(name)).orElseThrow(() -> refusal), first, facts);
+            return found.versions().size() == versions.size()
+                    ? keys.edit(found, schedule())
+                    : completed(named, found, versions, false);
         }
-        return period.isZero() ? key : named.change(key, List.of(), period);
+        return completed(named, created, versions, true);
+    }
+
+    private int versionsPerChange() {
+        return ObjectCreator.MAX_PER_CHANGE / (spec.type().isSecret() ? 1 : 2);
+    }
+
+    private Key create(TokenKeyAccess keys, int first, List<SuppliedKey> versions) {
+        List<KeyEdit> more =
+                versions.size() <= versionsPerChange() ? schedule() : unfinished(first + versions.size() - 1);
+        List<Template> parts = versions.stream()
+                .limit(versionsPerChange())
+                .flatMap(version ->
+                        version.parts(keys.token(), it -> properties.attributes(name, it, version.type())).stream())
+                .toList();
+        KeyCreation creation = new KeyCreation(first, properties.with(more).edits());
+        return new ObjectCreator(keys.token()).createKey(name, creation.withHistory(), parts);
+    }
+
+    /** @param isNew whether this call has created the key, and so must not leave it unfinished */
+    private Key completed(NamedKeys named, Key begun, List<SuppliedKey> versions, boolean isNew) {
+        Key key = begun;
+        int stored = begun.versions().size();
+        try {
+            while (stored < versions.size()) {
+                int end = Math.min(stored + versionsPerChange(), versions.size());
+                VersionOptions options = VersionOptions.ofHistory(key.current().number())
+                        .followedBy(end < versions.size() ? List.of() : List.of(finish()));
+                key = named.rotation().addVersions(KeyTarget.of(key), options, versions.subList(stored, end));
+                stored = end;
+            }
+            return key;
+        } catch (Refusal refusal) {
+            throw isNew && !discard(named.keys(), key) ? leftUnfinished(refusal) : refusal;
+        }
+    }
+
+    /** Leaves a key alone that has got further versions, from another request or from one that got no answer. */
+    private static boolean discard(TokenKeyAccess keys, Key key) {
+        try {
+            KeyTarget unchanged = KeyTarget.of(key)
+                    .provided(new KeyExpectation.CurrentVersion(key.current().number()));
+            keys.sendIfPresent(new KeyRequest.Change(keys.token().scope(), unchanged, new KeyChange.Destroy(true)));
+            return true;
+        } catch (Refusal _) {
+            return false;
+        }
+    }
+
+    private static Refusal leftUnfinished(Refusal cause) {
+        return new Refusal(
+                cause.kind(),
+                cause.fault().orElse(null),
+                cause.detail().map(it -> it + " ").orElse("")
+                        + "The key may lack its newest versions. Repeat the request, or delete the key.");
+    }
+
+    /** @param latest the number of the last version */
+    private static List<KeyEdit> unfinished(int latest) {
+        return List.of(
+                new KeyEdit.MinEncryptionVersion(latest),
+                new KeyEdit.DeletionProtection(false),
+                new KeyEdit.ImportOnly(true));
+    }
+
+    /** Undoes {@link #unfinished}. The schedule comes last, so that it cannot rotate half of a key. */
+    private KeyChange finish() {
+        KeyConstraints wanted = constraints();
+        Stream<KeyEdit> settings = Stream.of(
+                new KeyEdit.MinEncryptionVersion(wanted.minEncryptionVersion()),
+                new KeyEdit.DeletionProtection(wanted.isDeletionProtected()),
+                new KeyEdit.ImportOnly(wanted.isImportOnly()));
+        return new KeyChange.Edit(Stream.concat(settings, schedule().stream()).toList(), false);
+    }
+
+    private List<KeyEdit> schedule() {
+        return period.isZero() ? List.of() : List.of(new KeyEdit.RotationPeriod(period));
+    }
+
+    /** Whether a key has the settings of this import, or those of an unfinished one. */
+    private boolean hasSettings(KeyConstraints found, int latest) {
+        return Stream.of(constraints(), KeyEdits.applied(unfinished(latest), constraints()))
+                .anyMatch(it -> settings(it).equals(settings(found)));
     }
 
     private KeyConstraints constraints() {
@@ -93,7 +184,6 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
         if (constraints().minimumFor(first + count - 1) != VersionConstraints.Minimum.MET) {
             throw TokenAccess.refusal(KeyRefusal.INVALID_MINIMUM);
         }
-        // The schedule is set last, so that it cannot rotate half of a key.
         if (new KeyEdit.RotationPeriod(period).millis() > 0 && constraints().isImportOnly()) {
             throw TokenAccess.refusal(KeyRefusal.IMPORT_ONLY);
         }
@@ -123,7 +213,7 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
                 && present.stream()
                         .allMatch(it ->
                                 it.creator().equals(Optional.of(keys.token().user())))
-                && settings(found.constraints()).equals(settings(constraints()))
+                && hasSettings(found.constraints(), first + facts.size() - 1)
                 && IntStream.range(0, present.size())
                         .allMatch(i -> present.get(i).number() == first + i
                                 && isSame(keys.token().object(present.get(i).handle()), facts.get(i)));

@@ -74,9 +74,16 @@ public final class KeyRotation {
      * generated one. If the newest version already has this public key, it gets the edits instead.
      */
     public Key addVersion(KeyTarget key, VersionOptions options, SuppliedKey material) {
+        return addVersions(key, options, List.of(material));
+    }
+
+    /** Adds several versions in a row, in one change. */
+    Key addVersions(KeyTarget key, VersionOptions options, List<SuppliedKey> versions) {
         SessionHandle session = token.session();
-        List<Template> value = new ObjectCreator(token).copies(material.templates());
-        return TokenKeyAccess.keyOf(access.send(new KeyRequest.AddVersion(session, key, keepingUsers(options), value)));
+        List<Template> values = new ObjectCreator(token)
+                .copies(versions.stream().flatMap(it -> it.templates().stream()).toList());
+        return TokenKeyAccess.keyOf(
+                access.send(new KeyRequest.AddVersion(session, key, keepingUsers(options), values)));
     }
 
     /** Makes the staged version current and selects it, unless {@link VersionOptions#NEXT} would refuse that version. */

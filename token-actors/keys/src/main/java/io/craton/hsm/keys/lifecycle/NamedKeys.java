@@ -5,9 +5,12 @@ import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.KeyCondition;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.key.KeyProperties;
@@ -15,11 +18,11 @@ import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionOptions;
-import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
@@ -37,14 +40,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /**
- * Creates, rotates and trims keys that applications manage by name, as in Vault, AWS and Azure. Previous versions stay
- * active until they fall below a minimum version of the {@link KeyConstraints}.
- *
- * <p>A method can make several changes. If its outcome is unknown, calling it again completes them. Methods block, and
- * throw a {@link Refusal}. Not thread-safe.
+ * Creates keys that applications manage by name, as in Vault, AWS and Azure. Methods block, and throw a {@link Refusal}.
+ * Not thread-safe.
  */
 public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
     private static final Attributes NO_UPSERT = Attributes.builder()
@@ -53,6 +54,8 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
             .put(AttributeType.PRIVATE, true)
             .put(AttributeType.LABEL, KeyWording.utf8(NameRules.NO_UPSERT))
             .build();
+
+    private static final KeyTarget UPSERT_SETTING = KeyTarget.of(KeySelector.secret(NameRules.NO_UPSERT));
 
     /** The interval of the key's schedule; zero if it has none. */
     public static Duration periodOf(Key key) {
@@ -71,22 +74,44 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
                 .filter(key -> key.main().isKey());
     }
 
+    /** What a name means in a change, as in {@link #lookUp}. */
+    public KeyTarget target(String name) {
+        return KeyTarget.of(keys.token().named(NameKind.KEY, name), KindOfKey.KEY);
+    }
+
     /**
      * Generates a key unless the caller has one with this name, which is then returned whatever its type.
      *
      * @param period of its schedule; zero for none
+     * @param then see {@link KeyCreation}
      */
-    public Key generate(String name, KeySpec spec, KeyProperties properties, Duration period) {
+    public Key generate(String name, KeySpec spec, KeyProperties properties, Duration period, List<KeyChange> then) {
+        KeyCreation creation = scheduled(properties, period).creation().followedBy(then);
+        AtomicReference<Optional<Key>> holder = new AtomicReference<>(Optional.empty());
         try {
-            return new KeyCreator(keys).generate(name, spec, scheduled(properties, period));
+            return new KeyCreator(keys).generate(name, spec, properties, creation, (refused, call) -> {
+                holder.set(call.names().change().flatMap(KeyChangeResult::key).filter(KindOfKey.KEY::includes));
+                return keys.token().explained(refused, call);
+            });
         } catch (Refusal refusal) {
-            Key key = (refusal.kind() == ProblemKind.NAME_TAKEN ? lookUp(name) : Optional.<Key>empty())
-                    .orElseThrow(() -> refusal);
+            Key key = holder.get().orElseThrow(() -> refusal);
             if (key.deletion().isPresent()) {
                 throw TokenAccess.refusal(KeyRefusal.DELETED);
             }
             return key;
         }
+    }
+
+    /**
+     * As {@link #generate}, for a key that an operation names by mistake or for the first time.
+     *
+     * @throws Refusal with {@link KeyRefusal#OTHER_EXISTS} unless the token {@link #allowsUpsert}
+     */
+    public Key upsert(String name, KeySpec spec, KeyProperties properties) {
+        if (!seesUpsertSetting()) {
+            throw TokenAccess.refusal(KeyRefusal.OTHER_EXISTS);
+        }
+        return generate(name, spec, properties, Duration.ZERO, List.of(new KeyChange.RequireAbsent(UPSERT_SETTING)));
     }
 
     /**
@@ -126,8 +151,11 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
      * caller's grants hide the token's setting.
      */
     public boolean allowsUpsert() {
-        return keys.token().policy().selects(keys.token().scope().slot(), NO_UPSERT)
-                && keys.lookUp(KeySelector.secret(NameRules.NO_UPSERT)).isEmpty();
+        return seesUpsertSetting() && keys.lookUp(UPSERT_SETTING.selector()).isEmpty();
+    }
+
+    private boolean seesUpsertSetting() {
+        return keys.token().policy().selects(keys.token().scope().slot(), NO_UPSERT);
     }
 
     /** Applies to all applications of the token, and needs the rights to create and destroy {@link NameRules#NO_UPSERT}. */
@@ -136,11 +164,17 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
             throw TokenRefusals.notGranted(
                     Fault.ACTION_PROHIBITED, "change the object " + NameRules.NO_UPSERT, "create,destroy");
         }
-        Optional<Key> marker = keys.lookUp(KeySelector.secret(NameRules.NO_UPSERT));
         if (isAllowed) {
-            marker.ifPresent(it -> keys.destroy(it, true));
-        } else if (marker.isEmpty()) {
+            keys.sendIfPresent(
+                    new KeyRequest.Change(keys.token().scope(), UPSERT_SETTING, new KeyChange.Destroy(true)));
+            return;
+        }
+        try {
             new ObjectCreator(keys.token()).createParts(NameRules.NO_UPSERT, List.of(Template.of(NO_UPSERT)));
+        } catch (Refusal refusal) {
+            if (!refusal.is(KeyRefusal.NAME_TAKEN)) {
+                throw refusal;
+            }
         }
     }
 
@@ -231,24 +265,5 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
             throw Refusal.malformed("The public key is not of the type " + spec + ".");
         }
         return objects.createKey(name, properties.creation(), List.of(part));
-    }
-
-    /** Destroys the versions before {@code oldest}, which must all be below both minimum versions. */
-    public Key trim(Key key, int oldest) {
-        if (key.constraints().minEncryptionVersion() == 0
-                || oldest > key.constraints().minDecryptionVersion()) {
-            throw Refusal.conflict("Set the minimum encryption and decryption versions to " + oldest
-                    + " or more before you destroy the older versions.");
-        }
-        if (oldest < key.versions().getFirst().number()
-                || oldest > key.current().number()) {
-            throw Refusal.malformed("The oldest version to keep must be between "
-                    + key.versions().getFirst().number() + " and "
-                    + key.current().number() + ".");
-        }
-        key.versions().stream()
-                .filter(version -> version.number() < oldest)
-                .forEach(version -> keys.destroy(key.selecting(version), false));
-        return keys.find(key.current().handle());
     }
 }

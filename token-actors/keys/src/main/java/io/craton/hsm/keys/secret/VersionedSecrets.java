@@ -22,6 +22,7 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.key.Precondition;
 import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
@@ -300,9 +301,18 @@ public final class VersionedSecrets {
 
     /** Destroys versions. An object without a value replaces the current one, so that its number is not used again. */
     public void destroy(String name, List<Integer> numbers) {
+        keys.sendIfPresent(destruction(name, target(name), numbers));
+    }
+
+    /** The same for one version of a secret that must exist. */
+    public void destroy(String name, int number, Precondition... expected) {
+        keys.send(destruction(name, target(name).provided(expected), List.of(number)));
+    }
+
+    private KeyRequest.Changing destruction(String name, KeyTarget target, List<Integer> numbers) {
         Attributes replacement = object(name, Placeholder.DESTROYED_SECRET.attributes(""));
-        keys.sendIfPresent(new KeyRequest.ChangeSecret(
-                token.session(), target(name), new SecretChange.Destroy(bounded(numbers)), replacement));
+        return new KeyRequest.ChangeSecret(
+                token.session(), target, new SecretChange.Destroy(bounded(numbers)), replacement);
     }
 
     private static List<Integer> bounded(List<Integer> numbers) {
@@ -315,8 +325,21 @@ public final class VersionedSecrets {
 
     /** Changes the settings of a secret, and creates it without a value if it does not exist. */
     public void configure(String name, List<KeyEdit> edits) {
+        configure(name, edits, List.of());
+    }
+
+    /** @param resets further edits, which need no right unless they change something */
+    public void configure(String name, List<KeyEdit> edits, List<KeyEdit> resets) {
         NameRules.check(name);
-        configure(name, target(name), edits);
+        configure(name, target(name), new SecretChange.Configure(edits, resets, true, ofNewSecret));
+    }
+
+    /** As {@link #configure}, but creates nothing. Returns whether the secret exists. */
+    public boolean configureIfPresent(String name, List<KeyEdit> edits, List<KeyEdit> resets) {
+        SecretChange change = new SecretChange.Configure(edits, resets, false, List.of());
+        return keys.sendIfPresent(new KeyRequest.ChangeSecret(
+                        token.session(), target(name), change, object(name, Attributes.NONE)))
+                .isPresent();
     }
 
     /** The settings of all secrets of the token. They do not apply to a caller whose grants hide their object. */
@@ -326,12 +349,14 @@ public final class VersionedSecrets {
 
     /** They make other applications destroy versions, so even the first ones need the right to destroy. */
     public void configureDefaults(List<KeyEdit> edits) {
-        configure(NameRules.SECRET_DEFAULTS, KeyTarget.of(DEFAULTS), edits);
+        configure(
+                NameRules.SECRET_DEFAULTS,
+                KeyTarget.of(DEFAULTS),
+                new SecretChange.Configure(edits, List.of(), true, ofNewSecret));
     }
 
-    private void configure(String name, KeyTarget target, List<KeyEdit> edits) {
-        Attributes unwritten = KeyEdits.applied(edits, Placeholder.UNWRITTEN_SECRET.attributes(""));
-        send(name, target, new SecretChange.Configure(edits, ofNewSecret), unwritten);
+    private void configure(String name, KeyTarget target, SecretChange.Configure change) {
+        send(name, target, change, KeyEdits.applied(change.edits(), Placeholder.UNWRITTEN_SECRET.attributes("")));
     }
 
     /** @throws Refusal unless a secret can have this many bytes */

@@ -39,7 +39,7 @@ public final class KvMetadata {
         addLists(routes, "metadata", false);
         addLists(routes, "detailed-metadata", true);
         routes.read("metadata/{path...}", KvMetadata::read)
-                .write("metadata/{path...}", call -> configure(call, false))
+                .write("metadata/{path...}", KvMetadata::configure)
                 .patch("metadata/{path...}", KvMetadata::patch)
                 .delete("metadata/{path...}", KvMetadata::remove)
                 .read("config", call -> Reply.of(describe(call.keys().secrets().defaults())))
@@ -167,32 +167,40 @@ public final class KvMetadata {
     }
 
     private static Reply patch(VaultCall call) {
-        return KvData.secret(call).isPresent() ? configure(call, true) : Reply.notFound();
+        return call.keys().secrets().configureIfPresent(KvData.path(call), edits(call, true), resets(call.parameters()))
+                ? Reply.noContent()
+                : Reply.notFound();
     }
 
-    private static Reply configure(VaultCall call, boolean isPatch) {
+    private static Reply configure(VaultCall call) {
+        call.keys()
+                .secrets()
+                .withVaultDefaults()
+                .configure(KvData.path(call), edits(call, false), resets(call.parameters()));
+        return Reply.noContent();
+    }
+
+    private static List<KeyEdit> edits(VaultCall call, boolean isPatch) {
         Parameters given = call.parameters();
         call.ignore(given, "metadata_cas", "Only writes of data have check-and-set.");
         List<KeyEdit> edits = settings(given);
         given.json("custom_metadata").ifPresent(it -> edits.addAll(tags(it, isPatch)));
-        KvData.secret(call).ifPresent(it -> edits.addAll(resets(given, it.key())));
-        call.keys().secrets().withVaultDefaults().configure(KvData.path(call), List.copyOf(edits));
-        return Reply.noContent();
+        return List.copyOf(edits);
     }
 
     /** As in Vault, null resets these. Go's client sends it for unset tags, so it needs no right if it changes nothing. */
-    private static List<KeyEdit> resets(Parameters given, Key secret) {
+    private static List<KeyEdit> resets(Parameters given) {
         List<KeyEdit> edits = new ArrayList<>();
-        if (given.isNull("custom_metadata") && !secret.tags().isEmpty()) {
+        if (given.isNull("custom_metadata")) {
             edits.add(new KeyEdit.SetTags(Map.of(), true));
         }
-        if (given.isNull("max_versions") && secret.constraints().keptVersions() != 0) {
+        if (given.isNull("max_versions")) {
             edits.add(new KeyEdit.KeptVersions(0));
         }
-        if (given.isNull("cas_required") && secret.constraints().needsCheckAndSet()) {
+        if (given.isNull("cas_required")) {
             edits.add(new KeyEdit.CheckAndSet(false));
         }
-        return edits;
+        return List.copyOf(edits);
     }
 
     private static Reply configureDefaults(VaultCall call) {

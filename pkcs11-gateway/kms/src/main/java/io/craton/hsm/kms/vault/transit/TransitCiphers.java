@@ -12,6 +12,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -21,13 +22,11 @@ import io.craton.hsm.keys.FaultText;
 import io.craton.hsm.keys.explicit.CipherChoice;
 import io.craton.hsm.keys.explicit.ExplicitOperations;
 import io.craton.hsm.keys.explicit.Padding;
-import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.VaultCall;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
@@ -93,25 +92,27 @@ final class TransitCiphers {
             throw Refusal.malformed("The type of a new key must be aes128-gcm96, aes256-gcm96 or chacha20-poly1305.");
         }
         KeyProperties properties = type.properties().withDerivation(derivation(call, item));
-        NamedKeys named = call.keys().namedKeys();
-        if (!named.allowsUpsert()) {
-            throw Refusal.of(
-                    Fault.OBJECT_HANDLE_INVALID,
-                    missing.getMessage()
-                            + " Check the name, or create the key with keys/NAME and the right \"create\".");
-        }
-        if (new DeferredImport(call.keys(), call.name()).placeholder().isPresent()) {
-            throw Refusal.conflict("The key is pending import.");
-        }
         try {
-            named.generate(call.name(), type.spec(), properties, Duration.ZERO);
+            call.keys().namedKeys().upsert(call.name(), type.spec(), properties);
         } catch (Refusal refusal) {
+            if (refusal.is(KeyRefusal.OTHER_EXISTS)) {
+                throw Refusal.of(
+                        Fault.OBJECT_HANDLE_INVALID,
+                        missing.getMessage()
+                                + " Check the name, or create the key with keys/NAME and the right \"create\".");
+            }
+            if (refusal.kind() == ProblemKind.NAME_TAKEN
+                    && new DeferredImport(call.keys(), call.name())
+                            .placeholder()
+                            .isPresent()) {
+                throw Refusal.conflict("The key is pending import.");
+            }
             if (refusal.kind() == ProblemKind.NOT_ALLOWED) {
                 throw Refusal.of(
                         Fault.OBJECT_HANDLE_INVALID,
                         missing.getMessage() + " Check the name. Creating the key needs the right \"create\".");
             }
-            // If the name is taken, another request was faster, or the key is hidden and is reported as missing again.
+            // A hidden key has the name, and is reported as missing again.
             if (refusal.kind() != ProblemKind.NAME_TAKEN) {
                 throw new Refusal(refusal.kind(), Fault.OBJECT_HANDLE_INVALID, FaultText.of(refusal));
             }

@@ -5,13 +5,14 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.keys.exchange.ReadableKey;
-import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.keys.lifecycle.WrappedImport;
 import io.craton.hsm.keys.transfer.WrappingKey;
 import io.craton.hsm.keys.use.KeyEstablishment;
@@ -20,7 +21,6 @@ import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.Routes;
 import io.craton.hsm.kms.vault.VaultCall;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -60,7 +60,7 @@ final class TransitExchange {
                 .imports()
                 .importKey(
                         new KeyEstablishment.NewKey(key.name(), key.spec(), properties),
-                        TransitKeys.period(call, Duration.ZERO),
+                        TransitKeys.period(call),
                         wrapped(request));
         return Reply.noContent();
     }
@@ -89,9 +89,9 @@ final class TransitExchange {
         }
         call.parameters().refuse("version", "The new version follows the latest one.");
         WrappedImport.Wrapped wrapped = wrapped(call.parameters());
-        Key key = TransitKeys.find(call);
-        NamedKeys.requireImported(key);
-        new WrappingKey(call.keys()).imports().addVersion(key, wrapped);
+        WrappedImport imports = new WrappingKey(call.keys()).imports();
+        TransitKeys.change(
+                call, key -> imports.addVersion(key.provided(KeyOrigin.IMPORTED), VersionOptions.NEXT, wrapped));
         return Reply.noContent();
     }
 

@@ -1,8 +1,10 @@
 package io.craton.hsm.kms.vault.transit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
@@ -18,6 +20,8 @@ import io.craton.hsm.kms.vault.VaultCall;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Describes a key as Vault does. */
 final class TransitKeyView {
@@ -41,12 +45,12 @@ final class TransitKeyView {
                 .put("exportable", isExportable(key))
                 .put("allow_plaintext_backup", settings.allowsPlaintextBackup())
                 .put("auto_rotate_period", NamedKeys.periodOf(key).toSeconds())
-                .put("imported_key", NamedKeys.isImported(key))
+                .put("imported_key", KeyOrigin.IMPORTED.includes(key))
                 .put("supports_encryption", encrypts)
                 .put("supports_decryption", isSecret ? main.decrypts() : encrypts)
                 .put("supports_signing", !isSecret && KeyPurpose.SIGN.isAllowedBy(main.attributes()))
                 .put("supports_derivation", KeyDerivation.CONTEXT.suits(type(key)) && (encrypts || !isSecret));
-        if (NamedKeys.isImported(key)) {
+        if (KeyOrigin.IMPORTED.includes(key)) {
             data.put("imported_key_allow_rotation", !settings.isImportOnly());
         }
         addDerivation(data, KeyDerivation.of(main.attributes()));
@@ -88,15 +92,30 @@ final class TransitKeyView {
             if (type(key).isSecret()) {
                 versions.put(number, created.getEpochSecond());
             } else {
-                versions.putObject(number)
-                        .put("name", name)
-                        .put("creation_time", Reply.time(created))
-                        .put(
-                                "public_key",
-                                isDerived ? derivedPublicKey(call, key, version) : publicKey(call, key, version))
-                        .put("certificate_chain", certificates.chain(version))
-                        .put("hybrid_public_key", "");
+                unlessDestroyed(() -> Reply.object()
+                                .put("name", name)
+                                .put("creation_time", Reply.time(created))
+                                .put(
+                                        "public_key",
+                                        isDerived
+                                                ? derivedPublicKey(call, key, version)
+                                                : publicKey(call, key, version))
+                                .put("certificate_chain", certificates.chain(version))
+                                .put("hybrid_public_key", ""))
+                        .ifPresent(it -> versions.set(number, it));
             }
+        }
+    }
+
+    /** Certificates are read after the key, and a change that was made must not fail because they have just gone. */
+    private static Optional<ObjectNode> unlessDestroyed(Supplier<ObjectNode> description) {
+        try {
+            return Optional.of(description.get());
+        } catch (Refusal refusal) {
+            if (refusal.is(Fault.OBJECT_HANDLE_INVALID)) {
+                return Optional.empty();
+            }
+            throw refusal;
         }
     }
 

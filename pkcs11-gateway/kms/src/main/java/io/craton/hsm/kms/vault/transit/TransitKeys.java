@@ -6,12 +6,13 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyExpectation;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyTarget;
-import io.craton.hsm.core.key.KindOfKey;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
-import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.keys.transfer.WrappingKey;
 import io.craton.hsm.keys.use.KeyEstablishment.NewKey;
@@ -24,6 +25,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** The routes of Transit that manage keys. */
 public final class TransitKeys {
@@ -42,7 +46,7 @@ public final class TransitKeys {
                 .write("keys/{name}/config", TransitKeys::configure)
                 .write("keys/{name}/rotate", TransitKeys::rotate)
                 .write("keys/{name}/trim", TransitKeys::trim)
-                .read("config/keys", TransitKeys::upserts)
+                .read("config/keys", TransitKeys::readUpserts)
                 .write("config/keys", TransitKeys::configureUpserts)
                 .read("cache-config", _ -> Reply.of(Reply.object().put("size", 0)))
                 .write("cache-config", TransitKeys::configureCache)
@@ -64,8 +68,13 @@ public final class TransitKeys {
         return call.keys().namedKeys().lookUp(call.name()).orElseThrow(() -> missing(call));
     }
 
-    private static KeyTarget target(VaultCall call) {
-        return KeyTarget.of(call.keys().named(NameKind.KEY, call.name()), KindOfKey.KEY);
+    /** Makes a change of the key that {@link #find} would find. */
+    static <T> T change(VaultCall call, Function<KeyTarget, T> change) {
+        try {
+            return change.apply(call.keys().namedKeys().target(call.name()));
+        } catch (Refusal refusal) {
+            throw refusal.is(KeyRefusal.NO_SUCH_KEY) ? missing(call) : refusal;
+        }
     }
 
     /** The same refusal for a missing and a hidden key. */
@@ -97,16 +106,20 @@ public final class TransitKeys {
         NamedKeys named = call.keys().namedKeys();
         String parent = key.name().substring(0, Math.max(0, key.name().lastIndexOf('/')));
         // Otherwise a mistyped "rotate" would seem to succeed.
-        if (!parent.isEmpty()
-                && named.lookUp(parent).isPresent()
-                && named.lookUp(key.name()).isEmpty()) {
+        List<KeyChange> checks =
+                parent.isEmpty() ? List.of() : List.of(new KeyChange.RequireAbsent(named.target(parent)));
+        try {
+            return TransitKeyView.of(
+                    call, named.generate(key.name(), key.spec(), key.properties(), period(call), checks));
+        } catch (Refusal refusal) {
+            if (!refusal.is(KeyRefusal.OTHER_EXISTS)) {
+                throw refusal;
+            }
             throw new Refusal(
                     ProblemKind.NOT_FOUND,
                     "unsupported path: " + Wording.quote(parent)
                             + " is a key, and the rest of the path is no operation on it. For a new key, choose another name.");
         }
-        return TransitKeyView.of(
-                call, named.generate(key.name(), key.spec(), key.properties(), period(call, Duration.ZERO)));
     }
 
     static NewKey newKey(VaultCall call) {
@@ -142,62 +155,88 @@ public final class TransitKeys {
         return KeyDerivation.CONVERGENT;
     }
 
-    static Duration period(VaultCall call, Duration usual) {
-        return call.parameters().duration("auto_rotate_period").orElse(usual);
+    /** Of a new key. */
+    static Duration period(VaultCall call) {
+        return call.parameters().duration("auto_rotate_period").orElse(Duration.ZERO);
     }
 
     private static Reply read(VaultCall call) {
         return TransitKeyView.of(call, find(call));
     }
 
+    /** As in Vault, deleting a missing key is an error, so only one of several simultaneous deletions succeeds. */
     private static Reply delete(VaultCall call) {
-        call.keys().changeIfPresent(target(call), new KeyChange.Destroy(true)).orElseThrow(() -> missing(call));
+        change(call, key -> call.keys().change(key, new KeyChange.Destroy(true)));
         return Reply.noContent();
     }
 
     private static Reply configure(VaultCall call) {
-        Parameters request = call.parameters();
-        request.ignore(OF_OTHER_TYPES);
-        Key key = find(call);
+        call.parameters().ignore(OF_OTHER_TYPES);
+        List<KeyEdit> edits = settings(call.parameters());
         // As in Vault, false changes nothing.
-        if (request.isSet("exportable") && !TransitKeyView.isExportable(key)) {
-            throw Refusal.malformed(
-                    "A key cannot become \"exportable\" after it was created. Terraform tries that with new keys too."
-                            + " If this key has no use yet, set deletion_allowed, delete it, and create it with"
-                            + " \"vault write MOUNT/keys/NAME exportable=true\" before you run Terraform again.");
+        boolean isExportable = call.parameters().isSet("exportable");
+        if (edits.isEmpty()) {
+            Key key = find(call);
+            if (isExportable && !TransitKeyView.isExportable(key)) {
+                throw notExportable();
+            }
+            return TransitKeyView.of(call, key);
         }
+        UnaryOperator<KeyTarget> checked = key -> isExportable ? key.provided(new KeyExpectation.Readable()) : key;
+        try {
+            return TransitKeyView.of(
+                    call,
+                    change(call, key -> call.keys().changed(checked.apply(key), new KeyChange.Edit(edits, false))));
+        } catch (Refusal refusal) {
+            throw refusal.is(KeyRefusal.NOT_READABLE) ? notExportable() : refusal;
+        }
+    }
+
+    private static Refusal notExportable() {
+        return Refusal.malformed(
+                "A key cannot become \"exportable\" after it was created. Terraform tries that with new keys too."
+                        + " If this key has no use yet, set deletion_allowed, delete it, and create it with"
+                        + " \"vault write MOUNT/keys/NAME exportable=true\" before you run Terraform again.");
+    }
+
+    private static List<KeyEdit> settings(Parameters request) {
         List<KeyEdit> edits = new ArrayList<>();
-        int oldest = key.versions().getFirst().number();
         request.number("min_decryption_version")
-                .ifPresent(it -> edits.add(new KeyEdit.MinDecryptionVersion(it == 0 ? oldest : it)));
+                .ifPresent(it -> edits.add(new KeyEdit.MinDecryptionVersion(it == 0 ? 1 : it)));
         request.number("min_encryption_version").ifPresent(it -> edits.add(new KeyEdit.MinEncryptionVersion(it)));
         request.flag("deletion_allowed").ifPresent(it -> edits.add(new KeyEdit.DeletionProtection(!it)));
         if (request.isSet("allow_plaintext_backup")) {
             edits.add(new KeyEdit.PlaintextBackup(true));
         }
-        Duration period = period(call, NamedKeys.periodOf(key));
-        return TransitKeyView.of(call, call.keys().namedKeys().change(key, List.copyOf(edits), period));
+        request.duration("auto_rotate_period").ifPresent(it -> edits.add(new KeyEdit.RotationPeriod(it)));
+        return List.copyOf(edits);
     }
 
     private static Reply rotate(VaultCall call) {
         call.parameters().ignore(OF_OTHER_TYPES);
-        return TransitKeyView.of(call, call.keys().namedKeys().rotate(find(call)));
+        return TransitKeyView.of(
+                call, change(call, key -> call.keys().rotation().rotate(key, VersionOptions.NEXT)));
     }
 
     private static Reply trim(VaultCall call) {
         int oldest = call.parameters().number("min_available_version", 0);
-        return TransitKeyView.of(call, call.keys().namedKeys().trim(find(call), oldest));
+        KeyChange older = new KeyChange.OfOlderVersions(oldest, new KeyChange.Destroy(false));
+        return TransitKeyView.of(
+                call,
+                change(call, key -> call.keys().changed(key.provided(new KeyExpectation.CanBeginAt(oldest)), older)));
     }
 
-    private static Reply upserts(VaultCall call) {
-        return Reply.of(
-                Reply.object().put("disable_upsert", !call.keys().namedKeys().allowsUpsert()));
+    private static Reply readUpserts(VaultCall call) {
+        return upserts(!call.keys().namedKeys().allowsUpsert());
+    }
+
+    private static Reply upserts(boolean isDisabled) {
+        return Reply.of(Reply.object().put("disable_upsert", isDisabled));
     }
 
     private static Reply configureUpserts(VaultCall call) {
-        call.parameters()
-                .flag("disable_upsert")
-                .ifPresent(it -> call.keys().namedKeys().allowUpsert(!it));
-        return upserts(call);
+        Optional<Boolean> isDisabled = call.parameters().flag("disable_upsert");
+        isDisabled.ifPresent(it -> call.keys().namedKeys().allowUpsert(!it));
+        return isDisabled.map(TransitKeys::upserts).orElseGet(() -> readUpserts(call));
     }
 }

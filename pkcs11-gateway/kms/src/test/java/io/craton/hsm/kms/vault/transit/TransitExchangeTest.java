@@ -6,8 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsFixture;
@@ -22,10 +28,13 @@ import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.OAEPParameterSpec;
@@ -64,6 +73,90 @@ class TransitExchangeTest {
         other.withObject("/policy/keys/2").put("key", value(9));
         assertRefused(restore(other, ""), "other versions");
         assertThat(vault.get("transit/keys/k").text("latest_version")).isEqualTo("4");
+    }
+
+    @Test
+    void restoresSixteenVersionsInOneCommit() throws GeneralSecurityException {
+        vault.post("transit/keys/other", "{}").data();
+
+        assertThat(commitsOf(() -> restore(backup(1, 16), "").isEmpty())).isEqualTo(1);
+        assertThat(commitsOf(() -> restore(backup(1, 32), "").isEmpty())).isEqualTo(1);
+
+        for (int version : List.of(2, 16, 17, 32)) {
+            decrypt(version).data();
+        }
+    }
+
+    @Test
+    void givesALongHistoryItsSettingsWithTheLastVersion() throws GeneralSecurityException {
+        ObjectNode backup = backup(1, 40);
+        backup.withObject("/policy")
+                .put("auto_rotate_period", Duration.ofHours(2).toNanos());
+
+        restore(backup, "").isEmpty();
+
+        JsonNode key = vault.get("transit/keys/k").data();
+        assertThat(Stream.of("latest_version", "min_encryption_version", "deletion_allowed", "auto_rotate_period"))
+                .extracting(it -> key.get(it).asText())
+                .containsExactly("40", "0", "false", "7200");
+        decrypt(40).data();
+        vault.post("transit/keys/k/rotate", "{}").data();
+    }
+
+    @Test
+    void removesALongHistoryThatFailsHalfway() {
+        takeLabel("k.v20");
+
+        assertRefused(restore(backup(1, 40), ""), "Another object has the label");
+
+        vault.get("transit/keys/k").isNotFound();
+        assertThat(fixture.keys().list("").keys()).hasSize(1);
+    }
+
+    @Test
+    void keepsAnUnfinishedKeyFromEncryptingUntilARepetitionCompletesIt() {
+        Key obstacle = takeLabel("k.v20");
+        VaultClient maker = vault.as("maker", "slot=0 keys=all allow=use,create,lifecycle");
+        Supplier<Answer> restore =
+                () -> maker.post("transit/restore", "{'backup':'%s'}", text(Json.write(backup(1, 40))));
+
+        assertRefused(restore.get(), "Repeat the request");
+        assertRefused(vault.post("transit/encrypt/k", "{'plaintext':''}"), "minimum encryption version");
+        vault.post("transit/keys/k/rotate", "{}").error(400);
+
+        fixture.keys().destroy(obstacle, true);
+        restore.get().isEmpty();
+        assertThat(vault.post("transit/encrypt/k", "{'plaintext':''}").text("ciphertext"))
+                .startsWith("vault:v40:");
+    }
+
+    @Test
+    void restoresVersionsThatHaveTheSameKeyPair() {
+        ObjectNode backup = backup(1, 3);
+        backup.withObject("/policy").put("type", 1).put("min_decryption_version", 1);
+        for (int number = 1; number <= 3; number++) {
+            backup.withObject("/policy/keys/" + number).put("ec_d", Math.min(number, 2) + 100);
+        }
+
+        restore(backup, "").isEmpty();
+
+        JsonNode versions = vault.get("transit/keys/k").data().get("keys");
+        assertThat(versions.at("/3/public_key"))
+                .isEqualTo(versions.at("/2/public_key"))
+                .isNotEqualTo(versions.at("/1/public_key"));
+    }
+
+    /** Only PKCS#11 can give a key such a label. */
+    private Key takeLabel(String label) {
+        KeySpec aes = KeySpec.named("aes");
+        Template key = Template.of(aes.template(label, KeyProperties.DEFAULT, ObjectClass.SECRET_KEY));
+        ObjectHandle handle =
+                fixture.keys().token().inSession(it -> new HsmRequest.GenerateKey(it, aes.mechanism(), key));
+        return fixture.keys().find(handle);
+    }
+
+    private long commitsOf(Runnable request) {
+        return fixture.node().costOf(request).commits();
     }
 
     @Test
@@ -330,6 +423,7 @@ class TransitExchangeTest {
                     .isEqualTo(204);
         }
 
+        assertRefused(imported("ec/import_version", first, ""), "earlier version");
         assertThat(vault.get("transit/export/public-key/ec/latest")
                         .data()
                         .at("/keys/2")

@@ -243,6 +243,33 @@ class TransitKeysTest {
     }
 
     @Test
+    void trimsNoVersionIfOneOfThemCannotBeDestroyed() {
+        encrypt(1).data();
+        vault.post("transit/keys/k/rotate", "{}").data();
+        vault.post("transit/keys/k/rotate", "{}").data();
+        configure("{'min_decryption_version':3,'min_encryption_version':3}");
+        fixture.operatorKeys()
+                .states()
+                .set(key().selecting(key().version(2).orElseThrow()), KeyState.SUSPENDED, "Incident");
+
+        assertRefused(vault.post("transit/keys/k/trim", "{'min_available_version':3}"), "operator");
+
+        assertThat(key().versions()).hasSize(3);
+    }
+
+    @Test
+    void describesAllVersionsOfAKeyPairWithoutAskingAgain() {
+        vault.post("transit/keys/k", "{'type':'ecdsa-p256'}").data();
+        vault.post("transit/keys/k/rotate", "{}").data();
+
+        assertThat(fixture.requestsOf(
+                        () -> vault.post("transit/keys/k/rotate", "{}").data()))
+                .containsExactly("Rotate");
+        assertThat(fixture.requestsOf(() -> vault.post("transit/keys/k", "{}").data()))
+                .containsExactly("GenerateKey");
+    }
+
+    @Test
     void keepsDerivationAndSettingsThroughARotation() {
         vault.post("transit/keys/k", "{'derived':true,'convergent_encryption':true,'auto_rotate_period':'24h'}")
                 .data();

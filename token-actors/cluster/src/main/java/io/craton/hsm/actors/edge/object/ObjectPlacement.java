@@ -95,6 +95,7 @@ public final class ObjectPlacement {
         if (!onToken && drafts.stream().anyMatch(draft -> KeyLimits.areOn(draft.attributes()))) {
             return Outcome.refused(Fault.TEMPLATE_INCONSISTENT);
         }
+        boolean hasHistory = creation.filter(KeyCreation::hasHistory).isPresent();
         Sealer sealer = onToken ? transit : kept;
         List<NewObject> objects = drafts.stream()
                 .map(draft -> sealed(session.slot(), draft, sealer))
@@ -102,7 +103,10 @@ public final class ObjectPlacement {
         Outcome<Result> result = onToken
                 ? store(call, session, objects, creation)
                 : registry.execute(call, session, new SessionCommand.CreateObjects(sessions.request(call), objects));
-        return result.flatMap(made -> handles(made, drafts.size())).map(handles -> named(call, handles, drafts));
+        return result.flatMap(made -> made instanceof Result.Objects(List<ObjectHandle> first) && hasHistory
+                        ? Outcome.done(first)
+                        : handles(made, drafts.size()))
+                .map(handles -> named(call, handles, drafts));
     }
 
     /** The results share their material with the given drafts. */

@@ -149,35 +149,55 @@ record VersionFactory(
         Key.Version current = planned.current();
         List<Template> given =
                 request.templates().stream().map(it -> labelled(it, current)).toList();
-        Template value = given.getFirst();
-        if (!value.attributes().keyType().equals(current.main().attributes().keyType())) {
+        if (!given.getFirst()
+                .attributes()
+                .keyType()
+                .equals(current.main().attributes().keyType())) {
             return Outcome.refused(KeyRefusal.OTHER_KIND);
         }
         if (!current.main().isKey()) {
             return factory.withDrafts(call, request.session(), given, drafts -> sealed(request.scope(), drafts));
         }
         return planOf(planned).flatMap(plan -> {
-            Attributes inherited = Successor.withoutSize(plan.key()).toBuilder()
-                    .putAll(value.attributes())
-                    .build();
-            List<Template> templates = Stream.concat(
-                            Stream.of(Template.of(inherited, value.keyMaterial())),
-                            given.stream().skip(1))
+            List<Template> templates = given.stream()
+                    .map(it -> it.keyMaterial().isEmpty()
+                            ? it
+                            : Template.of(
+                                    inherited(plan.key())
+                                            .putAll(it.attributes())
+                                            .build(),
+                                    it.keyMaterial()))
                     .toList();
             return factory.withDrafts(
                     call,
                     request.session(),
                     templates,
-                    drafts -> unwrapped.withPublicKey(
-                            call,
-                            request.session(),
-                            Successor.withoutSize(plan.publicKey()),
-                            drafts.getFirst(),
-                            keys -> sealed(
-                                    request.scope(),
-                                    Stream.concat(keys.stream(), drafts.stream().skip(1))
-                                            .toList())));
+                    drafts -> withPublicKeys(call, request, plan, List.of(), drafts));
         });
+    }
+
+    /** Seals the drafts, with its public key after each private key. */
+    private Outcome<List<NewObject>> withPublicKeys(
+            Call call, KeyRequest.AddVersion request, Successor plan, List<Draft> done, List<Draft> rest) {
+        if (rest.isEmpty()) {
+            return sealed(request.scope(), done);
+        }
+        Function<List<Draft>, Outcome<List<NewObject>>> next = more -> withPublicKeys(
+                call,
+                request,
+                plan,
+                Stream.concat(done.stream(), more.stream()).toList(),
+                rest.subList(1, rest.size()));
+        Draft draft = rest.getFirst();
+        return draft.material().isEmpty()
+                ? next.apply(List.of(draft))
+                : unwrapped.withPublicKey(
+                        call, request.session(), inherited(plan.publicKey()).build(), draft, next);
+    }
+
+    /** The size follows from the value, and each version gets an ID of its own. */
+    private static Attributes.Builder inherited(Attributes planned) {
+        return Successor.withoutSize(planned).toBuilder().remove(AttributeType.ID);
     }
 
     private static Template labelled(Template template, Key.Version current) {

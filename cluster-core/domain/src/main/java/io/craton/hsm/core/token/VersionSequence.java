@@ -1,0 +1,74 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.VersionOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides a command whose objects are one version of a key, or several in a row. Its result lists the objects of the first
+ * version, and its further changes are made after the last.
+ */
+record VersionSequence(KeyTransaction transaction) {
+    Outcome<Result> create(KeyCommand.Create command) {
+        if (!command.creation().hasHistory()) {
+            return transaction.create(command.objects(), command.creation());
+        }
+        List<List<NewObject>> versions = versions(command.objects());
+        return transaction
+                .create(versions.getFirst(), command.creation().followedBy(List.of()))
+                .flatMap(first -> continued(
+                        command.by(), first, versions, command.creation().then()));
+    }
+
+    Outcome<Result> add(ObjectHandle key, KeyCommand.AddVersion command) {
+        List<List<NewObject>> versions = versions(command.objects());
+        KeyCommand.AddVersion next = new KeyCommand.AddVersion(
+                command.by(),
+                command.target(),
+                command.options(),
+                command.plan(),
+                versions.getFirst(),
+                command.isSupplied(),
+                command.isStaged());
+        List<KeyChange> then = command.options().map(VersionOptions::then).orElse(List.of());
+        return addOne(key, next).flatMap(first -> continued(command.by(), first, versions, then));
+    }
+
+    private Outcome<Result> continued(
+            Requester by, Result first, List<List<NewObject>> versions, List<KeyChange> then) {
+        ObjectHandle key = KeyTransaction.objectsOf(first).getFirst();
+        return KeyTransaction.each(versions.subList(1, versions.size()), objects -> {
+                    int newest =
+                            transaction.access().keys().seriesOf(key).getLast().number();
+                    Optional<VersionOptions> options = Optional.of(VersionOptions.ofHistory(newest));
+                    return addOne(key, new KeyCommand.AddVersion(by, key, options, Optional.empty(), objects));
+                })
+                .flatMap(_ -> transaction.followedBy(first, then));
+    }
+
+    private Outcome<Result> addOne(ObjectHandle key, KeyCommand.AddVersion command) {
+        RotationDecisions before = new RotationDecisions(transaction.access(), transaction.clock());
+        return transaction.step(key, _ -> before.add(key, command)).map(added -> {
+            before.step(key, command, KeyTransaction.objectsOf(added)).ifPresent(transaction::report);
+            return added;
+        });
+    }
+
+    /** Each private or secret key but the first object begins another version. Never empty. */
+    private static List<List<NewObject>> versions(List<NewObject> objects) {
+        List<List<NewObject>> versions = new ArrayList<>();
+        int start = 0;
+        for (int i = 1; i < objects.size(); i++) {
+            if (objects.get(i).material().isPresent()) {
+                versions.add(objects.subList(start, i));
+                start = i;
+            }
+        }
+        versions.add(objects.subList(start, objects.size()));
+        return versions;
+    }
+}
