@@ -1,8 +1,11 @@
 package io.craton.hsm.auth.approval;
 
+import io.craton.hsm.core.FieldDigest;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessRequest;
 import io.craton.hsm.core.access.AccessTerms;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.access.UseId;
 import io.craton.hsm.core.codec.Check;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.fault.Refusal;
@@ -12,6 +15,8 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -41,9 +46,42 @@ final class AccessCodec {
         out.writeUTF(origin.credential());
         out.writeUTF(origin.source());
         out.writeInt(access.used());
+        if (!access.recent().all().isEmpty()) {
+            out.writeByte(access.recent().all().size());
+            for (RecentUses.Use use : access.recent().all()) {
+                write(out, use);
+            }
+        }
     }
 
-    static ChangeRequest.Access read(DataInputStream in) throws IOException {
+    static void write(DataOutputStream out, RecentUses.Use use) throws IOException {
+        out.write(use.id().call().toByteArray());
+        out.write(use.id().input().orElseThrow().toByteArray());
+        out.writeLong(use.id().attempt());
+        out.writeLong(use.atMillis());
+    }
+
+    static RecentUses.Use use(DataInputStream in) throws IOException {
+        return new RecentUses.Use(
+                new UseId(digest(in), Optional.of(digest(in)), in.readLong()), ApprovalCodec.time(in));
+    }
+
+    private static Octets digest(DataInputStream in) throws IOException {
+        byte[] digest = new byte[FieldDigest.BYTES];
+        in.readFully(digest);
+        return Octets.wrap(digest);
+    }
+
+    private static RecentUses uses(DataInputStream in) throws IOException {
+        long count = Check.within(1, ApprovalLimits.MAX_RECENT_USES, in.readUnsignedByte(), "approvals: recent uses");
+        List<RecentUses.Use> uses = new ArrayList<>();
+        while (uses.size() < count) {
+            uses.add(use(in));
+        }
+        return new RecentUses(List.copyOf(uses));
+    }
+
+    static ChangeRequest.Access read(DataInputStream in, boolean hasRecentUses) throws IOException {
         try {
             AccessRequest request = new AccessRequest(
                     text(in),
@@ -62,7 +100,9 @@ final class AccessCodec {
                             text(in)),
                     new AccessRequest.Origin(text(in), text(in), text(in), text(in)));
             return new ChangeRequest.Access(
-                    request, (int) Check.within(0, request.terms().uses(), in.readInt(), "approvals: uses"));
+                    request,
+                    (int) Check.within(0, request.terms().uses(), in.readInt(), "approvals: uses"),
+                    hasRecentUses ? uses(in) : RecentUses.NONE);
         } catch (Refusal | IllegalArgumentException e) {
             throw new CorruptRecordException("approvals: invalid request for access: " + e.getMessage());
         }

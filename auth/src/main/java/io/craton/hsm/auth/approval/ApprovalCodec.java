@@ -40,6 +40,11 @@ public final class ApprovalCodec {
     private static final int FORGOTTEN = 4;
     private static final int USED = 5;
     private static final int WITNESSED = 6;
+    private static final int USE_NOTED = 7;
+
+    private static final int CHANGE = 0;
+    private static final int ACCESS = 1;
+    private static final int ACCESS_WITH_RECENT_USES = 2;
 
     private static final int MAX_REQUESTS = ApprovalLimits.MAX_REQUESTS + ApprovalLimits.MAX_ACCESS_REQUESTS;
 
@@ -101,6 +106,12 @@ public final class ApprovalCodec {
                     out.writeByte(USED);
                     out.writeUTF(id);
                 }
+                case ApprovalEvent.UseNoted(String id, RecentUses.Use use, boolean isRepeated) -> {
+                    out.writeByte(USE_NOTED);
+                    out.writeUTF(id);
+                    AccessCodec.write(out, use);
+                    out.writeBoolean(isRepeated);
+                }
                 case ApprovalEvent.Witnessed(List<Long> runs) -> {
                     out.writeByte(WITNESSED);
                     writeRuns(out, runs);
@@ -124,6 +135,7 @@ public final class ApprovalCodec {
             case APPROVED -> new ApprovalEvent.Approved(id(in), operator(in), time(in));
             case PROGRESSED -> new ApprovalEvent.Progressed(id(in), progress(in));
             case USED -> new ApprovalEvent.Used(id(in));
+            case USE_NOTED -> new ApprovalEvent.UseNoted(id(in), AccessCodec.use(in), in.readBoolean());
             case WITNESSED -> new ApprovalEvent.Witnessed(runs(in));
             case FORGOTTEN -> {
                 int count = in.readUnsignedByte();
@@ -142,7 +154,9 @@ public final class ApprovalCodec {
         write(out, request.requester());
         out.writeUTF(request.operation());
         out.writeUTF(request.text());
-        out.writeBoolean(request.access().isPresent());
+        out.writeByte(request.access()
+                .map(it -> it.recent().all().isEmpty() ? ACCESS : ACCESS_WITH_RECENT_USES)
+                .orElse(CHANGE));
         switch (request.subject()) {
             case ChangeRequest.Access access -> AccessCodec.write(out, access);
             case ChangeRequest.Change(PasswordVerifier whole) -> {
@@ -167,9 +181,10 @@ public final class ApprovalCodec {
         Check.that(OPERATION.matcher(operation).matches(), WHAT + ": invalid operation name");
         String text = in.readUTF();
         Check.that(text.length() <= ApprovalLimits.MAX_TEXT_CHARS, WHAT + ": text too long");
-        ChangeRequest.Subject subject = Check.within(0, 1, in.readUnsignedByte(), WHAT + ": kind") == 1
-                ? AccessCodec.read(in)
-                : new ChangeRequest.Change(verifier(in));
+        long kind = Check.within(CHANGE, ACCESS_WITH_RECENT_USES, in.readUnsignedByte(), WHAT + ": kind");
+        ChangeRequest.Subject subject = kind == CHANGE
+                ? new ChangeRequest.Change(verifier(in))
+                : AccessCodec.read(in, kind == ACCESS_WITH_RECENT_USES);
         int needed =
                 (int) Check.within(1, ApprovalLimits.MAX_APPROVERS, in.readUnsignedByte(), WHAT + ": needed approvals");
         long asked = time(in);
@@ -262,7 +277,7 @@ public final class ApprovalCodec {
         return id;
     }
 
-    private static long time(DataInputStream in) throws IOException {
+    static long time(DataInputStream in) throws IOException {
         return Check.within(0, Long.MAX_VALUE / 4, in.readLong(), WHAT + ": time");
     }
 

@@ -1,8 +1,10 @@
 package io.craton.hsm.auth.approval;
 
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.core.access.UseId;
 import io.craton.hsm.core.id.SlotId;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A command for the replicated approval state. The caller supplies the time ({@code atMillis}, since the epoch) and the
@@ -30,8 +32,9 @@ public sealed interface ApprovalCommand {
      * Takes one use from a temporary right. It is never given back.
      *
      * @param run of the node that asks
+     * @param use with its input; the repetition of a recent one takes nothing
      */
-    record Use(long atMillis, String id, long run) implements ApprovalCommand {}
+    record Use(long atMillis, String id, long run, Optional<UseId> use) implements ApprovalCommand {}
 
     /**
      * Makes these runs of nodes the {@linkplain ChangeRequests#witnesses witnesses}. All rights end unless one of them was

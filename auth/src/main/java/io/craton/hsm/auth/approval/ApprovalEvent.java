@@ -14,6 +14,9 @@ public sealed interface ApprovalEvent {
 
     record Used(String id) implements ApprovalEvent {}
 
+    /** Follows {@link Used}, unless the use repeats an earlier one. */
+    record UseNoted(String id, RecentUses.Use use, boolean isRepeated) implements ApprovalEvent {}
+
     record Witnessed(List<Long> runs) implements ApprovalEvent {
         public Witnessed {
             runs = List.copyOf(runs);

@@ -28,6 +28,9 @@ public final class ApprovalLimits {
     /** For this long after a denial, the same call is refused instead of making a new request. */
     public static final long DENIAL_MILLIS = 5 * 60_000L;
 
+    /** The uses of one right whose repetition is recognised. Each is committed alone, so few are ever unanswered. */
+    public static final int MAX_RECENT_USES = 32;
+
     /** More than a cluster has nodes. */
     public static final int MAX_WITNESSES = 32;
 

@@ -4,6 +4,7 @@ import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.approval.ApprovalCommand.Fault;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
 import io.craton.hsm.core.access.AccessRequest;
+import io.craton.hsm.core.access.UseId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
 import java.util.ArrayList;
@@ -38,6 +39,9 @@ public final class ApprovalMachine {
                         request -> request.isApproved() && request.access().isEmpty()
                                 ? to(it.id(), new Progress.Begun(it.run(), it.atMillis()))
                                 : CommandResult.refused(Fault.NOT_APPROVED));
+            case ApprovalCommand.Use it
+            when isRepeated(state, it) ->
+                CommandResult.accepted(noted(it, it.use().orElseThrow(), true));
             case ApprovalCommand.Use it -> open(state, it.id(), it.atMillis(), request -> use(state, request, it));
             case ApprovalCommand.Witness it -> witness(state, it.running());
             case ApprovalCommand.Finish it -> finish(state, it);
@@ -55,6 +59,12 @@ public final class ApprovalMachine {
             case ApprovalEvent.Progressed it -> changed(state, it.id(), was -> was.with(it.to()));
             case ApprovalEvent.Forgotten it -> state.with(all.minusAll(it.ids()));
             case ApprovalEvent.Used it -> changed(state, it.id(), ChangeRequest::usedOnce);
+            case ApprovalEvent.UseNoted it ->
+                changed(
+                        state,
+                        it.id(),
+                        was -> was.withUses(
+                                uses -> it.isRepeated() ? uses.withRepetition(it.use()) : uses.with(it.use())));
             case ApprovalEvent.Witnessed it -> new ChangeRequests(all, it.runs());
         };
     }
@@ -124,11 +134,26 @@ public final class ApprovalMachine {
         if (!state.witnesses().contains(it.run())) {
             return CommandResult.refused(Fault.NO_WITNESS);
         }
-        ApprovalEvent used = new ApprovalEvent.Used(it.id());
-        return request.access().orElseThrow().usesLeft() > 1
-                ? CommandResult.accepted(used)
-                : CommandResult.accepted(
-                        used, new ApprovalEvent.Progressed(it.id(), new Progress.CarriedOut(it.id(), it.atMillis())));
+        List<ApprovalEvent> events = new ArrayList<>(List.of(new ApprovalEvent.Used(it.id())));
+        it.use().ifPresent(use -> events.add(noted(it, use, false)));
+        if (request.access().orElseThrow().usesLeft() <= 1) {
+            events.add(new ApprovalEvent.Progressed(it.id(), new Progress.CarriedOut(it.id(), it.atMillis())));
+        }
+        return new CommandResult.Accepted<>(events);
+    }
+
+    private static boolean isRepeated(ChangeRequests state, ApprovalCommand.Use it) {
+        return state.witnesses().contains(it.run())
+                && it.use()
+                        .flatMap(use -> state.find(it.id()).filter(right -> right.mayBeRepeatedBy(use, it.atMillis())))
+                        .isPresent();
+    }
+
+    private static ApprovalEvent noted(ApprovalCommand.Use command, UseId use, boolean isRepeated) {
+        if (use.input().isEmpty()) {
+            throw new IllegalArgumentException("a use is committed with its input");
+        }
+        return new ApprovalEvent.UseNoted(command.id(), new RecentUses.Use(use, command.atMillis()), isRepeated);
     }
 
     private static CommandResult<ApprovalEvent, Fault> witness(ChangeRequests state, List<Long> running) {

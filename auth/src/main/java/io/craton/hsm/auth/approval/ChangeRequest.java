@@ -3,11 +3,13 @@ package io.craton.hsm.auth.approval;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.access.AccessRequest;
 import io.craton.hsm.core.access.AccessStatus;
+import io.craton.hsm.core.access.UseId;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.secret.PasswordVerifier;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -61,7 +63,7 @@ public record ChangeRequest(
     }
 
     /** The use of a key. While the request is approved and open, it is the application's temporary right. */
-    public record Access(AccessRequest request, int used) implements Subject {
+    public record Access(AccessRequest request, int used, RecentUses recent) implements Subject {
         public int usesLeft() {
             return request.terms().uses() - used;
         }
@@ -117,7 +119,7 @@ public record ChangeRequest(
                         : new OperatorId(APPLICATION, access.application()),
                 AdminOperation.ACCESS_REQUEST.id(),
                 new ChangeText("", "", "", SlotSet.of(access.slot())).joined(),
-                new Access(access, 0),
+                new Access(access, 0, RecentUses.NONE),
                 needed,
                 atMillis,
                 TreePMap.empty(),
@@ -137,6 +139,14 @@ public record ChangeRequest(
     /** Whether it is an application's temporary right at this time. */
     public boolean isRight(long atMillis) {
         return subject instanceof Access && isApproved() && isOpen(atMillis);
+    }
+
+    /** Whether a use may repeat a recent one. That needs no use to be left, but ends with the period or a revocation. */
+    public boolean mayBeRepeatedBy(UseId use, long atMillis) {
+        return subject instanceof Access it
+                && (progress == Progress.Open.OPEN || progress instanceof Progress.CarriedOut)
+                && atMillis < untilMillis()
+                && it.recent().mayBeRepeatedBy(use, atMillis);
     }
 
     /** The state of a request for access. */
@@ -193,8 +203,14 @@ public record ChangeRequest(
         return new ChangeRequest(requester, operation, text, subject, needed, askedMillis, approvals, next);
     }
 
+    ChangeRequest withUses(UnaryOperator<RecentUses> change) {
+        Subject next =
+                subject instanceof Access it ? new Access(it.request(), it.used(), change.apply(it.recent())) : subject;
+        return new ChangeRequest(requester, operation, text, next, needed, askedMillis, approvals, progress);
+    }
+
     ChangeRequest usedOnce() {
-        Subject next = subject instanceof Access it ? new Access(it.request(), it.used() + 1) : subject;
+        Subject next = subject instanceof Access it ? new Access(it.request(), it.used() + 1, it.recent()) : subject;
         return new ChangeRequest(requester, operation, text, next, needed, askedMillis, approvals, progress);
     }
 }

@@ -2,6 +2,7 @@ package io.craton.hsm.auth.approval;
 
 import io.craton.hsm.core.access.AccessRequest;
 import io.craton.hsm.core.access.AccessTerms;
+import io.craton.hsm.core.access.UseId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,13 @@ public record ChangeRequests(PSortedMap<String, ChangeRequest> all, List<Long> w
                 .min(Comparator.comparing((Map.Entry<String, ChangeRequest> it) ->
                                 termsOf(it.getValue()).digests().isEmpty())
                         .thenComparingLong(it -> it.getValue().untilMillis()))
+                .map(Map.Entry::getKey);
+    }
+
+    /** The ID of a right with a recent use that a call may repeat. */
+    public Optional<String> repeatedBy(AccessRequest call, UseId use, int needed, long atMillis) {
+        return about(call, needed, (it, terms) -> it.mayBeRepeatedBy(use, atMillis) && terms.mayCover(call.terms()))
+                .findFirst()
                 .map(Map.Entry::getKey);
     }
 

@@ -133,6 +133,10 @@ final class ApprovalCodecTest {
             for (int approver = 0; approver < ApprovalLimits.MAX_APPROVERS; approver++) {
                 request = request.approvedBy(new OperatorId("ldap", longName + approver), ApprovalSamples.T0);
             }
+            for (int use = 0; use < ApprovalLimits.MAX_RECENT_USES; use++) {
+                request = request.withUses(
+                        it -> it.with(new RecentUses.Use(ApprovalSamples.use(1, 1, 1), ApprovalSamples.T0)));
+            }
             state = state.with(state.all().plus("%032x".formatted(i), request));
         }
 

@@ -6,6 +6,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessRequest;
 import io.craton.hsm.core.access.AccessTerms;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.access.UseId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -51,7 +52,11 @@ final class ApprovalSamples {
             new ApprovalEvent.ApprovalRequested("03", ChangeRequest.asked(ACCESS, 2, T0)),
             new ApprovalEvent.ApprovalRequested("04", ChangeRequest.asked(call("ci", "cd"), 1, T0)),
             new ApprovalEvent.Used("03"),
-            new ApprovalEvent.Witnessed(List.of(-1L, 2L)));
+            new ApprovalEvent.Witnessed(List.of(-1L, 2L)),
+            new ApprovalEvent.UseNoted("03", new RecentUses.Use(use(1, 2, 3), T0), true),
+            new ApprovalEvent.ApprovalRequested(
+                    "05",
+                    ChangeRequest.asked(ACCESS, 2, T0).withUses(it -> it.with(new RecentUses.Use(use(1, 2, 3), T0)))));
 
     private ApprovalSamples() {}
 
@@ -68,6 +73,11 @@ final class ApprovalSamples {
                 "key \"release\"",
                 terms,
                 new AccessRequest.Origin("", "pkcs11", "cn:ci", "192.0.2.1"));
+    }
+
+    static UseId use(int call, int input, long attempt) {
+        return new UseId(
+                Octets.ofHex("%032x".formatted(call)), Optional.of(Octets.ofHex("%032x".formatted(input))), attempt);
     }
 
     /** A signature of the digest that repeats one byte. */

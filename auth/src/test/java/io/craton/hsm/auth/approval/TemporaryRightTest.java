@@ -14,8 +14,11 @@ import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.approval.ApprovalCommand.Fault;
 import io.craton.hsm.core.access.AccessRequest;
 import io.craton.hsm.core.access.AccessTerms;
+import io.craton.hsm.core.access.UseId;
+import io.craton.hsm.core.hsm.ClientRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,7 +58,7 @@ final class TemporaryRightTest {
     }
 
     private CommandResult<ApprovalEvent, Fault> use(String id, long atMillis) {
-        return state.submit(new ApprovalCommand.Use(atMillis, id, RUN));
+        return state.submit(new ApprovalCommand.Use(atMillis, id, RUN, Optional.empty()));
     }
 
     private static AccessRequest forUses(String application, int uses) {
@@ -68,6 +71,69 @@ final class TemporaryRightTest {
 
         assertThat(IntStream.range(0, 5).filter(_ -> !use(id, T0).events().isEmpty()))
                 .hasSize(3);
+    }
+
+    private boolean isAllowed(String id, long atMillis, UseId use) {
+        return !state.submit(new ApprovalCommand.Use(atMillis, id, RUN, Optional.of(use)))
+                .events()
+                .isEmpty();
+    }
+
+    private int used(String id) {
+        return state.current()
+                .find(id)
+                .flatMap(ChangeRequest::access)
+                .orElseThrow()
+                .used();
+    }
+
+    @Test
+    void countsARepeatedUseOnceEvenIfItWasTheLast() {
+        String id = right(T0);
+        for (int call = 1; call <= 3; call++) {
+            assertThat(isAllowed(id, T0, ApprovalSamples.use(call, 1, 0))).isTrue();
+            assertThat(isAllowed(id, T0, ApprovalSamples.use(call, 1, 1))).isTrue();
+            assertThat(used(id)).isEqualTo(call);
+        }
+
+        assertThat(isAllowed(id, T0, ApprovalSamples.use(3, 2, 2)))
+                .as("other input")
+                .isFalse();
+        assertThat(isAllowed(id, T0, ApprovalSamples.use(4, 1, 2)))
+                .as("another call")
+                .isFalse();
+        assertThat(isAllowed(id, T0, ApprovalSamples.use(3, 1, 1)))
+                .as("a further use of the same attempt")
+                .isFalse();
+    }
+
+    @Test
+    void repetitionsEndTenMinutesAfterTheUseOrWithARevocation() {
+        String id = right(T0);
+        long end = T0 + ClientRequest.REMEMBERED.toMillis();
+        assertThat(isAllowed(id, T0, ApprovalSamples.use(1, 1, 0))).isTrue();
+
+        assertThat(isAllowed(id, end, ApprovalSamples.use(1, 1, 1))).isTrue();
+        assertThat(used(id)).isEqualTo(1);
+        assertThat(isAllowed(id, end + 1, ApprovalSamples.use(1, 1, 2))).isTrue();
+        assertThat(used(id)).isEqualTo(2);
+        state.submit(new ApprovalCommand.Deny(end + 1, id, BOB));
+        assertThat(isAllowed(id, end + 1, ApprovalSamples.use(1, 1, 3))).isFalse();
+    }
+
+    @Test
+    void remembersOnlyTheLatestUses() {
+        ask(forUses("ci", 100), T0);
+        state.submit(new ApprovalCommand.Approve(T0, "01", BOB));
+        state.submit(new ApprovalCommand.Approve(T0, "01", CAROL));
+        for (int call = 0; call <= ApprovalLimits.MAX_RECENT_USES; call++) {
+            assertThat(isAllowed("01", T0, ApprovalSamples.use(call, 1, 0))).isTrue();
+        }
+
+        assertThat(isAllowed("01", T0, ApprovalSamples.use(1, 1, 1))).isTrue();
+        assertThat(used("01")).isEqualTo(ApprovalLimits.MAX_RECENT_USES + 1);
+        assertThat(isAllowed("01", T0, ApprovalSamples.use(0, 1, 1))).isTrue();
+        assertThat(used("01")).isEqualTo(ApprovalLimits.MAX_RECENT_USES + 2);
     }
 
     @Test
@@ -106,10 +172,13 @@ final class TemporaryRightTest {
         state.submit(new ApprovalCommand.Witness(List.of(21L, 12L)));
         assertThat(use(id, T0)).isEqualTo(CommandResult.refused(Fault.NO_WITNESS));
         state.submit(new ApprovalCommand.Witness(List.of(21L, 22L)));
-        assertThat(state.submit(new ApprovalCommand.Use(T0, id, 22)).events()).isNotEmpty();
+        assertThat(state.submit(new ApprovalCommand.Use(T0, id, 22, Optional.empty()))
+                        .events())
+                .isNotEmpty();
 
         state.submit(new ApprovalCommand.Witness(List.of(31L, 32L)));
-        assertThat(state.submit(new ApprovalCommand.Use(T0, id, 31))).isEqualTo(CommandResult.refused(Fault.ENDED));
+        assertThat(state.submit(new ApprovalCommand.Use(T0, id, 31, Optional.empty())))
+                .isEqualTo(CommandResult.refused(Fault.ENDED));
     }
 
     @Test

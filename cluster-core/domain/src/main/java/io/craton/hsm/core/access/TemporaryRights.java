@@ -13,10 +13,14 @@ public interface TemporaryRights {
      * Whether a right {@linkplain AccessTerms#mayCover may cover} a call. If none does, this requests one, unless there
      * is a request already. The refusal then has a {@link MissingApproval}.
      */
-    Outcome<Outcome.Unit> check(AccessRequest call);
+    Outcome<Outcome.Unit> check(AccessRequest call, Optional<UseId> use);
 
-    /** Commits one use of a right that covers a call, or refuses as {@link #check} does. */
-    Outcome<Approval> use(AccessRequest call);
+    /**
+     * Commits one use of a right that covers a call, or refuses as {@link #check} does.
+     *
+     * @param use with its input. The repetition of a recent use is not counted, and is allowed even if that was the last.
+     */
+    Outcome<Approval> use(AccessRequest call, Optional<UseId> use);
 
     /** Stores a request, or returns the open and unused one that has the same terms. */
     Outcome<AccessStatus> request(AccessRequest request);

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.approvals;
 import io.craton.hsm.auth.CommandResult;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.approval.ApprovalCommand;
+import io.craton.hsm.auth.approval.ApprovalEvent;
 import io.craton.hsm.auth.approval.ApprovalLimits;
 import io.craton.hsm.auth.approval.ApprovalState;
 import io.craton.hsm.auth.approval.ChangeRequest;
@@ -16,6 +17,7 @@ import io.craton.hsm.core.access.Approval;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.MissingApproval;
 import io.craton.hsm.core.access.TemporaryRights;
+import io.craton.hsm.core.access.UseId;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SlotSet;
@@ -58,31 +60,36 @@ public final class ApprovedAccess implements TemporaryRights {
     }
 
     @Override
-    public Outcome<Outcome.Unit> check(AccessRequest call) {
-        return withRight(call, (_, _) -> Optional.of(Outcome.Unit.UNIT));
+    public Outcome<Outcome.Unit> check(AccessRequest call, Optional<UseId> use) {
+        return withRight(call, use, (_, _) -> Optional.of(Outcome.Unit.UNIT));
     }
 
     @Override
-    public Outcome<Approval> use(AccessRequest call) {
-        return withRight(call, (id, right) -> {
+    public Outcome<Approval> use(AccessRequest call, Optional<UseId> use) {
+        return withRight(call, use, (id, right) -> {
             if (!right.access().orElseThrow().request().terms().cover(call.terms())) {
                 throw new IllegalArgumentException("the use of a signature needs its digest");
             }
-            return state.submit(new ApprovalCommand.Use(time.millis(), id, Objects.requireNonNull(run)))
-                            instanceof CommandResult.Refused<?, ?>
+            CommandResult<ApprovalEvent, ApprovalCommand.Fault> result =
+                    state.submit(new ApprovalCommand.Use(time.millis(), id, Objects.requireNonNull(run), use));
+            return result instanceof CommandResult.Refused<?, ?>
                     ? Optional.empty()
                     : Optional.of(new Approval(
                             id,
                             right.approvals().keySet().stream()
                                     .map(OperatorId::toString)
-                                    .toList()));
+                                    .toList(),
+                            result.events().stream().noneMatch(ApprovalEvent.Used.class::isInstance)));
         });
     }
 
     /** @param action with a right and its ID; returns empty if the right has changed meanwhile */
-    private <T> Outcome<T> withRight(AccessRequest call, BiFunction<String, ChangeRequest, Optional<T>> action) {
+    private <T> Outcome<T> withRight(
+            AccessRequest call, Optional<UseId> use, BiFunction<String, ChangeRequest, Optional<T>> action) {
         return decided(call, (now, needed) -> {
-            String id = now.rightFor(call, needed, time.millis()).orElse(null);
+            String id = use.flatMap(it -> now.repeatedBy(call, it, needed, time.millis()))
+                    .or(() -> now.rightFor(call, needed, time.millis()))
+                    .orElse(null);
             if (id != null) {
                 return action.apply(id, now.find(id).orElseThrow()).map(Outcome::done);
             }

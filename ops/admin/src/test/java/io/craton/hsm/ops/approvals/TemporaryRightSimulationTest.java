@@ -130,7 +130,10 @@ class TemporaryRightSimulationTest {
         private void nextClient() {
             waitingClients--;
             Node node = nodes.get(random.nextInt(NODES));
-            if (node.access.check(CALL).flatMap(_ -> node.access.use(CALL)).isDone()) {
+            if (node.access
+                    .check(CALL, Optional.empty())
+                    .flatMap(_ -> node.access.use(CALL, Optional.empty()))
+                    .isDone()) {
                 signatures++;
             }
         }

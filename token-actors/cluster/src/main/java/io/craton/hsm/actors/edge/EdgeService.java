@@ -333,11 +333,13 @@ final class EdgeService implements HsmService {
 
     private Outcome<Outcome.Unit> verify(
             Call call, SessionHandle session, OperationSpec use, Slice data, byte[] signature) {
-        return this.data.withKey(
+        return this.data.withData(
                 call,
                 session,
                 Operation.VERIFY,
                 use,
+                0,
+                List.of(data, Slice.of(signature)),
                 (key, parameters) ->
                         key.verify(use.mechanism(), parameters, data.array(), data.offset(), data.length(), signature));
     }
@@ -354,22 +356,25 @@ final class EdgeService implements HsmService {
     }
 
     private Outcome<byte[]> verifyRecover(Call call, SessionHandle session, OperationSpec use, Slice signature) {
-        return this.data.withKey(
+        return this.data.withData(
                 call,
                 session,
                 Operation.VERIFY_RECOVER,
                 use,
-                key -> key.recover(
+                0,
+                List.of(signature),
+                (key, _) -> key.recover(
                         use.mechanism(), use.parameters(), signature.array(), signature.offset(), signature.length()));
     }
 
     private Outcome<byte[]> encrypt(Call call, SessionHandle session, OperationSpec use, Slice data) {
-        return this.data.protecting(
+        return this.data.withData(
                 call,
                 session,
                 Operation.ENCRYPT,
                 use,
                 data.length(),
+                List.of(data),
                 (key, parameters) ->
                         key.encrypt(use.mechanism(), parameters, data.array(), data.offset(), data.length()));
     }

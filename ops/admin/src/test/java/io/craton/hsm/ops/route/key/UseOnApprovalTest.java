@@ -27,6 +27,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.ClientRequest;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyRequest;
@@ -62,6 +63,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -118,6 +120,8 @@ class UseOnApprovalTest {
         private final ApplicationId id;
         private final SessionHandle session;
         private long sequence;
+        private long moves;
+        private Optional<ClientRequest> client = Optional.empty();
 
         Application(String name, String rights) {
             this(granted(name, rights));
@@ -133,9 +137,20 @@ class UseOnApprovalTest {
 
         <R> Outcome<R> ask(HsmRequest<R> request) {
             sequence++;
-            return hsm.ask(
-                    new Call(principal, id, sequence, sequence, System.nanoTime() + TimeUnit.MINUTES.toNanos(1), 0),
-                    request);
+            Call call =
+                    new Call(principal, id, sequence, sequence, System.nanoTime() + TimeUnit.MINUTES.toNanos(1), moves);
+            return hsm.ask(client.map(call::partOf).orElse(call), request);
+        }
+
+        /** The next call has the number of the last one. */
+        Application again() {
+            sequence--;
+            return this;
+        }
+
+        Application withIdempotencyKey(String key) {
+            client = Optional.of(ClientRequest.withIdempotencyKey(key, _ -> {}));
+            return this;
         }
 
         Outcome<byte[]> sign(byte[] data) {
@@ -238,6 +253,93 @@ class UseOnApprovalTest {
         assertThat(new Application("web", "on-approval").sign(FILE).isDone()).isFalse();
         assertThat(ci.sign(FILE).isDone()).isTrue();
         assertThat(ci.sign(FILE).isDone()).isFalse();
+    }
+
+    @Test
+    void aRepeatedCallCostsNoSecondUseButAllowsNothingElse() {
+        Application ci = new Application("ci", "on-approval");
+        ci.approved(release, "sign", 1);
+        assertThat(ci.sign(FILE).isDone()).isTrue();
+        trail.awaited.clear();
+
+        assertThat(ci.again().sign(FILE).isDone()).isTrue();
+
+        assertThat(trail.awaited)
+                .singleElement()
+                .satisfies(it -> assertThat(it.act().details().toString()).contains("retry", "ldap:alice"));
+        assertThat(ci.again().sign(OTHER_FILE).isDone()).isFalse();
+        assertThat(ci.again()
+                        .ask(new HsmRequest.Sign(ci.session, use(Mechanism.ECDSA_SHA384, release), Slice.of(FILE)))
+                        .isDone())
+                .isFalse();
+        assertThat(ci.sign(FILE).isDone()).isFalse();
+    }
+
+    @Test
+    void aRepeatedEncryptionMustHaveTheSameDataAndParameters() {
+        ObjectHandle aes = handle(keys.generate("aes", "archive"));
+        Application ci = new Application("ci", "on-approval");
+        ci.approved(aes, "encrypt", 1);
+        BiPredicate<String, byte[]> encrypts = (aad, data) -> ci.ask(new HsmRequest.Encrypt(
+                        ci.session,
+                        new OperationSpec(
+                                Mechanism.AES_GCM, new MechanismParameters.GcmNewIv(Octets.ofHex(aad), 128), aes),
+                        Slice.of(data)))
+                .isDone();
+        assertThat(encrypts.test("01", FILE)).isTrue();
+
+        ci.again();
+        assertThat(encrypts.test("01", FILE)).isTrue();
+        ci.again();
+        assertThat(encrypts.test("02", FILE)).isFalse();
+        ci.again();
+        assertThat(encrypts.test("01", OTHER_FILE)).isFalse();
+    }
+
+    @Test
+    void aSignatureInPartsThatIsSentAgainAfterAMoveCostsNoSecondUse() {
+        Application ci = new Application("ci", "on-approval");
+        ci.approved(release, "sign", 1);
+        assertThat(ci.signInParts(FILE).isDone()).isTrue();
+        assertThat(ci.signInParts(FILE).isDone()).isFalse();
+
+        ci.moves++;
+
+        assertThat(ci.signInParts(OTHER_FILE).isDone()).isFalse();
+        assertThat(ci.signInParts(FILE).isDone()).isTrue();
+        assertThat(ci.signInParts(FILE).isDone()).isFalse();
+    }
+
+    @Test
+    void aBatchThatIsRepeatedInAnotherSessionCostsOneUseForEachItem() {
+        Application first = new Application("ci", "on-approval");
+        String request = first.approved(release, "sign", 5);
+
+        for (Application attempt : List.of(first, new Application(first.principal))) {
+            attempt.withIdempotencyKey("batch");
+            assertThat(List.of(attempt.sign(FILE), attempt.sign(FILE))).allMatch(Outcome::isDone);
+            assertThat(first.status(request).orElseThrow().usesLeft()).isEqualTo(3);
+        }
+
+        assertThat(first.withIdempotencyKey("another").sign(FILE).isDone()).isTrue();
+        assertThat(first.status(request).orElseThrow().usesLeft()).isEqualTo(2);
+    }
+
+    @Test
+    void aRepeatedChangeThatHasMadeItsObjectReadOnlySucceeds() {
+        Application ci = withGrants("label=release allow=use,create,destroy");
+        Supplier<Outcome<?>> freeze = () -> ci.ask(new HsmRequest.SetAttributes(
+                ci.session,
+                release,
+                Template.of(Attributes.builder()
+                        .put(AttributeType.MODIFIABLE, false)
+                        .build())));
+        assertThat(freeze.get()).matches(Outcome::isDone);
+
+        ci.again();
+
+        assertThat(freeze.get()).matches(Outcome::isDone);
+        assertThat(freeze.get().isDone()).isFalse();
     }
 
     @Test

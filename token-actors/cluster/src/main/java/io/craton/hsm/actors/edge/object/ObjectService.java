@@ -336,11 +336,13 @@ public final class ObjectService {
             Call call, SessionHandle session, ObjectHandle handle, Attributes before, Attributes changes) {
         Outcome<Attributes> changed = changed(call, session, before, changes);
         if (!(changed instanceof Outcome.Done<Attributes>(Attributes after))) {
-            return changed.asRefusal();
+            return unlessRepeated(call, session, changed);
         }
-        return registry.session(call, session)
-                .flatMap(here -> access.grants().checkChange(call, here, before, after))
-                .flatMap(_ -> changeOnToken(call, session, handle, changes));
+        Outcome<?> granted =
+                registry.session(call, session).flatMap(here -> access.grants().checkChange(call, here, before, after));
+        return granted.isDone()
+                ? changeOnToken(call, session, handle, changes)
+                : unlessRepeated(call, session, granted);
     }
 
     /**
@@ -352,10 +354,17 @@ public final class ObjectService {
             Call call, SessionHandle session, ObjectHandle handle, Function<Attributes, Outcome<Outcome.Unit>> change) {
         Outcome<Attributes> object = facts(call, session, handle);
         if (object.isRefused(Fault.OBJECT_HANDLE_INVALID) && Denial.of(object).isEmpty()) {
-            return tokenChange(call, session, new TokenCommand.FindResult(sessions.cause(call)))
-                    .flatMap(_ -> call.retry().isSet() ? Outcome.OK : Outcome.refused(Fault.OBJECT_HANDLE_INVALID));
+            return unlessRepeated(call, session, object);
         }
         return object.flatMap(change);
+    }
+
+    /** An earlier attempt of the request may be the cause of a refusal, such as by making the object read-only. */
+    private Outcome<Outcome.Unit> unlessRepeated(Call call, SessionHandle session, Outcome<?> refused) {
+        return OBJECT_FAULTS.stream().anyMatch(refused::isRefused)
+                ? tokenChange(call, session, new TokenCommand.FindResult(sessions.cause(call)))
+                        .flatMap(_ -> call.retry().isSet() ? Outcome.OK : refused.asRefusal())
+                : refused.asRefusal();
     }
 
     /** The token's leader checks the key rules. */

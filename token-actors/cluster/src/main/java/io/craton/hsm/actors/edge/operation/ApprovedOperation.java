@@ -1,16 +1,21 @@
 package io.craton.hsm.actors.edge.operation;
 
+import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.access.AccessRequest;
 import io.craton.hsm.core.access.AccessTerms;
 import io.craton.hsm.core.access.SignedDigest;
+import io.craton.hsm.core.access.UseId;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.crypto.engine.PartialOperation;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.Optional;
 
 /** A signature in several parts that needs a temporary right. Its input is also hashed, because the right may name it. */
-record ApprovedOperation(PartialOperation parts, AccessRequest admitted, MessageDigest sha256)
+record ApprovedOperation(PartialOperation parts, AccessRequest admitted, UseIds ids, MessageDigest sha256)
         implements PartialOperation {
     @Override
     public Outcome<byte[]> update(byte[] data, int offset, int length) {
@@ -34,11 +39,14 @@ record ApprovedOperation(PartialOperation parts, AccessRequest admitted, Message
         return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
     }
 
-    /** The right that the result needs. Call after the last part. */
-    AccessRequest due() {
+    /** Commits the use, or wipes the result. Call after the last part. */
+    <T> Outcome<T> released(Call call, UseApprovals approvals, Outcome<T> result) {
         AccessTerms terms = admitted.terms();
-        return admitted.with(AccessTerms.ofCall(
-                terms.rights(), terms.mechanism().orElseThrow(), Optional.of(SignedDigest.ofMessage(sha256))));
+        String digest = SignedDigest.ofMessage(sha256);
+        AccessRequest due = admitted.with(
+                AccessTerms.ofCall(terms.rights(), terms.mechanism().orElseThrow(), Optional.of(digest)));
+        UseId id = ids.with(List.of(Slice.of(digest.getBytes(StandardCharsets.US_ASCII))));
+        return approvals.released(call, due, Optional.of(id), result);
     }
 
     @Override

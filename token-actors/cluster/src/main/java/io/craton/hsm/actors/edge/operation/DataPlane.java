@@ -89,31 +89,11 @@ public final class DataPlane {
     }
 
     /**
-     * Applies {@code work} to the key if the session may use it this way. A key with CKA_ALWAYS_AUTHENTICATE is refused
-     * with USER_NOT_LOGGED_IN.
+     * Applies {@code work} to the key if the session may use it this way, and {@code check} does not forbid it. A key with
+     * CKA_ALWAYS_AUTHENTICATE is refused with USER_NOT_LOGGED_IN.
+     *
+     * @param bytes of data that the work protects, which a usage limit may count
      */
-    public <T> Outcome<T> withKey(
-            Call call,
-            SessionHandle session,
-            Operation operation,
-            OperationSpec use,
-            Function<OpenKey, Outcome<T>> work) {
-        return withKey(call, session, operation, use, (key, _) -> work.apply(key));
-    }
-
-    /** The same for work that can also be done with a {@link MechanismParameters.Subkey}. */
-    public <T> Outcome<T> withKey(
-            Call call, SessionHandle session, Operation operation, OperationSpec use, Computation<T> work) {
-        return protecting(call, session, operation, use, 0, work);
-    }
-
-    /** The same for work that protects {@code bytes} of data, which a usage limit may count. */
-    public <T> Outcome<T> protecting(
-            Call call, SessionHandle session, Operation operation, OperationSpec use, long bytes, Computation<T> work) {
-        return checked(call, session, operation, use, bytes, Check.NONE, work);
-    }
-
-    /** The same for work that something else may still forbid, such as the rules for the key that it makes. */
     public <T> Outcome<T> checked(
             Call call,
             SessionHandle session,
@@ -122,7 +102,7 @@ public final class DataPlane {
             long bytes,
             Check check,
             Computation<T> work) {
-        return metered(use(call, session, operation, use, bytes), Optional.empty(), check, work);
+        return metered(use(call, session, operation, use, bytes), Optional.empty(), List.of(), check, work);
     }
 
     /** The same for an operation that accepts a context-specific login, which is bound to the whole {@code input}. */
@@ -133,7 +113,24 @@ public final class DataPlane {
             OperationSpec use,
             Slice input,
             Computation<T> work) {
-        return metered(use(call, session, operation, use, input.length()), Optional.of(input), Check.NONE, work);
+        return metered(
+                use(call, session, operation, use, input.length()),
+                Optional.of(input),
+                List.of(input),
+                Check.NONE,
+                work);
+    }
+
+    /** The same with all {@code data} that the work takes, by which a repeated use on approval is recognised. */
+    public <T> Outcome<T> withData(
+            Call call,
+            SessionHandle session,
+            Operation operation,
+            OperationSpec use,
+            long bytes,
+            List<Slice> data,
+            Computation<T> work) {
+        return metered(use(call, session, operation, use, bytes), Optional.empty(), data, Check.NONE, work);
     }
 
     Use use(Call call, SessionHandle session, Operation operation, OperationSpec spec, long bytes) {
@@ -141,10 +138,10 @@ public final class DataPlane {
                 call, session, operation, spec, limits.charge(call, session.slot(), spec.key(), operation, bytes));
     }
 
-    private <T> Outcome<T> metered(Use use, Optional<Slice> input, Check check, Computation<T> work) {
+    private <T> Outcome<T> metered(Use use, Optional<Slice> input, List<Slice> data, Check check, Computation<T> work) {
         long from = System.nanoTime();
         int inputBytes = input.isPresent() ? input.get().length() : 0;
-        UseApprovals.Claim claim = approvals.claim(use);
+        UseApprovals.Claim claim = approvals.claim(use, data);
         Outcome<T> result = claim.release(withGrant(use, inputBytes, key -> {
             Outcome<Outcome.Unit> admitted = claim.admit(key, input);
             return admitted.isDone()

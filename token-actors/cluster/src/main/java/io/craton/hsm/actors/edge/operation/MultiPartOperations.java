@@ -6,7 +6,6 @@ import io.craton.hsm.actors.edge.session.EdgeObject;
 import io.craton.hsm.actors.edge.session.EdgeSession;
 import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
-import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
@@ -103,7 +102,7 @@ public final class MultiPartOperations {
         }
         // A use is not counted for an operation that the session would then refuse.
         Outcome<Outcome.Unit> room = object.limits().isEmpty() ? Outcome.OK : session.mayBegin(number, spec, object);
-        UseApprovals.Claim claim = approvals.claim(use);
+        UseApprovals.Claim claim = approvals.claimInParts(use);
         // Any other operation returns output before its end, at which the use of a right is committed.
         Outcome<Outcome.Unit> admitted =
                 room.flatMap(_ -> key.toApprove().isEmpty() || use.operation() == Operation.SIGN
@@ -122,9 +121,7 @@ public final class MultiPartOperations {
         if (!(begun instanceof Outcome.Done<PartialOperation>(PartialOperation plain))) {
             return begun.asRefusal();
         }
-        PartialOperation parts = claim.due()
-                .<PartialOperation>map(it -> new ApprovedOperation(plain, it, Sha256.newDigest()))
-                .orElse(plain);
+        PartialOperation parts = claim.tracked(plain);
         Pace end = object.pace(spec.mechanism(), use.operation());
         List<ActiveOperation.KeyInUse> keys = List.of(new ActiveOperation.KeyInUse(spec.key(), key));
         return session.begin(number, ActiveOperation.of(session, use.operation(), spec, end, parts, keys));
@@ -226,7 +223,7 @@ public final class MultiPartOperations {
                 }
                 result = released(call, session, ending, result);
                 return parts instanceof ApprovedOperation it && result.isDone()
-                        ? approvals.released(call, it.due(), result)
+                        ? it.released(call, approvals, result)
                         : result;
             }
         });

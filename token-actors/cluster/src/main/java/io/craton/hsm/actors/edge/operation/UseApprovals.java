@@ -6,6 +6,7 @@ import io.craton.hsm.actors.edge.session.EdgeObject;
 import io.craton.hsm.actors.edge.session.GrantChecks;
 import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.AccessPolicy;
@@ -19,6 +20,7 @@ import io.craton.hsm.core.access.MissingRight;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.access.SignedDigest;
 import io.craton.hsm.core.access.TemporaryRights;
+import io.craton.hsm.core.access.UseId;
 import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.Authentication;
 import io.craton.hsm.core.audit.ObjectName;
@@ -32,11 +34,13 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.rules.KeyRule;
+import io.craton.hsm.crypto.engine.PartialOperation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -73,12 +77,18 @@ public final class UseApprovals {
     /** The approval that one call needs, if any. Not thread-safe. */
     final class Claim {
         private final DataPlane.Use use;
+        private final List<Slice> data;
+        private final boolean isInParts;
+        private @Nullable UseIds ids;
+        private Optional<UseId> id = Optional.empty();
         private @Nullable AccessRequest due;
         private @Nullable OperatorsUse ofOperator;
         private boolean hasComputed;
 
-        private Claim(DataPlane.Use use) {
+        private Claim(DataPlane.Use use, List<Slice> data, boolean isInParts) {
             this.use = use;
+            this.data = data;
+            this.isInParts = isInParts;
         }
 
         /** Refuses a computation that no right covers. It is called again if the node has to request the key again. */
@@ -102,7 +112,11 @@ public final class UseApprovals {
             AccessRequest wanted =
                     request(call, nameOf(call), use.slot(), use.spec().key(), key.object(), terms);
             due = wanted;
-            return ask(call, wanted, it -> it.check(wanted));
+            if (ids == null && (isInParts || !data.isEmpty())) {
+                ids = isInParts ? UseIds.ofParts(use) : UseIds.ofWhole(use);
+                id = Optional.of(isInParts ? ids.withoutInput() : ids.with(data));
+            }
+            return ask(call, wanted, it -> it.check(wanted, id));
         }
 
         <T> DataPlane.Computation<T> watching(DataPlane.Computation<T> work) {
@@ -121,23 +135,31 @@ public final class UseApprovals {
             }
             Right right = Right.of(use.operation());
             boolean tellsSomething = result.isDone() || right == Right.DECRYPT || right == Right.VERIFY;
-            return due != null && hasComputed && tellsSomething ? released(use.call(), due, result) : result;
+            return due != null && hasComputed && tellsSomething ? released(use.call(), due, id, result) : result;
         }
 
-        /** Empty unless the admitted call needs a temporary right. */
-        Optional<AccessRequest> due() {
-            return Optional.ofNullable(due);
+        /** The admitted operation, in a form that can commit its use if it needs a temporary right. */
+        PartialOperation tracked(PartialOperation parts) {
+            return due == null
+                    ? parts
+                    : new ApprovedOperation(parts, due, Objects.requireNonNull(ids), Sha256.newDigest());
         }
     }
 
-    Claim claim(DataPlane.Use use) {
-        return new Claim(use);
+    /** @param data all that the operation takes besides its parameters; with none, a repetition is counted again */
+    Claim claim(DataPlane.Use use, List<Slice> data) {
+        return new Claim(use, data, false);
+    }
+
+    Claim claimInParts(DataPlane.Use use) {
+        return new Claim(use, List.of(), true);
     }
 
     /** Commits the use that has computed a result, or wipes the result. */
-    <T> Outcome<T> released(Call call, AccessRequest due, Outcome<T> result) {
-        Outcome<Approval> used =
-                call.remainingNanos() == 0 ? Outcome.refused(Fault.DEVICE_ERROR) : ask(call, due, it -> it.use(due));
+    <T> Outcome<T> released(Call call, AccessRequest due, Optional<UseId> id, Outcome<T> result) {
+        Outcome<Approval> used = call.remainingNanos() == 0
+                ? Outcome.refused(Fault.DEVICE_ERROR)
+                : ask(call, due, it -> it.use(due, id));
         if (used instanceof Outcome.Done<Approval>(Approval approval)) {
             noteUse(call, due.key(), due.terms(), approval);
             return result;
@@ -223,7 +245,13 @@ public final class UseApprovals {
     }
 
     private static void noteUse(Call call, ObjectHandle key, AccessTerms terms, Approval approval) {
-        note(call, key, terms, approval.id(), List.of(detail("approvedBy", approval.approvers())));
+        AuditAction.Detail approvers = detail("approvedBy", approval.approvers());
+        note(
+                call,
+                key,
+                terms,
+                approval.id(),
+                approval.isRepeated() ? List.of(approvers, detail("retry", true)) : List.of(approvers));
     }
 
     private static void noteRequest(Call call, AccessRequest request, String id) {
