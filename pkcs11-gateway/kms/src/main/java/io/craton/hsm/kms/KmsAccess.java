@@ -202,7 +202,7 @@ public final class KmsAccess {
     }
 
     /**
-     * The keys of one token, for one request.
+     * The keys of one token, for one request. A request that changes keys must call this only once for each token.
      *
      * @param token the label of the token
      * @throws Refusal as {@link ResidentSessions#caller}
@@ -210,7 +210,8 @@ public final class KmsAccess {
     public KeyService keys(KmsRequest request, Authenticated application, String token) {
         KeyCaller caller = sessions.caller(application.peer(), application.policy(), token, request.deadlineNanos());
         RequestTrace.noteToken(caller.scope().slot());
-        return new KeyService(hsm, time, grants, caller);
+        HsmService served = RequestIds.of(request).map(it -> it.through(hsm)).orElse(hsm);
+        return new KeyService(served, time, grants, caller);
     }
 
     /**

@@ -29,7 +29,10 @@ public enum TokenTable {
     DEVICE_KEYS,
     ENCRYPTIONS,
     ENCRYPTIONS_BY_COUNT,
-    OUTLINES;
+    OUTLINES,
+    REQUESTS,
+    REQUESTS_BY_TIME,
+    REQUEST_COUNTS;
 
     /** This table, empty. */
     public <K, V> Table<K, V> keyedBy(Function<K, byte[]> write, Function<byte[], K> read) {

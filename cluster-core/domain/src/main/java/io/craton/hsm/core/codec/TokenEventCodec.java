@@ -118,6 +118,7 @@ public final class TokenEventCodec {
             case TokenEvent.PartsDestroyed it -> proto.setPartsDestroyed(PartRecords.write(it));
             case TokenEvent.KeysOutdated it -> proto.setKeysOutdated(PartRecords.write(it));
             case TokenEvent.DeletionScheduled it -> proto.setDeletionScheduled(RotationRecords.write(it));
+            case TokenEvent.RequestRemembered it -> proto.setRequestRemembered(RequestRecords.write(it));
             case TokenEvent.KeyRequestDone it -> proto.setKeyRequestDone(PartRecords.write(it));
             case TokenEvent.ObjectChanged it ->
                 proto.setObjectChanged(TokenObjectChangedProto.newBuilder()
@@ -251,6 +252,7 @@ public final class TokenEventCodec {
             case PARTS_DESTROYED -> PartRecords.read(proto.getPartsDestroyed());
             case KEYS_OUTDATED -> PartRecords.readOutdated(proto.getKeysOutdated());
             case DELETION_SCHEDULED -> RotationRecords.read(proto.getDeletionScheduled());
+            case REQUEST_REMEMBERED -> RequestRecords.read(proto.getRequestRemembered());
             case KEY_REQUEST_DONE -> PartRecords.read(proto.getKeyRequestDone());
             case OBJECT_CHANGED -> event(proto.getObjectChanged());
             case OBJECT_DESTROYED -> event(proto.getObjectDestroyed());

@@ -16,6 +16,8 @@ import io.craton.hsm.core.codec.proto.KeyVersionProto;
 import io.craton.hsm.core.codec.proto.LimitedKeyProto;
 import io.craton.hsm.core.codec.proto.LiveKeyProto;
 import io.craton.hsm.core.codec.proto.PartProto;
+import io.craton.hsm.core.codec.proto.RememberedRequestProto;
+import io.craton.hsm.core.codec.proto.RequestCountProto;
 import io.craton.hsm.core.codec.proto.StoredObjectProto;
 import io.craton.hsm.core.codec.proto.TokenHeadProto;
 import io.craton.hsm.core.codec.proto.UsedKeyProto;
@@ -26,6 +28,7 @@ import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.LimitLedger;
+import io.craton.hsm.core.repeat.RequestLedger;
 import io.craton.hsm.core.table.MemoryRecords;
 import io.craton.hsm.core.table.RecordSource;
 import io.craton.hsm.core.table.Table;
@@ -48,6 +51,9 @@ public final class TokenRecords {
     private static final String HEAD = "head of a token";
     private static final String RECORD = "record of a token";
 
+    /** Every head has the sizes of these. It may leave out later tables that are empty. */
+    private static final int LISTED_TABLES = TokenTable.OUTLINES.ordinal() + 1;
+
     private TokenRecords() {}
 
     /** Everything except the content of the tables. */
@@ -65,7 +71,12 @@ public final class TokenRecords {
                 .setPrivateObjects(counts.privateObjects())
                 .setKeys(counts.keys())
                 .setObjectBytes(counts.bytes());
-        tables(state).forEach(table -> head.addSizes(table.size()));
+        List<Table<?, ?>> tables = tables(state);
+        int listed = tables.size();
+        while (listed > LISTED_TABLES && tables.get(listed - 1).isEmpty()) {
+            listed--;
+        }
+        tables.subList(0, listed).forEach(table -> head.addSizes(table.size()));
         counts.byCreator()
                 .forEach((creator, share) -> head.addCreators(CreatorShareProto.newBuilder()
                         .setCreator(UsageRecords.write(creator))
@@ -104,16 +115,14 @@ public final class TokenRecords {
 
     private static TokenState read(TokenHeadProto head, RecordSource records) {
         Check.known(head);
-        Check.that(head.getSizesCount() == TokenTable.values().length, HEAD, "tables", head.getSizesCount());
+        Check.within(LISTED_TABLES, TokenTable.values().length, head.getSizesCount(), "tables in the " + HEAD);
         Salt salt = new Salt(Check.octets(head.getSalt(), Salt.BYTES, Salt.BYTES, "salt"));
         return new Mapping() {
             @Override
             <K, V> Table<K, V> apply(Table<K, V> table) {
                 Check.that(table.isEmpty(), "records in the " + HEAD);
-                return Table.stored(
-                        table.layout(),
-                        records,
-                        count(head.getSizes(table.layout().id())));
+                int id = table.layout().id();
+                return Table.stored(table.layout(), records, id < head.getSizesCount() ? count(head.getSizes(id)) : 0);
             }
         }.of(TokenStateCodec.fromProto(head.getState()), salt, counts(head));
     }
@@ -215,7 +224,17 @@ public final class TokenRecords {
                     new DeviceLedger(
                             devices.device(),
                             table(devices.live(), LiveKeyProto.parser(), DeviceRecords::write, DeviceRecords::read),
-                            devices.pending()));
+                            devices.pending()),
+                    requests(it.requests()));
+        }
+
+        private RequestLedger requests(RequestLedger it) {
+            return new RequestLedger(
+                    table(it.requests(), RememberedRequestProto.parser(), RequestRecords::write, RequestRecords::read),
+                    apply(it.callers()
+                            .withValues(Octets::toByteArray, id -> RequestRecords.digest(ByteString.copyFrom(id)))),
+                    table(it.counts(), RequestCountProto.parser(), RequestRecords::write, RequestRecords::read),
+                    it.oldestMillis());
         }
 
         private VersionLedger versions(VersionLedger it) {

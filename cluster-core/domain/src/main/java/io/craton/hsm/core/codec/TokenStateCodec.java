@@ -78,6 +78,7 @@ public final class TokenStateCodec {
         DuplicateRecords.write(state.lifecycles().duplicates(), proto);
         RotationRecords.write(state.lifecycles().versions(), proto);
         PartRecords.write(state.lifecycles().parts(), proto);
+        proto.setOldestRequestMillis(state.lifecycles().requests().oldestMillis());
         proto.setEncryptionsFloor(state.encryptions().floor());
         state.encryptions()
                 .used()
@@ -169,7 +170,8 @@ public final class TokenStateCodec {
                         states,
                         LimitRecords.read(proto, objects.keySet()),
                         DuplicateRecords.read(proto, objects.keySet(), states),
-                        DeviceRecords.read(proto, objects.values()))
+                        DeviceRecords.read(proto, objects.values()),
+                        RequestRecords.read(proto))
                 .withVersions(versions.versions().values());
     }
 

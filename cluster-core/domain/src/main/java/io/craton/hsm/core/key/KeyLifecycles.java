@@ -8,6 +8,7 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.limit.LimitLedger;
+import io.craton.hsm.core.repeat.RequestLedger;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -23,37 +24,43 @@ public record KeyLifecycles(
         KeyStates states,
         LimitLedger limits,
         DuplicatedKeys duplicates,
-        DeviceLedger devices) {
+        DeviceLedger devices,
+        RequestLedger requests) {
     public static final KeyLifecycles EMPTY = new KeyLifecycles(
             PartLedger.EMPTY,
             VersionLedger.EMPTY,
             KeyStates.EMPTY,
             LimitLedger.EMPTY,
             DuplicatedKeys.NONE,
-            DeviceLedger.EMPTY);
+            DeviceLedger.EMPTY,
+            RequestLedger.EMPTY);
 
     public KeyLifecycles with(PartLedger changed) {
-        return new KeyLifecycles(changed, versions, states, limits, duplicates, devices);
+        return new KeyLifecycles(changed, versions, states, limits, duplicates, devices, requests);
     }
 
     public KeyLifecycles with(VersionLedger changed) {
-        return new KeyLifecycles(parts, changed, states, limits, duplicates, devices);
+        return new KeyLifecycles(parts, changed, states, limits, duplicates, devices, requests);
     }
 
     public KeyLifecycles with(KeyStates changed) {
-        return new KeyLifecycles(parts, versions, changed, limits, duplicates, devices);
+        return new KeyLifecycles(parts, versions, changed, limits, duplicates, devices, requests);
     }
 
     public KeyLifecycles with(LimitLedger changed) {
-        return new KeyLifecycles(parts, versions, states, changed, duplicates, devices);
+        return new KeyLifecycles(parts, versions, states, changed, duplicates, devices, requests);
     }
 
     public KeyLifecycles with(DuplicatedKeys changed) {
-        return new KeyLifecycles(parts, versions, states, limits, changed, devices);
+        return new KeyLifecycles(parts, versions, states, limits, changed, devices, requests);
     }
 
     public KeyLifecycles with(DeviceLedger changed) {
-        return new KeyLifecycles(parts, versions, states, limits, duplicates, changed);
+        return new KeyLifecycles(parts, versions, states, limits, duplicates, changed, requests);
+    }
+
+    public KeyLifecycles with(RequestLedger changed) {
+        return new KeyLifecycles(parts, versions, states, limits, duplicates, devices, changed);
     }
 
     /** What remains after the object was destroyed. */
@@ -64,7 +71,8 @@ public record KeyLifecycles(
                         statesWithout(object),
                         limits.without(object),
                         duplicates,
-                        devices)
+                        devices,
+                        requests)
                 .reindexed(withCompanions(object));
         return duplicates.copied().containsKey(object) ? rest.withDestroyedOriginal(object) : rest;
     }

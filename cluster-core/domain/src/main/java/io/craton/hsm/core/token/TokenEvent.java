@@ -17,6 +17,7 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.object.rules.TokenPolicy;
+import io.craton.hsm.core.repeat.ClientChange;
 import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -265,4 +266,20 @@ public sealed interface TokenEvent {
 
     /** Ends the events of a {@link KeyCommand} in a session, and keeps its result for a retry. */
     record KeyRequestDone(Cause cause, List<ObjectHandle> objects) implements KeyEvent {}
+
+    /**
+     * Ends the events of a {@link KeyCommand} whose client has given an ID, and keeps its result for a repetition.
+     *
+     * @param keptFromMillis older requests may be dropped
+     * @param target the part that the answer is about, unless that is a new object
+     */
+    record RequestRemembered(
+            Octets caller,
+            Octets id,
+            ClientChange.Signature signature,
+            long atMillis,
+            long keptFromMillis,
+            Optional<ObjectHandle> target,
+            List<ObjectHandle> objects)
+            implements KeyEvent {}
 }

@@ -213,6 +213,7 @@ final class TokenEvolution {
             case TokenEvent.DeviceLedgerChanged it ->
                 state.withLifecycles(keys.with(keys.devices().with(it.device(), it.noted(), it.forgotten())));
             case TokenEvent.KeysOutdated _ -> state.restamped();
+            case TokenEvent.RequestRemembered it -> Repetitions.evolve(state, it);
             case TokenEvent.KeyRequestDone it -> remember(state, it.cause(), new Result.Objects(it.objects()));
         };
         return event.revoked().isEmpty() ? next : next.restamped();

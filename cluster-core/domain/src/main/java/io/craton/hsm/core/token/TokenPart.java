@@ -11,6 +11,7 @@ import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.LimitLedger;
+import io.craton.hsm.core.repeat.RequestLedger;
 import io.craton.hsm.core.usage.KeyTotals;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -139,7 +140,8 @@ public record TokenPart(
                         LimitLedger.EMPTY.plus(only(keys, all.limits().keys())),
                         DuplicatedKeys.NONE.withCopied(
                                 only(keys, all.duplicates().copied()).keySet()),
-                        DeviceLedger.EMPTY),
+                        DeviceLedger.EMPTY,
+                        RequestLedger.EMPTY),
                 only(keys, token.usage().totals()),
                 EncryptionLedger.of(TreePMap.empty(), token.encryptions().floor()));
     }
@@ -183,7 +185,8 @@ public record TokenPart(
                         DuplicatedKeys.NONE.withCopied(
                                 renumbered(lifecycles.duplicates().copied(), number)
                                         .keySet()),
-                        DeviceLedger.EMPTY),
+                        DeviceLedger.EMPTY,
+                        RequestLedger.EMPTY),
                 renumbered(totals, number),
                 encryptions);
     }

@@ -110,6 +110,7 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.KeyRotated _,
                     TokenEvent.PartsRecorded _,
                     TokenEvent.KeysOutdated _,
+                    TokenEvent.RequestRemembered _,
                     TokenEvent.PartsDestroyed _,
                     TokenEvent.DeletionScheduled _,
                     TokenEvent.TokenConfigured _,
