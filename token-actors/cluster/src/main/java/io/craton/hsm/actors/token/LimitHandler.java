@@ -169,6 +169,9 @@ final class LimitHandler {
                                 it.cause(), it.objects().stream().map(moved).toList(), it.by());
                     case TokenEvent.ObjectChanged it ->
                         new TokenEvent.ObjectChanged(it.cause(), moved.apply(it.object()));
+                    case TokenEvent.AttributesChanged it ->
+                        new TokenEvent.AttributesChanged(
+                                it.objects().stream().map(moved).toList());
                     case TokenEvent.KeyRotated it ->
                         new TokenEvent.KeyRotated(
                                 it.objects().stream().map(moved).toList(), it.versions(), it.creator());

@@ -2,6 +2,7 @@ package io.craton.hsm.actors.edge.session;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.ChangeRights;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.MissingRight;
@@ -31,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Applies the grants of the calling application to token objects (docs/concepts/access.md). Session objects belong to
@@ -207,43 +207,16 @@ public final class GrantChecks {
                 .flatMap(may -> may ? Outcome.OK : Outcome.refused(Fault.ACTION_PROHIBITED, Denial.USE_NOT_GRANTED));
     }
 
-    /**
-     * A change can take a key from its users like a destruction, and give it to others like a creation. It must not
-     * give the application a right that it did not have on the object, not even together with a concurrent change.
-     */
+    /** Checks the {@link ChangeRights}, and a new label or ID. */
     public Outcome<Unit> checkChange(Call call, EdgeSession session, Attributes before, Attributes after) {
-        AccessPolicy policy = call.policy();
         SlotId slot = slot(session);
-        boolean mayTurnOff = !policy.permitsOneOf(Right.USE, slot, before)
-                || RequiredRights.toTurnOff(before, after).stream()
-                        .allMatch(right -> policy.permits(right, slot, before));
-        Predicate<Right> isGained =
-                right -> policy.permits(right, slot, after) || policy.bringsCloserTo(right, slot, before, after);
-        boolean isGranted = policy.permits(Right.DESTROY, slot, before)
-                && policy.permits(Right.CREATE, slot, before)
-                && policy.permits(Right.CREATE, slot, after)
-                && mayTurnOff
-                && Stream.of(Right.values())
-                        .filter(right -> !policy.permits(right, slot, before))
-                        .noneMatch(isGained);
-        if (!isGranted) {
+        if (!ChangeRights.areGranted(call.policy(), slot, before, after)) {
             return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.CHANGE_NOT_GRANTED);
         }
-        Outcome<Unit> lifecycle = changesLifecycle(before, after)
+        Outcome<Unit> lifecycle = ChangeRights.includeLifecycle(before, after)
                 ? require(call, slot, Right.LIFECYCLE, before, Denial.LIFECYCLE_NOT_GRANTED)
                 : Outcome.OK;
         return lifecycle.flatMap(_ -> checkNames(call, session, before, after));
-    }
-
-    /** The dates of a key decide its state, and a limit can stop it. */
-    private static boolean changesLifecycle(Attributes before, Attributes after) {
-        return Stream.of(
-                        AttributeType.START_DATE,
-                        AttributeType.END_DATE,
-                        AttributeType.VENDOR_START_TIME,
-                        AttributeType.VENDOR_END_TIME,
-                        AttributeType.VENDOR_USAGE_LIMITS)
-                .anyMatch(type -> !before.get(type).equals(after.get(type)));
     }
 
     public static Outcome<Unit> require(Call call, SlotId slot, Right right, Attributes object, Denial reason) {
