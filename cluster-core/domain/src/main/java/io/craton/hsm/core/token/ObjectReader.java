@@ -35,6 +35,11 @@ public interface ObjectReader {
     /** Includes every readable object after a handle that has one of these search terms, oldest first. */
     Stream<ObjectHandle> candidates(List<Long> terms, ObjectHandle after);
 
+    /** The reader whose {@link #candidates} are those of another state, such as one between the steps of a command. */
+    default ObjectReader in(TokenState other) {
+        return this;
+    }
+
     /** The search terms as {@link StoredObject#terms} has them, for public and for private objects. */
     default List<Long> storedForms(List<Long> terms) {
         return terms;

@@ -52,6 +52,11 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
 
     private static final ObjectHandle START = new ObjectHandle(0);
 
+    /** A step of a command must find the objects that the earlier steps have stored. */
+    public TokenKeys {
+        reader = reader.in(state);
+    }
+
     /** The object, if it exists and is readable. A long secret lacks its value. */
     public Optional<Part> part(ObjectHandle handle) {
         return state.outline(handle).flatMap(reader::read).map(it -> new Part(handle, it));

@@ -30,6 +30,11 @@ public record PlainObjects(TokenState state) implements ObjectReader {
     }
 
     @Override
+    public ObjectReader in(TokenState other) {
+        return new PlainObjects(other);
+    }
+
+    @Override
     public Optional<Attributes> read(StoredObject object) {
         return object.isPrivate() && !state.hasDataKey()
                 ? Optional.empty()

@@ -168,6 +168,12 @@ final class ObjectVault implements AutoCloseable {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality") // Comparing two states would read them.
+        public ObjectReader in(TokenState other) {
+            return other == state ? this : new Reader(other);
+        }
+
+        @Override
         public List<Long> storedForms(List<Long> terms) {
             return Stream.concat(terms.stream(), blinded(terms).stream()).toList();
         }
