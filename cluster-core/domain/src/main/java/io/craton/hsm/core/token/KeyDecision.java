@@ -13,14 +13,24 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.repeat.RememberedRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The decision about a {@link KeyCommand}, with what its answer needs. */
-public record KeyDecision(KeyCommand command, KeyClock clock, Decision<TokenEvent> decision, KeyReport report) {
+/**
+ * The decision about a {@link KeyCommand}, with what its answer needs.
+ *
+ * @param first the client's request that the command repeats
+ */
+public record KeyDecision(
+        KeyCommand command,
+        KeyClock clock,
+        Decision<TokenEvent> decision,
+        KeyReport report,
+        Optional<RememberedRequest> first) {
     /** What an answer may spend on the public keys of older versions. It is enough for 230 of RSA-4096. */
     private static final int MAX_PUBLIC_KEY_BYTES = 128 * 1024;
 
@@ -31,6 +41,10 @@ public record KeyDecision(KeyCommand command, KeyClock clock, Decision<TokenEven
      */
     public KeyChangeResult result(TokenKeys after, List<ObjectHandle> objects) {
         KeyViews views = new KeyViews(after, command.by(), clock);
+        if (first.isPresent()) {
+            Optional<Key> left = first.get().key().flatMap(it -> Repetitions.asLeft(it, views));
+            return new KeyChangeResult(left.map(it -> withPublicKeys(after, it)), objects, report);
+        }
         Optional<Key> key = selectsNew(command) ? created(after, views, objects) : changed(views, objects);
         return new KeyChangeResult(key.map(it -> withPublicKeys(after, it)), objects, report);
     }
@@ -89,7 +103,7 @@ public record KeyDecision(KeyCommand command, KeyClock clock, Decision<TokenEven
     private static Optional<Key> created(TokenKeys after, KeyViews views, List<ObjectHandle> objects) {
         return objects.stream()
                 .findFirst()
-                .map(first -> objects.contains(after.mainOf(first)) ? after.mainOf(first) : first)
+                .map(it -> objects.contains(after.mainOf(it)) ? after.mainOf(it) : it)
                 .flatMap(views::key);
     }
 

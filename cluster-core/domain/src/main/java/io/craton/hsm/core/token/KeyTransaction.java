@@ -16,6 +16,8 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.object.Placeholder;
+import io.craton.hsm.core.repeat.ClientChange;
+import io.craton.hsm.core.repeat.RememberedRequest;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,6 +39,7 @@ final class KeyTransaction {
     private final Map<ObjectHandle, KeyReport.Name> names = new LinkedHashMap<>();
     private Optional<ObjectHandle> target = Optional.empty();
     private Optional<KeyReport.Refused> refused = Optional.empty();
+    private Optional<RememberedRequest> first = Optional.empty();
 
     /** Includes this many of the events. Applying them is costly, and most commands have one step. */
     private TokenKeys keys;
@@ -49,23 +52,48 @@ final class KeyTransaction {
         this.clock = clock;
     }
 
-    /** A command in a session also records its result, which a retry gets. */
-    static KeyDecision decide(TokenKeys keys, KeyCommand command, KeyClock clock) {
-        KeyTransaction transaction = new KeyTransaction(keys, command.by(), clock);
+    /** A command in a session, or of a request with an ID, also records its result, which a repetition gets. */
+    static KeyDecision decide(TokenKeys keys, TokenCommand.ChangeKey change) {
+        KeyCommand command = change.command();
+        KeyTransaction transaction = new KeyTransaction(keys, command.by(), change.clock());
         if (command instanceof KeyCommand.OfKey it) {
             transaction.target = it.target().handle();
         }
-        Decision<TokenEvent> decision = DeviceDecisions.admitted(
-                keys.state(),
-                command.objects(),
-                command.by()
-                        .session()
-                        .map(session -> transaction.once(command, session))
-                        .orElseGet(() -> transaction.decision(command)));
-        return new KeyDecision(command, clock, decision, transaction.report(decision));
+        Decision<TokenEvent> decision =
+                DeviceDecisions.admitted(keys.state(), command.objects(), transaction.once(command, change.client()));
+        return new KeyDecision(command, change.clock(), decision, transaction.report(decision), transaction.first);
     }
 
-    private Decision<TokenEvent> once(KeyCommand command, Requester.InSession session) {
+    /** A node repeats a command under its number in the session, and a client repeats a request under its ID. */
+    private Decision<TokenEvent> once(KeyCommand command, Optional<ClientChange> client) {
+        Decision<TokenEvent> inSession =
+                by.session().map(it -> checkSession(command, it)).orElseGet(Decision::unchanged);
+        if (inSession instanceof Decision.Refused<TokenEvent>) {
+            return inSession;
+        }
+        Optional<Repetitions> repetitions = client.map(it -> new Repetitions(access(), it, clock));
+        switch (repetitions.map(Repetitions::earlier).orElseGet(() -> Outcome.done(Optional.empty()))) {
+            case Outcome.Done<Optional<RememberedRequest>>(Optional<RememberedRequest> earlier) -> first = earlier;
+            case Outcome.Refused<Optional<RememberedRequest>> it -> {
+                return inSession instanceof Decision.Repeated<TokenEvent> ? inSession : Decision.refused(it);
+            }
+        }
+        if (first.isPresent()) {
+            return repeated(command, first.get());
+        }
+        if (inSession instanceof Decision.Repeated<TokenEvent>) {
+            return inSession;
+        }
+        Decision<TokenEvent> decided = decision(command);
+        Decision<TokenEvent> recorded =
+                by.session().map(it -> recorded(decided, it.cause())).orElse(decided);
+        return repetitions
+                .map(it -> it.remembered(recorded, target.filter(_ -> !KeyDecision.selectsNew(command))))
+                .orElse(recorded);
+    }
+
+    /** Accepted if the command is new, and the session may make it. */
+    private Decision<TokenEvent> checkSession(KeyCommand command, Requester.InSession session) {
         Decision<TokenEvent> earlier = TokenMachine.decide(keys.state(), new TokenCommand.FindResult(session.cause()));
         if (!(earlier instanceof Decision.Accepted<TokenEvent>)) {
             return earlier;
@@ -73,7 +101,15 @@ final class KeyTransaction {
         boolean isPrivate = command.objects().stream().anyMatch(NewObject::isPrivate);
         return TokenMachine.mayWrite(keys.state(), session.application(), session.handle(), isPrivate)
                 .map(Decision::<TokenEvent>refused)
-                .orElseGet(() -> recorded(decision(command), session.cause()));
+                .orElse(earlier);
+    }
+
+    private Decision<TokenEvent> repeated(KeyCommand command, RememberedRequest request) {
+        request.key().filter(_ -> command instanceof KeyCommand.OfKey).ifPresent(it -> {
+            target = Optional.of(it.selected());
+            name(keys, it.selected());
+        });
+        return new Decision.Repeated<>(new Result.Objects(request.objects()), true);
     }
 
     /** A creation records its result itself. */

@@ -107,7 +107,7 @@ public final class TokenMachine {
 
     /** As {@link #decide}, with what the answer to the command needs. */
     public static KeyDecision decideKey(TokenState state, TokenCommand.ChangeKey command, ObjectReader reader) {
-        return KeyTransaction.decide(new TokenKeys(state, reader), command.command(), command.clock());
+        return KeyTransaction.decide(new TokenKeys(state, reader), command);
     }
 
     /**
