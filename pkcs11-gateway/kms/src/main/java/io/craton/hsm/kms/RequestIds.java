@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Finds the ID that a client has given its request, and that it sends again with each repetition. */
-final class RequestIds {
+public final class RequestIds {
     private static final String IDEMPOTENCY_KEY = "idempotency-key";
 
     /** The SDKs make one for each call, but the real services only trace with them, so programs may reuse them. */
@@ -24,14 +24,25 @@ final class RequestIds {
                 .add(request.query())
                 .add(request.header(OPERATION).orElse(""))
                 .add(request.body());
-        Optional<String> key = request.header(IDEMPOTENCY_KEY).filter(it -> !it.isEmpty());
-        if (key.isPresent()) {
-            return Optional.of(ClientRequest.withIdempotencyKey(key.get(), content));
-        }
+        return idempotencyKey(request)
+                .map(it -> ClientRequest.withIdempotencyKey(it, content))
+                .or(() -> tracingId(request).map(it -> ClientRequest.withTracingId(it, content)));
+    }
+
+    /** The ID itself, for a value that must be the same in all attempts. */
+    public static Optional<String> text(KmsRequest request) {
+        return idempotencyKey(request).or(() -> tracingId(request));
+    }
+
+    private static Optional<String> idempotencyKey(KmsRequest request) {
+        return request.header(IDEMPOTENCY_KEY).filter(it -> !it.isEmpty());
+    }
+
+    private static Optional<String> tracingId(KmsRequest request) {
         for (String name : TRACING_IDS) {
             List<String> values = request.headers().getOrDefault(name, List.of());
             if (!values.isEmpty() && !values.getFirst().isEmpty()) {
-                return Optional.of(ClientRequest.withTracingId(values.getFirst(), content));
+                return Optional.of(values.getFirst());
             }
         }
         return Optional.empty();

@@ -13,6 +13,7 @@ import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.KmsAdapter;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.KmsResponse;
+import io.craton.hsm.kms.RequestIds;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -22,9 +23,6 @@ import java.util.regex.Pattern;
 /** The AWS KMS API, and GetCallerIdentity of STS, at {@code POST /} and {@code POST /aws/TOKEN} (docs/reference/aws-api.md). */
 public final class AwsAdapter implements KmsAdapter {
     private static final String TARGET = "x-amz-target";
-
-    /** The SDKs send the same one with each attempt of a request. */
-    private static final String INVOCATION_ID = "amz-sdk-invocation-id";
 
     /** A label that needs no percent-encoding, which clients sign in different ways. */
     private static final Pattern PATH = Pattern.compile("/(?:aws/(?<token>[\\w.-]+)/?)?");
@@ -66,9 +64,7 @@ public final class AwsAdapter implements KmsAdapter {
             AwsOperation<?> operation = AwsOperation.named(target.get());
             RequestTrace.noteCall(operation.name());
             try (AwsCall call = new AwsCall(
-                    keys(request, application, signature.region()),
-                    signature.region(),
-                    request.header(INVOCATION_ID))) {
+                    keys(request, application, signature.region()), signature.region(), RequestIds.text(request))) {
                 return response(200, operation.call(call, request.body()));
             }
         } catch (AwsError.Raised raised) {

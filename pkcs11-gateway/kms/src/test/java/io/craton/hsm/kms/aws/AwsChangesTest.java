@@ -187,6 +187,8 @@ class AwsChangesTest {
         assertThat(names()).hasSize(3);
         assertThat(client.on("k", "ListGrants").all("GrantId")).containsExactly(grant);
         assertThat(twice(withId("CreateGrant", GRANT)).text("GrantId")).isNotEqualTo(grant);
+        Map<String, String> headers = Map.of("x-amz-target", "TrentService.CreateGrant", "idempotency-key", "a");
+        twice(client.signed("/", "kms", headers, AwsClient.json(GRANT)));
         twice(withId("RevokeGrant", "'KeyId':'k','GrantId':'%s'", grant));
         twice(withId("CreateAlias", "'AliasName':'alias/a','TargetKeyId':'k'"));
         twice(withId("DeleteAlias", "'AliasName':'alias/a'"));
