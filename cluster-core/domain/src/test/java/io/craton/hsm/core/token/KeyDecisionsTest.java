@@ -871,6 +871,8 @@ final class KeyDecisionsTest {
         TokenState before = token.state();
         accepted.events().forEach(event -> token.evolve(TokenEventCodec.decode(TokenEventCodec.encode(event))));
         assertReadSetsShow(before, accepted.events());
+        CachedLookups.assertRevokedIfAltered(
+                before, accepted, token.state(), lookupsOfFirstObjects(keysIn(before)), this::ask);
         return accepted.result();
     }
 
