@@ -136,8 +136,8 @@ public final class KeyOperations {
     }
 
     /**
-     * Finds a key like {@code KeyService.find}, usually without a request. Its name, versions and attributes include
-     * every acknowledged change. Its counts, schedules and the states that follow from dates can be out of date.
+     * Finds a key like {@code KeyService.find}, usually without a request. It includes every acknowledged change.
+     * Only its counts, and whether it has copies or backups, can be out of date.
      */
     public Key key(String name) {
         Optional<Key> found = bound == null ? lookUp(keys.token().named(NameKind.KEY, name)) : Optional.of(bound);
