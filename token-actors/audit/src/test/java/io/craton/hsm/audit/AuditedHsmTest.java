@@ -41,6 +41,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeyTarget;
@@ -167,7 +168,7 @@ class AuditedHsmTest {
             case "slots" -> 4;
             case "stamp" -> 1L;
             case "sessions" -> 1;
-            case "isGenuine", "isOperational", "isInApprovedMode", "hasSameToken" -> true;
+            case "isGenuine", "isOperational", "isInApprovedMode", "hasSameToken", "isLoggedIn" -> true;
             default -> null;
         };
     }
@@ -214,6 +215,8 @@ class AuditedHsmTest {
                 Map.entry(ObjectHandle.class, object),
                 Map.entry(HandleIndex.Entry.class, HandleIndex.Entry.START),
                 Map.entry(Role.class, Role.USER),
+                Map.entry(KeyQuestion.class, new KeyQuestion.Find(KeySelector.name("web"))),
+                Map.entry(AccessPolicy.class, AccessPolicy.NONE),
                 Map.entry(DeviceBinding.class, new DeviceBinding("tpm", Arrangement.SINGLE)),
                 Map.entry(KeyScope.class, KeyScope.of(SESSION)),
                 Map.entry(KeySelector.class, KeySelector.name("web")),

@@ -65,8 +65,8 @@ public abstract class ForwardingHsm implements HsmService {
     }
 
     @Override
-    public long stamp(SlotId slot) {
-        return next.stamp(slot);
+    public long stamp(ApplicationId application, SlotId slot) {
+        return next.stamp(application, slot);
     }
 
     @Override

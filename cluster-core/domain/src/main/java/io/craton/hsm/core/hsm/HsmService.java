@@ -67,10 +67,11 @@ public interface HsmService {
     Outcome<List<ServedMechanism>> mechanisms(Call call, SlotId slot);
 
     /**
-     * The token's version stamp as this node knows it. It changes when a key is destroyed, an attribute changes or an
-     * application logs in or out, which tells clients to drop their caches. Never blocks.
+     * The token's version stamp for the client of an application, which drops its facts about keys when it changes. That
+     * happens when an object is changed or destroyed, or the application logs in or out. The logins of others do not matter
+     * to an application that is logged in. Never blocks.
      */
-    long stamp(SlotId slot);
+    long stamp(ApplicationId application, SlotId slot);
 
     /** Whether this node knows from its lease that the application is logged in to the token. Never blocks. */
     boolean isLoggedIn(ApplicationId application, SlotId slot);

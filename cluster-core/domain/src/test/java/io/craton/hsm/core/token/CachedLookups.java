@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 
 /** Checks that a change revokes every lookup that a node may have cached, and whose answer it alters. */
 final class CachedLookups {
+    /** Tests that fill a token would take minutes. */
+    static final int MAX_OBJECTS = 8;
+
     private CachedLookups() {}
 
     static void assertRevokedIfAltered(

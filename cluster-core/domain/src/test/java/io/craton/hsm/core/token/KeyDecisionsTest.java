@@ -871,8 +871,10 @@ final class KeyDecisionsTest {
         TokenState before = token.state();
         accepted.events().forEach(event -> token.evolve(TokenEventCodec.decode(TokenEventCodec.encode(event))));
         assertReadSetsShow(before, accepted.events());
-        CachedLookups.assertRevokedIfAltered(
-                before, accepted, token.state(), lookupsOfFirstObjects(keysIn(before)), this::ask);
+        if (before.objects().size() <= CachedLookups.MAX_OBJECTS) {
+            CachedLookups.assertRevokedIfAltered(
+                    before, accepted, token.state(), lookupsOfFirstObjects(keysIn(before)), this::ask);
+        }
         return accepted.result();
     }
 

@@ -201,7 +201,7 @@ public final class RequestDispatcher {
 
     /** 0 if the application does not see the slot. */
     private long stamp(Call call, SlotId slot) {
-        return isVisible(slot) && call.policy().sees(slot) ? hsm.stamp(slot) : NO_TOKEN;
+        return isVisible(slot) && call.policy().sees(slot) ? hsm.stamp(call.application(), slot) : NO_TOKEN;
     }
 
     private boolean isVisible(SessionHandle session) {

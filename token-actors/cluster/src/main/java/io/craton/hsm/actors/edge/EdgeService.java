@@ -195,8 +195,8 @@ final class EdgeService implements HsmService {
     }
 
     @Override
-    public long stamp(SlotId slot) {
-        return registry.isKnownSlot(slot) ? registry.token(slot).stamp() : 0;
+    public long stamp(ApplicationId application, SlotId slot) {
+        return registry.isKnownSlot(slot) ? registry.token(slot).stampFor(application) : 0;
     }
 
     @Override

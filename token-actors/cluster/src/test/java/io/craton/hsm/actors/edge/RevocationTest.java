@@ -209,12 +209,12 @@ class RevocationTest {
                         .get();
                 done(sign(reader, reading));
                 done(sign(holder, holding));
-                long stamp = reader.at().stamp(slot);
+                long stamp = reader.at().stamp(reader.id(), slot);
                 cluster.cut("n3");
                 background.execute(
                         () -> done(owner.at().ask(owner.call(), new HsmRequest.DestroyObject(owning, gone))));
                 await().pollInterval(Duration.ofMillis(1))
-                        .until(() -> reader.at().stamp(slot) > stamp);
+                        .until(() -> reader.at().stamp(reader.id(), slot) > stamp);
                 return () ->
                         assertThat(reader.find(reading, labelled(keptLabel))).containsExactly(kept);
             });
@@ -305,10 +305,10 @@ class RevocationTest {
 
     @Test
     void movesTheStampOnEveryNodeThatHoldsALease() {
-        long before = holder.at().stamp(slot);
+        long before = holder.at().stamp(holder.id(), slot);
         done(owner.at().ask(owner.call(), new HsmRequest.DestroyObject(owning, key)));
-        assertThat(holder.at().stamp(slot)).isGreaterThan(before);
-        assertThat(owner.at().stamp(slot)).isEqualTo(holder.at().stamp(slot));
+        assertThat(holder.at().stamp(holder.id(), slot)).isGreaterThan(before);
+        assertThat(owner.at().stamp(owner.id(), slot)).isEqualTo(holder.at().stamp(holder.id(), slot));
     }
 
     private OperationSpec hmac() {

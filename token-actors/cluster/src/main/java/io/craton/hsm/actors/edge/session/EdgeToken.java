@@ -69,6 +69,9 @@ public final class EdgeToken {
     /** The stamp at which everything was last dropped. Replacing, relabelling or configuring the token causes that. */
     private volatile long clearedStamp;
 
+    /** The stamp at which an object was last revoked, or everything. */
+    private volatile long objectsStamp;
+
     private volatile long settledStamp;
 
     private volatile Optional<DeviceBinding> device = Optional.empty();
@@ -117,6 +120,11 @@ public final class EdgeToken {
 
     public long stamp() {
         return lease.stamp();
+    }
+
+    /** See {@code HsmService.stamp}. Either value is a stamp since which nothing that the application sees has changed. */
+    public long stampFor(ApplicationId application) {
+        return isUser(application) ? objectsStamp : stamp();
     }
 
     public boolean isLeased() {
@@ -321,6 +329,9 @@ public final class EdgeToken {
             revocation.marks().forEach(this::dropNamesWith);
             revocation.objects().forEach(originals::remove);
             revocation.objects().forEach(objects::remove);
+            if (!revocation.objects().isEmpty()) {
+                objectsStamp = revocation.toStamp();
+            }
         }
         apply(revision);
         return lease != before;
@@ -334,6 +345,7 @@ public final class EdgeToken {
             originals.clear();
             policy = null;
             clearedStamp = revision.lease().stamp();
+            objectsStamp = clearedStamp;
         }
         lease = revision.lease();
     }

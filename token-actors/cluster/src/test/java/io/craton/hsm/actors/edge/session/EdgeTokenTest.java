@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 class EdgeTokenTest {
     private static final SlotId SLOT = new SlotId(0);
     private static final ApplicationId APPLICATION = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));
+    private static final ApplicationId OTHER = new ApplicationId(Octets.ofHex("01".repeat(ApplicationId.BYTES)));
     private static final long TERM = 1;
     private static final long WEB = 8;
     private static final long MAIL = 9;
@@ -94,7 +95,7 @@ class EdgeTokenTest {
     @Test
     void keepsItsAnswersThroughLoginsAndLogoutsOfOthersButNotOfTheApplication() {
         learnsTwoNames();
-        List<ApplicationId> other = List.of(new ApplicationId(Octets.ofHex("01".repeat(ApplicationId.BYTES))));
+        List<ApplicationId> other = List.of(OTHER);
 
         token.revoked(TERM, new Revocation(5, 6, List.of(), other, other, List.of()));
         assertThat(cachedNames()).containsExactly(WEB, MAIL);
@@ -103,6 +104,21 @@ class EdgeTokenTest {
         token.revoked(TERM, new Revocation(6, 7, List.of(), List.of(APPLICATION), List.of(APPLICATION), List.of()));
         assertThat(cachedNames()).isEmpty();
         assertThat(token.isUserUnderLease(APPLICATION)).isFalse();
+    }
+
+    @Test
+    void givesAClientANewStampOnlyForAChangedObjectOrItsOwnLogout() {
+        learns(Optional.of(Role.USER), 5);
+        List<ApplicationId> other = List.of(OTHER);
+
+        token.revoked(TERM, new Revocation(5, 6, List.of(), other, other, List.of()));
+        assertThat(token.stampFor(APPLICATION)).isEqualTo(5);
+
+        token.revoked(TERM, new Revocation(6, 7, List.of(ObjectHandle.ofToken(1)), List.of(), List.of(), List.of()));
+        assertThat(token.stampFor(APPLICATION)).isEqualTo(7);
+
+        token.revoked(TERM, new Revocation(7, 8, List.of(), List.of(APPLICATION), List.of(APPLICATION), List.of()));
+        assertThat(token.stampFor(APPLICATION)).isEqualTo(8);
     }
 
     @Test
