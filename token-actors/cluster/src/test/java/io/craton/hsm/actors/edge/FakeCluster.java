@@ -166,7 +166,7 @@ public final class FakeCluster implements AutoCloseable {
         return new FakeCluster(NODES, MechanismPolicy.STANDARD, false, heapBytes);
     }
 
-    NodeMemory memory(String node) {
+    public NodeMemory memory(String node) {
         return Objects.requireNonNull(memories.get(node));
     }
 

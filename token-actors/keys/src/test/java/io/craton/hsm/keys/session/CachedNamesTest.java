@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.edge.FakeCluster;
 import io.craton.hsm.actors.edge.TestApplication;
+import io.craton.hsm.actors.memory.NodeMemory.Budget;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
@@ -80,7 +81,7 @@ class CachedNamesTest {
         return shop().operations().lookUp(selector).orElseThrow();
     }
 
-    /** The requests of a use. It is repeated if the node's lease has lapsed meanwhile, as it can on a busy machine. */
+    /** The requests of a use under a lease, which can lapse for a moment on a busy machine. */
     private List<String> requestsOf(Runnable use) {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
@@ -298,6 +299,28 @@ class CachedNamesTest {
         cluster.consensus().lead("n3");
 
         assertSeenAtOnce(WEB, () -> owner().setEnabled(web, false), Key::isDisabled);
+    }
+
+    @Test
+    void hasRoomFor100000SecretKeysOfOneApplicationInAHeapOf2Gigabytes() {
+        token.generate("one-of-many-keys", "aes");
+        cache(() -> {});
+        long heap = usedBytes(Budget.CACHES);
+        long locked = usedBytes(Budget.LOCKED);
+
+        cache(() -> cached(KeySelector.name("one-of-many-keys")));
+
+        long heapBytes = 2_000L << 20;
+        assertThat(100_000 * (usedBytes(Budget.CACHES) - heap)).isBetween(1L, Budget.CACHES.bytesAt(heapBytes) * 3 / 4);
+        assertThat(100_000 * (usedBytes(Budget.LOCKED) - locked))
+                .isBetween(1L, Budget.LOCKED.bytesAt(heapBytes) * 3 / 4);
+    }
+
+    private long usedBytes(Budget budget) {
+        return cluster.memory("n2").reports().stream()
+                .filter(it -> it.budget() == budget)
+                .mapToLong(it -> it.use().usedBytes())
+                .sum();
     }
 
     private static Attributes labelled(String label) {
