@@ -295,7 +295,10 @@ final class PartDecisions {
     }
 
     private Optional<Decision<TokenEvent>> taken(Function<Part, Stream<Part>> holders, KeyRefusal refusal) {
+        // The certificates that come with a key have its names or those of CAs, which need not be unique.
         return created.stream()
+                .filter(part ->
+                        !part.is(ObjectClass.CERTIFICATE) || !created.getFirst().isKey())
                 .flatMap(part -> holders.apply(part)
                         .filter(other -> !mainOf(other.handle()).equals(mainOf(part.handle())))
                         .map(other -> NameDecisions.taken(other, part, refusal)))

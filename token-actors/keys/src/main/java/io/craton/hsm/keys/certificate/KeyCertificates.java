@@ -175,7 +175,8 @@ public record KeyCertificates(KeyService keys) {
                 .findFirst();
     }
 
-    private List<ObjectHandle> replace(Key.Version version, List<Template> templates) {
+    /** Replaces them in any case. Those for other public keys are stored as issuers. Returns the new handles. */
+    public List<ObjectHandle> replace(Key.Version version, List<Template> templates) {
         KeyChangeResult changed = keys.token()
                 .inSession(session -> new KeyRequest.ReplaceCertificates(session, version.handle(), templates));
         return changed.objects().stream()

@@ -75,11 +75,30 @@ final class ImportedKey {
         return all.map(it -> it.x509().getNotAfter().toInstant()).max(Instant::compareTo);
     }
 
-    /** Makes the changes, and adds the new objects to {@code created}. */
-    void store(KeyService service, List<TokenObject> created, boolean force) {
+    private Stream<Template> certificateTemplates() {
+        return certificates.stream().map(it -> it.template(label, id));
+    }
+
+    /** The objects that it creates. */
+    List<Template> templates() {
+        return Stream.concat(keys.stream(), certificateTemplates()).toList();
+    }
+
+    /** Whether its change has room for this many certificates of issuers. */
+    boolean canCarry(int issuers) {
+        return (known.isPresent() ? !certificates.isEmpty() : !keys.isEmpty())
+                && keys.size() + certificates.size() + issuers <= ObjectCreator.MAX_PER_CHANGE;
+    }
+
+    /**
+     * Makes the changes, and adds the new objects to {@code created}.
+     *
+     * @param issuers are stored in the same change; see {@link #canCarry}
+     */
+    void store(KeyService service, List<Template> issuers, List<TokenObject> created) {
         ObjectCreator objects = new ObjectCreator(service.token());
         List<Template> stored =
-                certificates.stream().map(it -> it.template(label, id)).toList();
+                Stream.concat(certificateTemplates(), issuers.stream()).toList();
         List<Template> parts = known.isPresent()
                 ? keys
                 : Stream.concat(keys.stream(), stored.stream()).toList();
@@ -91,11 +110,11 @@ final class ImportedKey {
                 .filter(part -> certificates.isEmpty() || !part.is(ObjectClass.CERTIFICATE))
                 .forEach(part -> rename(service.token(), part));
         if (known.isPresent() && !certificates.isEmpty()) {
-            add(new KeyCertificates(service).replace(known.get(), label, certificates, force), stored, created);
+            add(new KeyCertificates(service).replace(known.get(), objects.copies(stored)), stored, created);
         }
     }
 
-    private static void add(List<ObjectHandle> handles, List<Template> templates, List<TokenObject> created) {
+    static void add(List<ObjectHandle> handles, List<Template> templates, List<TokenObject> created) {
         for (int i = 0; i < handles.size(); i++) {
             created.add(new TokenObject(handles.get(i), templates.get(i).attributes()));
         }

@@ -31,11 +31,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /**
  * The import of one file. Everything is validated before the first change, and each key is created in one change with
- * its public key and certificates. What the token already has is skipped, so an import can be repeated.
+ * its public key, certificates and issuers. What the token already has is skipped, so an import can be repeated.
  *
  * <p>A certificate belongs to the key with its public key, wherever it stands in the file and whichever of the two the
  * token got first. Methods block, and throw a {@link Refusal}. The file must stay open. Not thread-safe.
@@ -63,6 +65,9 @@ public final class KeyFileImport {
 
     private final List<ImportedKey> planned = new ArrayList<>();
     private final Map<Octets, ImportedKey> byPublicKey = new HashMap<>();
+    /** The certificates of CAs of which the token has nothing else. */
+    private final List<Template> issuers = new ArrayList<>();
+
     private final List<Item> items = new ArrayList<>();
 
     /** Whether the file has only certificates, and the token has a key for none of them. */
@@ -280,13 +285,18 @@ public final class KeyFileImport {
     /** Stores a certificate under its own name, or with the key of its CA if that has none yet. */
     private void issuer(ParsedCertificate certificate) {
         boolean isPresent = names.has(certificate);
-        ImportedKey key = TokenNames.holder(isPresent ? List.of() : names.versionsWith(certificate.publicKey(), ""), "")
+        List<Key.Version> same = isPresent ? List.of() : names.versionsWith(certificate.publicKey(), "");
+        ImportedKey key = TokenNames.holder(same, "")
                 .filter(it -> it.certificates().isEmpty())
                 .map(it -> new ImportedKey(it.label(), it.id(), Optional.empty(), false))
                 .orElseGet(
                         () -> new ImportedKey(labelOf(certificate), ObjectCreator.randomId(), Optional.empty(), false));
-        planned.add(key);
         certificate(key, certificate, isPresent);
+        if (same.isEmpty()) {
+            issuers.addAll(key.templates());
+        } else {
+            planned.add(key);
+        }
     }
 
     private void certificate(ImportedKey key, ParsedCertificate certificate, boolean isPresent) {
@@ -377,15 +387,13 @@ public final class KeyFileImport {
                 + (matchesNoKey ? " No key in the token matches, so no key gets a new certificate." : "");
     }
 
-    /** Makes the changes. New keys come first, and a certificate is renewed only when its issuers are there. */
+    /** Makes the changes. New keys come first. The issuers are stored with the first key that has room for them. */
     public Result run() {
         String token = Wording.quote(keys.tokenLabel());
         String remarks = remarks();
         List<TokenObject> created = new ArrayList<>();
         try {
-            planned.stream()
-                    .sorted(Comparator.comparing(it -> it.known.isPresent()))
-                    .forEach(it -> it.store(keys, created, options.force()));
+            store(created);
         } catch (Refusal refusal) {
             throw created.isEmpty()
                     ? refusal
@@ -395,6 +403,23 @@ public final class KeyFileImport {
                                     + " Some objects were imported. Repeat the import for the rest.");
         }
         return new Result(created.stream().map(TokenObject::handle).toList(), summary(created, token) + remarks);
+    }
+
+    private void store(List<TokenObject> created) {
+        Map<Boolean, List<ImportedKey>> isKnown =
+                planned.stream().collect(Collectors.partitioningBy(it -> it.known.isPresent()));
+        Optional<ImportedKey> carrier = planned.stream()
+                .filter(it -> it.canCarry(issuers.size()))
+                .min(Comparator.comparing(it -> it.known.isPresent()));
+        Consumer<ImportedKey> store =
+                it -> it.store(keys, carrier.equals(Optional.of(it)) ? issuers : List.of(), created);
+        isKnown.getOrDefault(false, List.of()).forEach(store);
+        if (carrier.isEmpty()) {
+            issuers.stream()
+                    .gather(Gatherers.windowFixed(ObjectCreator.MAX_PER_CHANGE))
+                    .forEach(some -> ImportedKey.add(new ObjectCreator(keys.token()).create(some), some, created));
+        }
+        isKnown.getOrDefault(true, List.of()).forEach(store);
     }
 
     private String summary(List<TokenObject> created, String token) {
