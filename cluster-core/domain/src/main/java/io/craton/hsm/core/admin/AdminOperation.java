@@ -751,6 +751,14 @@ public enum AdminOperation {
             "Make the previous version of a key current again, and keep the newer one",
             Set.of(ACCESS),
             Trait.LOGIN),
+    KEY_SET(
+            "key.set",
+            POST,
+            "/api/v1/tokens/{token}/keys/{key}/settings",
+            MANAGE_OBJECTS,
+            "Change the tags, usage limits and rotation schedule of a key together",
+            Set.of(CREATION, ACCESS, DESTRUCTION, STOP),
+            Trait.LOGIN),
     KEY_TAG(
             "key.tag",
             POST,

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyProperties {
     /** The default purposes of the key's type, no dates, and no way out of the token. */
     public static final KeyProperties DEFAULT =
-            new KeyProperties(Attributes.NONE, Set.of(), Exposure.NONE, Map.of(), null, List.of());
+            new KeyProperties(Attributes.NONE, Set.of(), Exposure.NONE, Map.of(), null, List.of(), List.of());
 
     /** How the value of a private or secret key may leave its token. */
     public enum Exposure {
@@ -48,6 +48,7 @@ public final class KeyProperties {
     private final Exposure exposure;
     private final Map<ObjectClass, Attributes> ofParts;
     private final List<KeyEdit> edits;
+    private final List<KeyChange> then;
 
     /** The algorithms that the key allows besides those of its purposes. Null if it allows every mechanism. */
     private final @Nullable Set<Algorithm> binding;
@@ -58,7 +59,9 @@ public final class KeyProperties {
             Exposure exposure,
             Map<ObjectClass, Attributes> ofParts,
             @Nullable Set<Algorithm> binding,
-            List<KeyEdit> edits) {
+            List<KeyEdit> edits,
+            List<KeyChange> then) {
+        this.then = List.copyOf(then);
         this.edits = List.copyOf(edits);
         this.binding = binding;
         this.ofParts = Map.copyOf(ofParts);
@@ -69,7 +72,7 @@ public final class KeyProperties {
 
     /** @param chosen empty for the default of the key's type */
     public KeyProperties withPurposes(Set<KeyPurpose> chosen) {
-        return new KeyProperties(common, chosen, exposure, ofParts, binding, edits);
+        return new KeyProperties(common, chosen, exposure, ofParts, binding, edits, then);
     }
 
     /**
@@ -79,11 +82,11 @@ public final class KeyProperties {
      * @param further algorithms that the key's type in the caller's protocol also has
      */
     public KeyProperties bound(Algorithm... further) {
-        return new KeyProperties(common, purposes, exposure, ofParts, Set.of(further), edits);
+        return new KeyProperties(common, purposes, exposure, ofParts, Set.of(further), edits, then);
     }
 
     public KeyProperties withExposure(Exposure chosen) {
-        return new KeyProperties(common, purposes, chosen, ofParts, binding, edits);
+        return new KeyProperties(common, purposes, chosen, ofParts, binding, edits, then);
     }
 
     /** Sets CKA_ID, by which programs match the parts of a key. Without one, the key gets a random ID. */
@@ -125,7 +128,8 @@ public final class KeyProperties {
                 exposure,
                 ofParts,
                 binding,
-                Stream.concat(edits.stream(), more.stream()).toList());
+                Stream.concat(edits.stream(), more.stream()).toList(),
+                then);
     }
 
     public KeyProperties withTags(Map<String, String> tags) {
@@ -138,14 +142,14 @@ public final class KeyProperties {
         if (chosen != KeyDerivation.NONE) {
             changed.put(AttributeType.VENDOR_DERIVATION, chosen.number());
         }
-        return new KeyProperties(changed.build(), purposes, exposure, ofParts, binding, edits);
+        return new KeyProperties(changed.build(), purposes, exposure, ofParts, binding, edits, then);
     }
 
     /** Gives one part attributes of its own, which override all other properties. */
     public KeyProperties withPart(ObjectClass part, Attributes own) {
         Map<ObjectClass, Attributes> changed = new HashMap<>(ofParts);
         changed.put(part, own);
-        return new KeyProperties(common, purposes, exposure, changed, binding, edits);
+        return new KeyProperties(common, purposes, exposure, changed, binding, edits, then);
     }
 
     /** For a generated RSA key. The token decides which exponents it generates. */
@@ -164,7 +168,7 @@ public final class KeyProperties {
 
     private KeyProperties with(AttributeType type, Octets value) {
         return new KeyProperties(
-                common.toBuilder().put(type, value).build(), purposes, exposure, ofParts, binding, edits);
+                common.toBuilder().put(type, value).build(), purposes, exposure, ofParts, binding, edits, then);
     }
 
     public Optional<Octets> id() {
@@ -231,6 +235,18 @@ public final class KeyProperties {
 
     /** What the request that creates such a key carries besides its templates. */
     public KeyCreation creation() {
-        return KeyCreation.DEFAULT.with(edits);
+        return KeyCreation.DEFAULT.with(edits).followedBy(then);
+    }
+
+    /** Adds changes that are made together with the creation; see {@link KeyCreation#then}. */
+    public KeyProperties followedBy(List<KeyChange> more) {
+        return new KeyProperties(
+                common,
+                purposes,
+                exposure,
+                ofParts,
+                binding,
+                edits,
+                Stream.concat(then.stream(), more.stream()).toList());
     }
 }

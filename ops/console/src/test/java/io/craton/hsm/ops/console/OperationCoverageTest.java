@@ -21,7 +21,7 @@ class OperationCoverageTest {
     private static final Map<String, String> EXCEPTIONS = Map.of(
             "sign-in\\..*", "The console has its own sign-in, with cookies.",
             "health\\.(?!sealed).*|api.describe|audit.follow", "For programs.",
-            "node.show|object.show|key.(show-state|destroy|import-check)",
+            "node.show|object.show|key.(set|show-state|destroy|import-check)",
                     "The pages use other operations for the same task.",
             "ceremony\\..*|operator-certificate.renew", "The secrets are generated on the operator's machine.",
             "application.create", "The console calls it through Onboarding.",

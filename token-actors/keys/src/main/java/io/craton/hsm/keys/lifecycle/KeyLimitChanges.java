@@ -7,16 +7,17 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.UsefulLimit;
 import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.Limit;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitLedger;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.limit.LimitedOperation;
-import io.craton.hsm.core.mechanism.KeyType;
-import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.token.TokenAccess;
+import io.craton.hsm.keys.token.TokenKeyAccess;
 import io.craton.hsm.keys.token.TokenObject;
 import java.util.Optional;
 
@@ -49,48 +50,42 @@ public final class KeyLimitChanges {
         }
     }
 
-    /** Returns the present limits, or throws the refusal that {@link #apply} would throw. */
-    public LimitStatus check(TokenObject key, LimitChange change) {
-        LimitStatus status = status(key);
-        LimitedOperation operation = change.operation();
+    /** Throws the refusal that the change would get now, with its cause in words. */
+    public static void check(TokenObject key, LimitStatus status, LimitChange change) {
+        KeyLimits after = change.applyTo(status.limits());
         if (change instanceof LimitChange.RemoveLimits) {
-            if (change.applyTo(status.limits()).equals(status.limits())) {
+            if (after.equals(status.limits())) {
                 throw refused("The key has no such limit.");
             }
-            return status;
+            return;
         }
-        if (KeyCopies.limitsACopy(key.attributes(), status.limits(), change.applyTo(status.limits()))) {
+        if (KeyCopies.limitsACopy(key.attributes(), status.limits(), after)) {
             throw refused(KeyRefusal.LIMIT_ON_COPY.text());
         }
-        if (!operation.isGroup() && !key.is(ObjectClass.SECRET_KEY) && !key.is(operation.halfOfPair())) {
-            throw refused("The other key of the pair is used to " + operation.label() + ". Select it by its handle.");
-        }
-        boolean computesHmacs = (operation == LimitedOperation.SIGN || operation == LimitedOperation.VERIFY)
-                && key.attributes().flag(AttributeType.DECRYPT)
-                && key.attributes().keyType().filter(KeyType::hasHmacKey).isPresent();
-        // A limit that an application has set must stay changeable, or a restore would block it for ever.
-        if (!operation.isPermittedBy(key.attributes())
-                && !computesHmacs
-                && !status.limits().restrict(operation)) {
-            throw refused("The key cannot " + operation.label() + ", so this limit would have no effect.");
-        }
-        Optional<String> problem = change.problem(status);
-        if (problem.isPresent()) {
-            throw refused(problem.get());
-        }
-        return status;
+        new UsefulLimit(change.operation())
+                .flaw(key.attributes(), status.limits())
+                .map(UsefulLimit.Useless::text)
+                .or(() -> change.problem(status))
+                .ifPresent(problem -> {
+                    throw refused(problem);
+                });
     }
 
     /** Returns when the change applies on every node. */
     public void apply(TokenObject key, LimitChange change) {
-        check(key, change);
+        check(key, status(key), change);
+        var _ = send(KeyTarget.of(key.handle()), new KeyChange.SetLimits(change));
+    }
+
+    /** Makes a change that sets limits which have passed {@link #check}. Returns the key as it has left it. */
+    public Key send(KeyTarget key, KeyChange change) {
         try {
-            token.ask(new KeyRequest.Change(token.scope(), key.handle(), new KeyChange.SetLimits(change)));
+            return TokenKeyAccess.keyOf(token.ask(new KeyRequest.Change(token.scope(), key, change)));
         } catch (Refusal refusal) {
-            if (refusal.is(Fault.ARGUMENTS_BAD)) {
+            if (refusal.is(Fault.ARGUMENTS_BAD) && change instanceof KeyChange.SetLimits) {
                 throw refused("The key was used in the meantime, and counts never decrease. Give a higher count.");
             }
-            throw refusal.is(Fault.DEVICE_MEMORY)
+            throw refusal.is(Fault.DEVICE_MEMORY) && change.steps().anyMatch(KeyChange.SetLimits.class::isInstance)
                     ? refused("At most " + LimitLedger.MAX_KEYS + " keys of a token can have usage limits.")
                     : refusal;
         }

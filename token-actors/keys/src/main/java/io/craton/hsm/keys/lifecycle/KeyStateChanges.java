@@ -14,7 +14,6 @@ import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,15 +45,13 @@ public final class KeyStateChanges {
     }
 
     /**
-     * Changes the state of the selected version, and returns the objects that changed, when the change is in force on
+     * Changes the state of the selected version, and returns when the change is in force on
      * all nodes. An activation ends only the suspension that {@code key} shows, and not a later one.
      */
-    public List<ObjectHandle> set(Key key, KeyState to, String reason) {
+    public KeyChangeResult set(Key key, KeyState to, String reason) {
         checkChange(to, reason);
         return send(
-                        key,
-                        new KeyChange.SetState(to, reason, key.selectedVersion().changedMillis()))
-                .objects();
+                key, new KeyChange.SetState(to, reason, key.selectedVersion().changedMillis()));
     }
 
     /**

@@ -2,11 +2,14 @@ package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.Limit;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.keys.lifecycle.KeyLimitChanges;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.ops.api.Empty;
@@ -75,8 +78,9 @@ final class KeyLimitResource {
     /** The description has no counts, which change while the request waits. */
     private static Plan<KeyChanged> plan(KeyCall<?> call, LimitChange change) {
         Key key = call.key();
-        TokenObject part = call.keys().object(key.selected());
-        LimitStatus status = call.keys().limits().check(part, change);
+        TokenObject part = selectedPart(key);
+        LimitStatus status = call.keys().limits().status(part);
+        KeyLimitChanges.check(part, status, change);
         String after = words(change.applyTo(status.limits()));
         String name = call.keys().inWords(key);
         return new Plan<>(
@@ -85,15 +89,30 @@ final class KeyLimitResource {
                         + (change instanceof LimitChange.SetLimits set ? counts(set, status) : ""),
                 part.handle(),
                 () -> {
-                    call.keys().limits().apply(part, change);
+                    Key changed = call.keys().limits().send(KeyTarget.of(key), new KeyChange.SetLimits(change));
                     return KeyRecords.changed(
-                            key,
-                            "The usage limits of " + name + " are now: " + after + ".",
-                            KeyRecords.otherActiveVersions(key));
+                            changed,
+                            "The usage limits of " + name + " are now: " + words(limitsOf(changed)) + ".",
+                            KeyRecords.otherActiveVersions(changed));
                 });
     }
 
-    private static String words(KeyLimits limits) {
+    static TokenObject selectedPart(Key key) {
+        return TokenObject.of(selected(key));
+    }
+
+    private static Key.Part selected(Key key) {
+        return key.selectedVersion().parts().stream()
+                .filter(it -> it.handle().equals(key.selected()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static KeyLimits limitsOf(Key key) {
+        return selected(key).limits().map(LimitStatus::limits).orElse(KeyLimits.NONE);
+    }
+
+    static String words(KeyLimits limits) {
         return limits.isEmpty() ? "none" : limits.text();
     }
 

@@ -2,17 +2,22 @@ package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.UsefulLimit;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.TagNotation;
 import io.craton.hsm.keys.KeyService;
@@ -27,7 +32,9 @@ import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.Generated;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
-import io.craton.hsm.ops.api.key.TagChange;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.Impact;
+import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Periods;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.key.KeyRoutes.Plan;
@@ -38,11 +45,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Generates keys, changes their tags, and destroys them. */
+/** Generates and destroys keys. */
 final class KeyResource {
     /** Leaves time to notice a mistake; to destroy a key sooner, destroy it at once. */
     private static final Duration MIN_DELAY = Duration.ofHours(1);
@@ -60,42 +66,69 @@ final class KeyResource {
 
     List<Route<?, ?>> routes() {
         return List.of(
-                routes.planned(KeyApi.GENERATE, KeyResource::generate),
-                routes.planned(KeyApi.TAG, KeyResource::tag),
+                routes.planned(KeyApi.GENERATE, KeyResource::generate).assessedBy(KeyResource::impact),
                 routes.planned(KeyApi.DESTROY, KeyResource::destroy),
                 routes.planned(KeyApi.SCHEDULE_DELETION, KeyResource::scheduleDeletion),
                 routes.planned(KeyApi.CANCEL_DELETION, KeyResource::cancelDeletion));
+    }
+
+    /** A schedule later ends the versions that it replaces. */
+    private static Impact impact(ApiCall<GenerateRequest> call) {
+        return Impact.of(
+                call.request().rotation() == null ? AdminOperation.KEY_GENERATE : AdminOperation.KEY_ROTATION_SET,
+                SlotSet.of(Parameters.slot(call)));
     }
 
     private static Plan<Generated> generate(KeyCall<GenerateRequest> call) {
         GenerateRequest request = call.request();
         KeySpec spec = spec(request);
         boolean isExtractable = KeyCall.isSet(request.extractable());
+        KeyLimits limits = LimitNotation.parse(Objects.requireNonNullElse(request.limits(), ""));
+        Optional<KeyChange.SetSchedule> schedule =
+                Optional.ofNullable(request.rotation()).map(it -> RotationResource.schedule(it, Duration.ofDays(7)));
         KeyProperties properties = properties(request)
+                .followedBy(Stream.concat(limiting(request.label(), limits), schedule.stream())
+                        .toList())
                 .withExposure(isExtractable ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.NONE);
         requireNotExpired(request.validUntil(), call.keys().time().today());
         String key = "the " + (spec.type().isStateful() ? "stateful " : "") + spec + " key "
                 + Wording.quote(request.label());
         return new Plan<>(
-                token -> "Generate " + key + " in " + token + (isExtractable ? " as an extractable key" : ""),
+                token -> "Generate " + key + " in " + token + (isExtractable ? " as an extractable key" : "")
+                        + (limits.isEmpty() ? "" : "; limit it to " + limits.text())
+                        + schedule.map(it -> "; " + RotationResource.inWords(it))
+                                .orElse(""),
                 "",
                 () -> {
                     String token = Wording.quote(call.keys().tokenLabel());
-                    Key.Version made = generate(
-                                    call.keys(),
-                                    request.label(),
-                                    spec,
-                                    KeyCall.isSet(request.bound()) ? properties.bound() : properties)
-                            .selectedVersion();
-                    return new Generated(
-                            KeyWording.handle(made.handle()),
-                            made.first(ObjectClass.PUBLIC_KEY)
-                                    .map(it -> KeyWording.handle(it.handle()))
-                                    .orElse(null),
-                            made.id().toHex(),
+                    Key made = generate(
+                            call.keys(),
+                            request.label(),
+                            spec,
+                            KeyCall.isSet(request.bound()) ? properties.bound() : properties);
+                    return generated(
+                            made.selectedVersion(),
                             "Generated " + key + " in token " + token + ", with ID "
-                                    + made.id().toHex() + ".");
+                                    + made.selectedVersion().id().toHex() + ".");
                 });
+    }
+
+    static Generated generated(Key.Version made, String words) {
+        return new Generated(
+                KeyWording.handle(made.handle()),
+                made.first(ObjectClass.PUBLIC_KEY)
+                        .map(it -> KeyWording.handle(it.handle()))
+                        .orElse(null),
+                made.id().toHex(),
+                words);
+    }
+
+    /** The token chooses the default usages, so only it can tell whether a limit counts anything. */
+    private static Stream<KeyChange> limiting(String name, KeyLimits limits) {
+        return LimitNotation.changes(KeyLimits.NONE, limits).stream()
+                .map(it -> new KeyChange.OfOther(
+                        KeyTarget.of(KeySelector.name(name), new UsefulLimit(it.operation())),
+                        new KeyChange.SetLimits(it)));
     }
 
     /** A name can be taken although no key is listed under it. */
@@ -103,6 +136,9 @@ final class KeyResource {
         try {
             return keys.generate(name, spec, properties);
         } catch (Refusal refusal) {
+            if (refusal.reason().orElse(null) instanceof UsefulLimit.Useless limit) {
+                throw new Refusal(ProblemKind.REFUSED, limit.text() + " No key was generated.");
+            }
             if (!refusal.is(KeyRefusal.NAME_TAKEN)) {
                 throw refusal;
             }
@@ -173,45 +209,6 @@ final class KeyResource {
                 .withTags(TagNotation.parse(Objects.requireNonNullElse(request.tags(), "")));
     }
 
-    private static Plan<KeyChanged> tag(KeyCall<TagChange> call) {
-        TagChange request = call.request();
-        boolean isReplaced = KeyCall.isSet(request.replace());
-        Map<String, String> set = TagNotation.parse(Objects.requireNonNullElse(request.set(), ""));
-        List<String> removed = TagNotation.names(Objects.requireNonNullElse(request.remove(), ""));
-        if (set.isEmpty() && removed.isEmpty() && !isReplaced) {
-            throw Refusal.malformed("Say what to set or to remove.");
-        }
-        if (removed.stream().anyMatch(set::containsKey)) {
-            throw Refusal.malformed("A tag cannot be both set and removed.");
-        }
-        List<KeyEdit> edits = List.of(new KeyEdit.SetTags(set, isReplaced), new KeyEdit.RemoveTags(removed));
-        Key key = call.key();
-        String name = KeyWording.of(key.current());
-        String token = Wording.quote(call.keys().tokenLabel());
-        String change = isReplaced
-                ? "to " + inWords(set)
-                : Stream.of(
-                                set.isEmpty() ? "" : "by setting " + quoted(TagNotation.text(set)),
-                                removed.isEmpty() ? "" : "by removing " + quoted(TagNotation.text(removed)))
-                        .filter(it -> !it.isEmpty())
-                        .collect(Collectors.joining(" and "));
-        return new Plan<>(it -> "Change the tags of " + name + " in " + it + " " + change, key.selected(), () -> {
-            Key after = call.keys().edit(key, edits);
-            return KeyRecords.changed(
-                    after,
-                    KeyWording.capitalized(name) + " in token " + token + " now has " + inWords(after.tags()) + ".");
-        });
-    }
-
-    private static String inWords(Map<String, String> tags) {
-        return tags.isEmpty() ? "no tags" : "the tags " + quoted(TagNotation.text(tags));
-    }
-
-    /** The notation has escaped its backslashes already. */
-    private static String quoted(String notation) {
-        return '"' + notation.replace("\"", "\\\"") + '"';
-    }
-
     private static Plan<Deletion.Destroyed> destroy(KeyCall<Deletion.Destroy> call) {
         Key key = call.key();
         boolean isAll = KeyCall.isSet(call.request().allVersions());
@@ -225,10 +222,10 @@ final class KeyResource {
         String name = call.keys().inWords(key);
         String early = key.deletion().isPresent() ? ", before its waiting period ends" : "";
         return new Plan<>(token -> "Destroy " + objects + " in " + token + early, parts, () -> {
-            call.keys().destroy(key, isAll);
+            List<ObjectHandle> destroyed = call.keys().destroy(key, isAll);
             List<Warning> warnings = isAll ? List.of() : remaining(key);
             return new Deletion.Destroyed(
-                    parts.stream().map(KeyWording::handle).toList(),
+                    destroyed.stream().map(KeyWording::handle).toList(),
                     warnings,
                     "Destroyed " + name + versions + "." + Warning.text(warnings));
         });
@@ -269,7 +266,7 @@ final class KeyResource {
                                     + after.deletion()
                                             .map(it -> " at " + Periods.time(it.dueMillis()))
                                             .orElse("")
-                                    + (key.state() == KeyState.DISABLED ? "." : ". It can be used until then."));
+                                    + (after.state() == KeyState.DISABLED ? "." : ". It can be used until then."));
                 });
     }
 

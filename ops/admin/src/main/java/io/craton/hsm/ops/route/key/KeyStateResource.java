@@ -6,6 +6,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -169,11 +170,16 @@ final class KeyStateResource {
 
     private static Key target(KeyCall<StateRequest> call) {
         KeyStateChanges.checkReason(call.request().reason());
-        if (call.selector() instanceof KeySelector.WithHandle(ObjectHandle handle)
-                && !call.keys().states().status(handle).exists()) {
-            throw new Refusal(ProblemKind.NOT_FOUND, "This key has been destroyed.");
+        try {
+            return call.key();
+        } catch (Refusal refusal) {
+            if (refusal.is(KeyRefusal.NO_SUCH_KEY)
+                    && call.selector() instanceof KeySelector.WithHandle(ObjectHandle handle)
+                    && !call.keys().states().status(handle).exists()) {
+                throw new Refusal(ProblemKind.NOT_FOUND, "This key has been destroyed.");
+            }
+            throw refusal;
         }
-        return call.key();
     }
 
     private StateChanged change(KeyCall<StateRequest> call, Key key, KeyState to) {
@@ -185,11 +191,12 @@ final class KeyStateResource {
         UnknownOutcome.checkBy(
                 call.api(),
                 later -> wasSetTo(to, routes.withoutLogin(later).keys().states().status(key.selected())));
-        List<ObjectHandle> changed =
+        KeyChangeResult result =
                 call.keys().states().set(key, to, call.request().reason());
+        Key after = result.key().orElse(key);
         // Nobody must believe that a key has stopped while a version still works.
-        List<Warning> warnings = to == KeyState.ACTIVE ? List.of() : KeyRecords.otherActiveVersions(key);
-        return changed(call, name, key, List.of(key.selectedVersion()), to, changed, warnings);
+        List<Warning> warnings = to == KeyState.ACTIVE ? List.of() : KeyRecords.otherActiveVersions(after);
+        return changed(call, name, after, List.of(after.selectedVersion()), to, result.objects(), warnings);
     }
 
     private StateChanged changeAllVersions(KeyCall<StateRequest> call, Key key, KeyState to) {
@@ -254,9 +261,7 @@ final class KeyStateResource {
     private static List<Warning> obstacles(KeyCall<StateRequest> call, List<Key> changed) {
         try {
             for (Key version : changed.reversed()) {
-                Key.Version fresh = call.keys()
-                        .find(new KeySelector.WithHandle(version.selected()))
-                        .selectedVersion();
+                Key.Version fresh = version.selectedVersion();
                 AvailabilityView now = KeyRecords.availability(call.keys(), fresh);
                 if (!now.reasons().isEmpty()) {
                     return restricted("But " + (changed.size() == 1 ? "it" : "version " + fresh.number()) + " is "

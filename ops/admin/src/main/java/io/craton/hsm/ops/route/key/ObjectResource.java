@@ -4,7 +4,9 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.keys.token.KeyWording;
@@ -67,7 +69,7 @@ final class ObjectResource {
                 page.isLast() ? null : Cursor.of(KeyWording.handle(page.reached())));
     }
 
-    /** Reads all objects first, so that a mistake in the request destroys none. A whole version goes in one change. */
+    /** An operator may destroy a whole version even while its key waits for its deletion. */
     private static Plan<Deletion.Destroyed> destroy(KeyCall<Deletion.DestroyObjects> call) {
         String with = call.request().with();
         List<ObjectHandle> handles = Stream.concat(
@@ -82,13 +84,16 @@ final class ObjectResource {
         List<TokenObject> objects = call.keys().requireDestroyable(handles);
         String words = KeyRecords.partsInWords(objects);
         String label = Wording.quote(call.keys().tokenLabel());
+        boolean isWholeVersion = call.keys()
+                .lookUp(new KeySelector.WithHandle(handles.getFirst()))
+                .filter(key -> Set.copyOf(key.selectedVersion().handles()).equals(Set.copyOf(handles)))
+                .isPresent();
         return new Plan<>(token -> "Destroy " + words + " in " + token, "", () -> {
-            call.keys()
-                    .lookUp(new KeySelector.WithHandle(handles.getFirst()))
-                    .filter(key -> Set.copyOf(key.selectedVersion().handles()).equals(Set.copyOf(handles)))
-                    .ifPresentOrElse(
-                            version -> call.keys().destroy(version, false),
-                            () -> call.keys().destroyObjects(objects));
+            if (isWholeVersion) {
+                call.keys().change(KeyTarget.of(handles.getFirst()), new KeyChange.Destroy(false));
+            } else {
+                call.keys().destroyObjects(objects);
+            }
             return new Deletion.Destroyed(
                     handles.stream().map(KeyWording::handle).toList(),
                     List.of(),

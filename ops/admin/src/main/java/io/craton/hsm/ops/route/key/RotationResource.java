@@ -3,7 +3,9 @@ package io.craton.hsm.ops.route.key;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -187,23 +189,11 @@ final class RotationResource {
 
     private static Plan<Rotations.Result> schedule(KeyCall<Rotations.Schedule> call) {
         Key key = call.key();
-        Rotations.Schedule request = call.request();
-        boolean isStaged = KeyCall.isSet(request.stage());
-        List<String> losing = losingNextVersion(call, key);
-        if (!losing.isEmpty() && !isStaged) {
-            throw Refusal.conflict(notGranted(losing) + " Grant the key by its label, or stage each version.");
-        }
-        Duration every = Periods.parse("interval", request.every(), RotationSchedule.MIN_INTERVAL, MAX_PERIOD);
-        Duration first = request.first() == null
-                ? every
-                : Periods.parse("time until the first rotation", request.first(), Duration.ZERO, every);
-        Duration overlap = overlap(key, request.overlap());
-        String words = (isStaged ? "Stage a new version of " : "Rotate ") + name(key) + " every "
-                + PeriodText.of(every.toMillis()) + ", first after " + PeriodText.of(first.toMillis()) + ","
-                + withOverlap(overlap);
+        KeyChange.SetSchedule change = schedule(call, key, call.request());
+        String words = (change.isStaged() ? "Stage a new version of " : "Rotate ") + name(key) + periods(change);
         return Plan.of(key, words, () -> {
             String done = "Schedule set for " + call.keys().inWords(key) + ".";
-            Key after = call.keys().rotation().schedule(key, every, first, overlap, isStaged);
+            Key after = call.keys().changed(KeyTarget.of(key), change);
             return result(
                     call,
                     after,
@@ -212,6 +202,37 @@ final class RotationResource {
                                     .map(it -> " The next rotation is due at " + Periods.time(it.dueMillis()) + ".")
                                     .orElse(""));
         });
+    }
+
+    static KeyChange.SetSchedule schedule(KeyCall<?> call, Key key, Rotations.Schedule request) {
+        List<String> losing = losingNextVersion(call, key);
+        if (!losing.isEmpty() && !KeyCall.isSet(request.stage())) {
+            throw Refusal.conflict(notGranted(losing) + " Grant the key by its label, or stage each version.");
+        }
+        return schedule(request, key.defaultOverlap());
+    }
+
+    static KeyChange.SetSchedule schedule(Rotations.Schedule request, Duration defaultOverlap) {
+        Duration every = Periods.parse("interval", request.every(), RotationSchedule.MIN_INTERVAL, MAX_PERIOD);
+        Duration first = request.first() == null
+                ? every
+                : Periods.parse("time until the first rotation", request.first(), Duration.ZERO, every);
+        return new KeyChange.SetSchedule(
+                every.toMillis(),
+                overlap(request.overlap(), defaultOverlap).toMillis(),
+                KeyCall.isSet(request.stage()),
+                first.toMillis());
+    }
+
+    /** As a clause about a key. */
+    static String inWords(KeyChange.SetSchedule schedule) {
+        return (schedule.isStaged() ? "stage a new version" : "rotate it") + periods(schedule);
+    }
+
+    private static String periods(KeyChange.SetSchedule schedule) {
+        return " every " + PeriodText.of(schedule.everyMillis()) + ", first after "
+                + PeriodText.of(schedule.firstMillis()) + ","
+                + withOverlap(Duration.ofMillis(schedule.overlapMillis()));
     }
 
     private static Plan<Rotations.Result> unschedule(KeyCall<Empty> call) {
@@ -237,7 +258,11 @@ final class RotationResource {
     }
 
     private static Duration overlap(Key key, @Nullable String text) {
-        return text == null ? key.defaultOverlap() : Periods.parse("overlap", text, Duration.ZERO, MAX_PERIOD);
+        return overlap(text, key.defaultOverlap());
+    }
+
+    private static Duration overlap(@Nullable String text, Duration fallback) {
+        return text == null ? fallback : Periods.parse("overlap", text, Duration.ZERO, MAX_PERIOD);
     }
 
     private static String name(Key key) {
@@ -316,7 +341,7 @@ final class RotationResource {
                 + ".";
     }
 
-    private static Rotations.Result result(KeyCall<?> call, Key after, String words) {
+    static Rotations.Result result(KeyCall<?> call, Key after, String words) {
         return result(call, after, words, List.of());
     }
 

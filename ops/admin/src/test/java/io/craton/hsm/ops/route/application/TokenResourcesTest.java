@@ -184,7 +184,8 @@ class TokenResourcesTest {
         return call(
                 "POST",
                 TOKEN + "/keys",
-                new GenerateRequest(type, type, null, null, null, null, parameters, null, null, null, null, null),
+                new GenerateRequest(
+                        type, type, null, null, null, null, parameters, null, null, null, null, null, null, null),
                 "slot",
                 "0");
     }
@@ -292,7 +293,8 @@ class TokenResourcesTest {
         return call(
                 "POST",
                 TOKEN + "/keys",
-                new GenerateRequest(type, "key " + ++made, id, bits, curve, null, null, null, null, null, null, null),
+                new GenerateRequest(
+                        type, "key " + ++made, id, bits, curve, null, null, null, null, null, null, null, null, null),
                 "slot",
                 "0");
     }

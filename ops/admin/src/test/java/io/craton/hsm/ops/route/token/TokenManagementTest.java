@@ -291,7 +291,8 @@ class TokenManagementTest {
         value(
                 call(
                         AdminOperation.KEY_GENERATE,
-                        new GenerateRequest(type, type, null, null, null, null, null, null, null, null, null, null),
+                        new GenerateRequest(
+                                type, type, null, null, null, null, null, null, null, null, null, null, null, null),
                         "slot",
                         "0"),
                 Generated.class);

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param validUntil the last day of use
  * @param tags for example {@code env=prod,team=shop}
  * @param bound whether the key allows only the mechanisms of its usage; default false
+ * @param limits the usage limits that it has from the start, for example {@code sign=1000,sign=10/day}
+ * @param rotation the schedule that it has from the start; the request then needs the approvals of a schedule
  */
 public record GenerateRequest(
         String type,
@@ -30,4 +32,6 @@ public record GenerateRequest(
         @Nullable String validFrom,
         @Nullable String validUntil,
         @Nullable String tags,
-        @Nullable Boolean bound) {}
+        @Nullable Boolean bound,
+        @Nullable String limits,
+        Rotations.@Nullable Schedule rotation) {}

@@ -18,6 +18,8 @@ public final class KeyApi {
             new Endpoint<>(AdminOperation.KEY_LIST, KeySearch.class, KeyList.class);
     public static final Endpoint<Empty, KeyDetails> SHOW =
             new Endpoint<>(AdminOperation.KEY_SHOW, Empty.class, KeyDetails.class);
+    public static final Endpoint<KeySettings, KeyChanged> SET =
+            new Endpoint<>(AdminOperation.KEY_SET, KeySettings.class, KeyChanged.class);
     public static final Endpoint<TagChange, KeyChanged> TAG =
             new Endpoint<>(AdminOperation.KEY_TAG, TagChange.class, KeyChanged.class);
     public static final Endpoint<Deletion.Destroy, Deletion.Destroyed> DESTROY =

@@ -15,13 +15,13 @@ import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyLimitView;
-import io.craton.hsm.ops.api.key.LimitRemoval;
-import io.craton.hsm.ops.api.key.LimitRequest;
+import io.craton.hsm.ops.api.key.KeySettings;
 import io.craton.hsm.ops.api.key.Rotations;
 import io.craton.hsm.ops.api.key.TagChange;
 import io.craton.hsm.ops.api.key.VersionList;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.program.CliException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,13 +31,16 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Plans the changes of one key. None of them destroys, replaces or reactivates it. */
+/** Plans the one change of a key. It never destroys, replaces or reactivates the key. */
 final class KeyPlanner {
     private final AdminClient client;
     private final Tokens tokens;
     private final String token;
     private final String name;
     private final Plan.Subject subject;
+
+    /** The lines of the plan. All of them are one request. */
+    private final List<Plan.Line> lines = new ArrayList<>();
 
     KeyPlanner(AdminClient client, Tokens tokens, Plan plan, String token, String name) {
         this.client = client;
@@ -57,7 +60,6 @@ final class KeyPlanner {
         if (present == null) {
             planMissing(wanted);
         } else if (matchesFixedProperties(present, wanted)) {
-            tags(present.tags(), wanted.tags());
             String state = present.deletionAt() != null
                     ? "scheduled for deletion"
                     : present.availability().inWords();
@@ -65,12 +67,27 @@ final class KeyPlanner {
                 warnings.accept(
                         "Warning: key " + Wording.quote(name) + " in " + Tokens.name(token) + " is " + state + ".");
             }
-            if (wanted.limits() != null) {
-                limits(read(KeyApi.SHOW_LIMITS).limits(), wanted.limits());
+            planSettings(present, wanted);
+        }
+    }
+
+    private void planSettings(KeyEntry present, DesiredState.Key wanted) throws CliException {
+        TagChange tags = tags(present.tags(), wanted.tags());
+        String limits =
+                wanted.limits() == null ? null : limits(read(KeyApi.SHOW_LIMITS).limits(), wanted.limits());
+        Rotations.Schedule schedule = null;
+        boolean stopsRotating = false;
+        if (wanted.rotation() instanceof DesiredState.Rotation rotation) {
+            VersionList.ScheduleEntry now = read(KeyApi.VERSIONS).schedule();
+            schedule = rotation(now, rotation);
+            if (now != null && rotation.every().seconds() == 0) {
+                lines.add(new Plan.Line(Plan.Action.remove, "stop rotating every " + now.every()));
+                stopsRotating = true;
             }
-            if (wanted.rotation() != null) {
-                rotation(read(KeyApi.VERSIONS).schedule(), wanted.rotation());
-            }
+        }
+        KeySettings settings = new KeySettings(tags, limits, schedule, stopsRotating ? true : null);
+        if (!lines.isEmpty()) {
+            subject.add(lines, () -> call(KeyApi.SET, settings));
         }
     }
 
@@ -106,10 +123,6 @@ final class KeyPlanner {
             return;
         }
         generate(wanted);
-        limits(List.of(), DesiredState.orEmpty(wanted.limits()));
-        if (wanted.rotation() != null) {
-            rotation(null, wanted.rotation());
-        }
     }
 
     /** The creator of a key may know its value, so it is adopted only if the file says where it comes from. */
@@ -150,6 +163,10 @@ final class KeyPlanner {
                 DesiredState.orEmpty(wanted.tags()).isEmpty()
                         ? null
                         : TagNotation.text(DesiredState.orEmpty(wanted.tags())));
+        lines.add(new Plan.Line(
+                Plan.Action.add, settings.after(generation(wanted.type(), wanted.bound(), wanted.extractable()))));
+        String limits = limits(List.of(), DesiredState.orEmpty(wanted.limits()));
+        Rotations.Schedule schedule = wanted.rotation() == null ? null : rotation(null, wanted.rotation());
         var request = new GenerateRequest(
                 wanted.type(),
                 name,
@@ -162,13 +179,11 @@ final class KeyPlanner {
                 null,
                 null,
                 tags,
-                wanted.bound());
-        subject.add(
-                        Plan.Action.add,
-                        settings.after(generation(wanted.type(), wanted.bound(), wanted.extractable())),
-                        () -> client.call(KeyApi.GENERATE, request, tokens.target(token)))
+                wanted.bound(),
+                limits,
+                schedule);
+        subject.add(lines, () -> client.call(KeyApi.GENERATE, request, tokens.target(token)))
                 .after(tokens.creation(token));
-        subject.barrier();
     }
 
     /** For example {@code generate RSA 2048 (bound, not extractable)}. */
@@ -218,50 +233,44 @@ final class KeyPlanner {
         return !fixed.exist();
     }
 
-    private void tags(Map<String, String> all, @Nullable Map<String, String> wanted) {
-
+    /** Null if they stay as they are. */
+    private @Nullable TagChange tags(Map<String, String> all, @Nullable Map<String, String> wanted) {
         Map<String, String> present = new TreeMap<>(all);
-
-        if (wanted != null && !wanted.equals(present)) {
-            Differences tags = new Differences();
-            String set = tags.of("tags", TagNotation.text(present), TagNotation.text(wanted));
-            present.keySet().removeAll(wanted.keySet());
-            add(
-                    Plan.Action.change,
-                    tags.toString(),
-                    KeyApi.TAG,
-                    new TagChange(set, TagNotation.text(present.keySet()), null));
+        if (wanted == null || wanted.equals(present)) {
+            return null;
         }
+        Differences tags = new Differences();
+        String set = tags.of("tags", TagNotation.text(present), TagNotation.text(wanted));
+        present.keySet().removeAll(wanted.keySet());
+        lines.add(new Plan.Line(Plan.Action.change, tags.toString()));
+        return new TagChange(set, TagNotation.text(present.keySet()), null);
     }
 
-    /** One after another, because an approval covers all limits of the key. New limits come before removals. */
-    private void limits(List<KeyLimitView.LimitEntry> present, Map<String, DesiredState.Limit> wanted) {
+    /** All limits as one text, or null if they stay as they are. */
+    private @Nullable String limits(List<KeyLimitView.LimitEntry> present, Map<String, DesiredState.Limit> wanted) {
+        int before = lines.size();
+        StringJoiner text = new StringJoiner(",");
         wanted.forEach((operation, limit) -> {
             Differences limits = new Differences();
-            Long total = limits.of("total", max(present, operation, KeyLimitView.TOTAL), limit.total());
-            Long perDay = limits.of("per-day", max(present, operation, KeyLimitView.DAILY), limit.perDay());
+            limits.of("total", max(present, operation, KeyLimitView.TOTAL), limit.total());
+            limits.of("per-day", max(present, operation, KeyLimitView.DAILY), limit.perDay());
             if (limits.exist()) {
-                add(
-                        Plan.Action.change,
-                        limits.after("limit " + operation),
-                        KeyApi.SET_LIMIT,
-                        new LimitRequest(operation, total, perDay, null, null));
-                subject.barrier();
+                lines.add(new Plan.Line(Plan.Action.change, limits.after("limit " + operation)));
             }
+            Optional.ofNullable(limit.total()).ifPresent(it -> text.add(operation + "=" + it));
+            Optional.ofNullable(limit.perDay()).ifPresent(it -> text.add(operation + "=" + it + "/day"));
         });
         for (KeyLimitView.LimitEntry entry : present) {
             DesiredState.Limit limit = wanted.get(entry.operation());
             boolean isTotal = entry.period().equals(KeyLimitView.TOTAL);
             if (limit == null || (isTotal ? limit.total() : limit.perDay()) == null) {
-                add(
+                lines.add(new Plan.Line(
                         Plan.Action.remove,
                         "remove the " + (isTotal ? "total" : "daily") + " limit of " + entry.max() + " for "
-                                + entry.operation(),
-                        KeyApi.REMOVE_LIMIT,
-                        new LimitRemoval(entry.operation(), entry.period()));
-                subject.barrier();
+                                + entry.operation()));
             }
         }
+        return lines.size() == before ? null : text.toString();
     }
 
     private static @Nullable Long max(List<KeyLimitView.LimitEntry> limits, String operation, String period) {
@@ -272,34 +281,22 @@ final class KeyPlanner {
                 .orElse(null);
     }
 
-    private void rotation(VersionList.@Nullable ScheduleEntry present, DesiredState.Rotation wanted) {
-        if (wanted.every().seconds() == 0) {
-            if (present != null) {
-                add(
-                        Plan.Action.remove,
-                        "stop rotating every " + present.every(),
-                        KeyApi.UNSCHEDULE_ROTATION,
-                        new Empty());
-            }
-            return;
-        }
+    /** Null if no schedule is to be set. */
+    private Rotations.@Nullable Schedule rotation(
+            VersionList.@Nullable ScheduleEntry present, DesiredState.Rotation wanted) {
         Differences schedule = new Differences();
         schedule.of("every", present == null ? null : DesiredState.Period.of(present.every()), wanted.every());
         schedule.of("overlap", present == null ? null : DesiredState.Period.of(present.overlap()), wanted.overlap());
         schedule.of("stage", present == null ? null : present.staged(), wanted.stage());
-        if (schedule.exist()) {
-            boolean isStaged = Objects.requireNonNullElse(wanted.stage(), present != null && present.staged());
-            add(
-                    present == null ? Plan.Action.add : Plan.Action.change,
-                    "rotation: " + schedule + "; the next is in " + wanted.every(),
-                    KeyApi.SCHEDULE_ROTATION,
-                    new Rotations.Schedule(
-                            wanted.every().toString(), Objects.toString(wanted.overlap(), null), null, isStaged));
+        if (wanted.every().seconds() == 0 || !schedule.exist()) {
+            return null;
         }
-    }
-
-    private <Q extends Record> void add(Plan.Action action, String description, Endpoint<Q, ?> endpoint, Q request) {
-        subject.add(action, description, () -> call(endpoint, request));
+        lines.add(new Plan.Line(
+                present == null ? Plan.Action.add : Plan.Action.change,
+                "rotation: " + schedule + "; the next is in " + wanted.every()));
+        boolean isStaged = Objects.requireNonNullElse(wanted.stage(), present != null && present.staged());
+        return new Rotations.Schedule(
+                wanted.every().toString(), Objects.toString(wanted.overlap(), null), null, isStaged);
     }
 
     private <R extends Record> R read(Endpoint<Empty, R> endpoint) throws CliException {

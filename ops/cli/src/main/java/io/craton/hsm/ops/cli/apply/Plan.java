@@ -37,20 +37,20 @@ final class Plan {
     /** @param notCompared what the operator's roles do not show */
     record Report(String cluster, List<Entry> changes, List<String> notCompared) {}
 
+    record Line(Action action, String description) {}
+
     /** One request to the cluster. */
     static final class Change {
         private final Subject subject;
-        private final Action action;
-        private final String description;
+        private final List<Line> lines;
         private final AdminClient.Attempt<?> request;
         private final List<Change> prerequisites = new ArrayList<>();
         private State state = State.planned;
         private String detail = "";
 
-        private Change(Subject subject, Action action, String description, AdminClient.Attempt<?> request) {
+        private Change(Subject subject, List<Line> lines, AdminClient.Attempt<?> request) {
             this.subject = subject;
-            this.action = action;
-            this.description = description;
+            this.lines = List.copyOf(lines);
             this.request = request;
         }
 
@@ -91,7 +91,12 @@ final class Plan {
         }
 
         Change add(Action action, String description, AdminClient.Attempt<?> request) {
-            Change change = new Change(this, action, description, request);
+            return add(List.of(new Line(action, description)), request);
+        }
+
+        /** One request that does all of this. */
+        Change add(List<Line> lines, AdminClient.Attempt<?> request) {
+            Change change = new Change(this, lines, request);
             change.after(prerequisites);
             own.add(change);
             changes.add(change);
@@ -142,8 +147,14 @@ final class Plan {
 
     List<Entry> entries() {
         return changes.stream()
-                .map(it ->
-                        new Entry(it.subject.section, it.subject.name, it.action, it.description, it.state, it.detail))
+                .flatMap(it -> it.lines.stream()
+                        .map(line -> new Entry(
+                                it.subject.section,
+                                it.subject.name,
+                                line.action(),
+                                line.description(),
+                                it.state,
+                                it.detail)))
                 .toList();
     }
 
@@ -156,7 +167,7 @@ final class Plan {
                 lines.add(change.subject.name);
                 lines.addAll(change.subject.warnings);
             }
-            lines.add("  " + change.action.sign + " " + change.description);
+            change.lines.forEach(line -> lines.add("  " + line.action().sign + " " + line.description()));
             previous = change.subject.name;
         }
         return lines;
@@ -172,7 +183,8 @@ final class Plan {
             try {
                 change.execute();
             } finally {
-                progress.accept("%-8s %s: %s".formatted(change.state, change.subject.name, change.description));
+                change.lines.forEach(line -> progress.accept(
+                        "%-8s %s: %s".formatted(change.state, change.subject.name, line.description())));
             }
             if (change.state == State.pending) {
                 progress.accept(" ".repeat(9) + change.detail);

@@ -5,6 +5,7 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.Generated;
 import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.Rotations;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.program.CliException;
@@ -77,6 +78,15 @@ final class KeyGenerateCommand extends AdminCommand {
     @Option(names = "--tags", paramLabel = "LIST", description = "Tags of the key: NAME=VALUE, with commas.")
     private @Nullable String tags;
 
+    @Option(
+            names = "--limits",
+            paramLabel = "LIST",
+            description = "Usage limits that the key has from the start, such as sign=1000,sign=10/day.")
+    private @Nullable String limits;
+
+    @Option(names = "--rotate-every", paramLabel = "PERIOD", description = "Rotate the key on a schedule, such as 90d.")
+    private @Nullable String rotateEvery;
+
     @Spec
     void listTypes(CommandSpec command) {
         command.usageMessage()
@@ -106,7 +116,20 @@ final class KeyGenerateCommand extends AdminCommand {
     public Integer call() throws CliException {
         requireKnownType();
         GenerateRequest request = new GenerateRequest(
-                type, label, id, bits, curve, usage, parameters, extractable, validFrom, validUntil, tags, bound);
+                type,
+                label,
+                id,
+                bits,
+                curve,
+                usage,
+                parameters,
+                extractable,
+                validFrom,
+                validUntil,
+                tags,
+                bound,
+                limits,
+                rotateEvery == null ? null : new Rotations.Schedule(rotateEvery, null, null, null));
         return login.within(client(), (client, token) -> {
             progress("Generating...");
             return report(client.call(KeyApi.GENERATE, request, token), Generated::words);

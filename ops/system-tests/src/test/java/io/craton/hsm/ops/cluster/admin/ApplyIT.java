@@ -356,6 +356,7 @@ class ApplyIT {
         return new ObjectMapper()
                 .readTree(run.out()).findValuesAsText("detail").stream()
                         .filter(it -> !it.isEmpty())
+                        .distinct()
                         .toList();
     }
 
