@@ -154,6 +154,13 @@ public final class AccessPolicy {
         return right.yieldsToApproval() && onApproval.stream().anyMatch(it -> it.covers(slot));
     }
 
+    /** Whether a grant on approval keeps a right of this grant from applying to some of its keys. */
+    public boolean holdsBack(Grant grant) {
+        return !grant.isOnApproval()
+                && grant.rights().stream().anyMatch(Right::yieldsToApproval)
+                && onApproval.stream().anyMatch(it -> grant.mayOverlap(it) && !grant.isNarrowerThan(it));
+    }
+
     /** Whether the application could use or export a key without approval after these rights were taken away. */
     public boolean isWidenedByRemoving(Grant removed) {
         return removed.isOnApproval()

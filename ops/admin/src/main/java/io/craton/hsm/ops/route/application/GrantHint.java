@@ -3,6 +3,7 @@ package io.craton.hsm.ops.route.application;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.RegisteredApplication;
@@ -45,6 +46,14 @@ final class GrantHint {
             // The grant is in effect, so its reply must not be a failure.
             return Optional.empty();
         }
+    }
+
+    /** A warning if the operator may wrongly believe that the application needs no approval now. */
+    static Optional<String> ofApproval(AccessPolicy policy, Grant grant) {
+        return Optional.of(
+                        "Warning: a grant on approval takes precedence for the keys that it covers, so the application"
+                                + " still needs approval to use those.")
+                .filter(_ -> policy.holdsBack(grant));
     }
 
     /** A warning if the grant names a token that needs a PIN, and the application has an interface without one. */

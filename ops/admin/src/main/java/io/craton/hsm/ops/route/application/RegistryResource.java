@@ -308,6 +308,7 @@ public final class RegistryResource {
         return command instanceof ApplicationCommand.AddGrant(String _, Grant grant)
                 ? Stream.of(
                                 GrantHint.of(access, call, grant),
+                                application.flatMap(it -> GrantHint.ofApproval(it.policy(), grant)),
                                 application.flatMap(it -> GrantHint.ofAttendedToken(access, it, grant)))
                         .flatMap(Optional::stream)
                         .map(hint -> " " + hint)

@@ -136,7 +136,7 @@ public final class ClusterKeyResource {
                 keys,
                 replacement.left().stream().map(ClusterKeyResource::left).toList(),
                 waitingFor(finish),
-                finish instanceof Decision.Accepted ? backups.needOldKey() : null,
+                finish instanceof Decision.Accepted || waitingFor(finish) != null ? backups.needOldKey() : null,
                 backup);
     }
 

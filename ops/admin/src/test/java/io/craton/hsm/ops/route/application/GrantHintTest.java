@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.RegisteredApplication;
@@ -179,5 +180,20 @@ class GrantHintTest {
                 Map.of(),
                 grant,
                 System.nanoTime() + PATIENCE.toNanos());
+    }
+
+    @Test
+    void warnsIfAGrantOnApprovalOverridesTheNewOne() {
+        AccessPolicy policy =
+                new AccessPolicy(List.of(Grant.parse("slot=0 label=root* allow=sign,on-approval")), Rates.UNLIMITED);
+
+        assertThat(GrantHint.ofApproval(policy, Grant.parse("slot=0 label=r* allow=sign")))
+                .isPresent();
+        assertThat(GrantHint.ofApproval(policy, Grant.parse("slot=0 label=root* allow=sign")))
+                .isPresent();
+        assertThat(GrantHint.ofApproval(policy, Grant.parse("slot=0 label=root-test allow=sign")))
+                .isEmpty();
+        assertThat(GrantHint.ofApproval(policy, Grant.parse("slot=0 label=web allow=sign")))
+                .isEmpty();
     }
 }

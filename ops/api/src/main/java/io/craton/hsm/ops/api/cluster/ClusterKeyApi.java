@@ -41,7 +41,7 @@ public final class ClusterKeyApi {
      * @param left the data still sealed with old keys, by node and group; empty until every node uses only the active
      *     key
      * @param waitingFor why the old keys cannot be deleted yet; absent if they can, or if there are none
-     * @param backupsNeedOldKey whether deleting them needs {@code oldKeySaved}; absent until they can be deleted
+     * @param backupsNeedOldKey whether deleting them needs {@code oldKeySaved}; absent if there are none
      * @param backup only after they were deleted: the name of a new backup, which needs only the active key
      */
     public record KeyRing(

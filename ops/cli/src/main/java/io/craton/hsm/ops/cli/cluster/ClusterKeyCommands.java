@@ -12,6 +12,7 @@ import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
+import io.craton.hsm.ops.program.ExitCode;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -146,9 +147,16 @@ final class ClusterKeyCommands {
             long deadline = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
             String reported = "";
             while (System.nanoTime() - deadline < 0) {
-                String waiting = client.call(ClusterKeyApi.SHOW).value().waitingFor();
+                ClusterKeyApi.KeyRing keys = client.call(ClusterKeyApi.SHOW).value();
+                String waiting = keys.waitingFor();
                 if (waiting == null) {
                     return;
+                }
+                if (!isOldKeySaved && Boolean.TRUE.equals(keys.backupsNeedOldKey())) {
+                    throw new CliException(
+                            ExitCode.FAILED,
+                            "The backups made so far need the old key. Copy a node's key file, which has both keys now,"
+                                    + " to a safe place. Then add --old-key-saved.");
                 }
                 if (!waiting.equals(reported)) {
                     note(waiting + " Waiting...");
