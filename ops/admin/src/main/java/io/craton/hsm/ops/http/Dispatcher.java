@@ -5,12 +5,14 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.ClientRequest;
 import io.craton.hsm.core.hsm.IndicatorMark;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.random.RandomFailureException;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.NotCached;
 import io.craton.hsm.ops.api.Problem;
+import io.craton.hsm.ops.api.RepeatableChanges;
 import io.craton.hsm.ops.api.cluster.Health;
 import io.craton.hsm.ops.api.operator.PendingApproval;
 import io.craton.hsm.ops.route.Access;
@@ -27,6 +29,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -171,9 +174,11 @@ final class Dispatcher {
     /** Executes a change at most once per idempotency key. */
     private <Q extends Record, R> ApiResponse once(
             Route<Q, R> route, ApiRequest request, String id, Operator operator) {
-        if (request.idempotencyKey().isEmpty()
-                || !route.method().changes()
-                || NotCached.class.isAssignableFrom(route.response())) {
+        boolean isSecret = NotCached.class.isAssignableFrom(route.response());
+        // An export or a download does no harm when it is repeated.
+        boolean onlyReads = isSecret
+                && (!route.operation().changesState() || route.operation().logsIn());
+        if (request.idempotencyKey().isEmpty() || !route.method().changes() || onlyReads) {
             return logged(route, id, operator, handle(route, request, id, Optional.of(operator)));
         }
         IdempotencyKey key = request.idempotencyKey().get();
@@ -184,15 +189,17 @@ final class Dispatcher {
                             "An idempotency key must have 1 to 128 printable characters and no spaces."),
                     id);
         }
-        byte[] digest = keys.digest(
-                route.method() + " " + route.path() + request.pathParameters() + request.query(), request.body());
+        byte[] digest = keys.digest(address(route, request), request.body());
         return switch (keys.begin(operator.id(), key, digest, System.nanoTime())) {
             case IdempotencyKeys.Found.First _ -> {
                 ApiResponse answer = defect(id);
                 try {
                     answer = logged(route, id, operator, handle(route, request, id, Optional.of(operator)));
                 } finally {
-                    keys.finish(operator.id(), key.text(), answer);
+                    keys.finish(
+                            operator.id(),
+                            key.text(),
+                            isSecret && answer.status() == route.status() ? withheld(id) : answer);
                 }
                 yield answer;
             }
@@ -209,6 +216,15 @@ final class Dispatcher {
                                 "Too many idempotency keys were used in the last ten minutes."),
                         id);
         };
+    }
+
+    private static ApiResponse withheld(String id) {
+        return problem(
+                Problem.of(
+                        ProblemKind.CONFLICT,
+                        "The first request with this key was carried out, but its answer has a secret and was not"
+                                + " kept. If you lack the answer, replace that secret with a new request."),
+                id);
     }
 
     private static ApiResponse defect(String id) {
@@ -243,6 +259,9 @@ final class Dispatcher {
         try (RequestPins pins = new RequestPins();
                 RequestLogin login = new RequestLogin(request.credential())) {
             Q parsed = read(route, request, pins);
+            request.idempotencyKey()
+                    .filter(_ -> RepeatableChanges.isRememberedByToken(route.operation(), parsed))
+                    .ifPresent(key -> login.identify(clientRequest(key, route, request)));
             long deadline = System.nanoTime() + DEADLINE.toNanos();
             IndicatorMark mark = new IndicatorMark();
             RouteResult<R> answer = mark.collect(() -> resolveAndHandle(
@@ -266,6 +285,17 @@ final class Dispatcher {
             }
             return problem(Problem.of(ProblemKind.MALFORMED_REQUEST, e.getMessage() + "."), id);
         }
+    }
+
+    private static ClientRequest clientRequest(IdempotencyKey key, Route<?, ?> route, ApiRequest request) {
+        return ClientRequest.withIdempotencyKey(
+                key.text(), digest -> digest.add(address(route, request)).add(request.body()));
+    }
+
+    /** The same on every node. */
+    private static String address(Route<?, ?> route, ApiRequest request) {
+        return route.method() + " " + route.path() + new TreeMap<>(request.pathParameters())
+                + new TreeMap<>(request.query());
     }
 
     private <Q extends Record, R> RouteResult<R> resolveAndHandle(Route<Q, R> route, ApiCall<Q> call) {

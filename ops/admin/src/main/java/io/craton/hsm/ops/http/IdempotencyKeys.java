@@ -91,6 +91,11 @@ final class IdempotencyKeys {
             if (!MessageDigest.isEqual(known.digest(), digest)) {
                 return Found.Reused.REUSED;
             }
+            if (key.attempt() == IdempotencyKey.Attempt.UNSTATED
+                    && known.answer().filter(IdempotencyKeys::callsForRetry).isPresent()) {
+                entries.remove(name);
+                return begin(operator, key, digest, nowNanos);
+            }
             return known.answer().<Found>map(Found.Replay::new).orElse(Found.InProgress.IN_PROGRESS);
         }
         boolean isNumbered = key.attempt() != IdempotencyKey.Attempt.UNSTATED;
@@ -130,13 +135,15 @@ final class IdempotencyKeys {
         if (begun == null) {
             return;
         }
-        boolean callsForRetry =
-                answer.status() >= 500 || answer.status() == 429 || answer.status() == PendingApproval.STATUS;
-        if (callsForRetry && !begun.isNumbered()) {
+        if (callsForRetry(answer) && !begun.isNumbered()) {
             entries.remove(name);
         } else {
             entries.put(name, new Entry(begun.digest(), Optional.of(answer), begun.sinceNanos(), begun.isNumbered()));
         }
+    }
+
+    private static boolean callsForRetry(ApiResponse answer) {
+        return answer.status() >= 500 || answer.status() == 429 || answer.status() == PendingApproval.STATUS;
     }
 
     /** Removes expired entries, oldest first. Keeps requests that are still in progress. */

@@ -56,7 +56,7 @@ public final class OperatorApplication {
 
     /** The key service for one call without a login. It reads keys, and changes their states and limits. */
     public static KeyService keys(NodeAccess node, ApiCall<?> api, SlotId slot) {
-        return keys(node, new KeyCaller() {
+        return keys(node, api, new KeyCaller() {
             @Override
             public KeyScope scope() {
                 return KeyScope.of(slot);
@@ -69,9 +69,9 @@ public final class OperatorApplication {
         });
     }
 
-    static KeyService keys(NodeAccess node, KeyCaller caller) {
+    static KeyService keys(NodeAccess node, ApiCall<?> api, KeyCaller caller) {
         return new KeyService(
-                node.serving().hsm(),
+                api.login().identified(node.serving().hsm()),
                 node.serving().admin().time(),
                 node.serving().keyGrants(),
                 caller);

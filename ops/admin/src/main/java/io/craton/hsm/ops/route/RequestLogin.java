@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.ClientRequest;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyScope;
@@ -57,7 +58,7 @@ public final class RequestLogin implements AutoCloseable {
         }
 
         KeyService keys(ApiCall<?> api) {
-            return OperatorApplication.keys(node, new KeyCaller() {
+            return OperatorApplication.keys(node, api, new KeyCaller() {
                 @Override
                 public KeyScope scope() {
                     return KeyScope.of(handle);
@@ -76,6 +77,7 @@ public final class RequestLogin implements AutoCloseable {
     }
 
     private final TokenCredential credential;
+    private @Nullable ClientRequest client;
     private @Nullable Session session;
     private boolean hasEnded;
 
@@ -89,6 +91,15 @@ public final class RequestLogin implements AutoCloseable {
         RequestLogin login = new RequestLogin(TokenCredential.WithoutPin.ROLE);
         login.close();
         return login;
+    }
+
+    /** Has the token remember the request's change of a key. Call this before the handler. */
+    public synchronized void identify(ClientRequest request) {
+        client = request;
+    }
+
+    synchronized HsmService identified(HsmService hsm) {
+        return client == null ? hsm : client.through(hsm);
     }
 
     public boolean isPublicOnly() {

@@ -62,7 +62,9 @@ final class OpenApi {
             Map.entry("session", "The handle of a session."),
             Map.entry(TokenHeaders.USER_PIN, "The percent-encoded user PIN of an attended token."),
             Map.entry(TokenHeaders.PUBLIC_ONLY, "Do not log in, and see only public objects."),
-            Map.entry("Idempotency-Key", "A repetition with this key at the same node gets the first response."),
+            Map.entry(
+                    "Idempotency-Key",
+                    "A repetition with this key is not made again: at the same node, and for changes of keys at any node."),
             Map.entry("Idempotency-Attempt", "1 at first. A repetition with a higher number is never executed."));
 
     private final SourceDocumentation javadoc;

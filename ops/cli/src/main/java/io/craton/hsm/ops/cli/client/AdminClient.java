@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cli.client;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.RepeatableChanges;
 import io.craton.hsm.ops.api.token.TokenBackupApi;
 import io.craton.hsm.ops.cli.client.ApiTransport.NoAnswerException;
 import io.craton.hsm.ops.cli.client.ApiTransport.Request;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Client of the administration API. It sticks to the first reachable node.
- * It connects again if a connection breaks. Reads fail over to the next node; a change is executed at most once. Not
+ * It connects again if a connection breaks. Reads fail over to the next node; a change is executed at most once. One
+ * whose token remembers it is sent again, also to other nodes, if its outcome is unknown. Not
  * thread-safe.
  */
 public final class AdminClient {
@@ -44,6 +46,9 @@ public final class AdminClient {
 
     /** For connecting while another node would do as well. The kernel still accepts connections for a node that hangs. */
     private static final Duration FIRST_SET_UP_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Much shorter than the time for which a token remembers a request. */
+    private static final Duration REPEAT_WINDOW = Duration.ofMinutes(1);
 
     private static final Duration PATIENT_TIMEOUT = Duration.ofHours(2);
 
@@ -123,16 +128,24 @@ public final class AdminClient {
         Map<String, String> headers =
                 pathValues.length > 0 && pathValues[0] instanceof TokenTarget token ? token.headers() : Map.of();
         String method = operation.method().name();
+        boolean isRepeatable = RepeatableChanges.hasFirstResult(operation);
         String path = operation.pathWith(pathValues);
         if (!operation.method().hasBody()) {
             String query = RequestFields.query(request);
             return Response.read(
-                    exchange(method, path + (query.isEmpty() ? "" : "?" + query), null, headers, ApiReply::document),
+                    exchange(
+                            method,
+                            path + (query.isEmpty() ? "" : "?" + query),
+                            null,
+                            headers,
+                            isRepeatable,
+                            ApiReply::document),
                     endpoint.response());
         }
         int maxBytes = operation.mayBeLong() ? TokenBackupApi.MAX_UPLOAD_BYTES : MAX_BODY_BYTES;
         return Response.read(
-                exchange(method, path, RequestFields.body(request, maxBytes), headers, ApiReply::document),
+                exchange(
+                        method, path, RequestFields.body(request, maxBytes), headers, isRepeatable, ApiReply::document),
                 endpoint.response());
     }
 
@@ -140,7 +153,8 @@ public final class AdminClient {
     public <Q extends Record, R extends Record> Response<R> read(Endpoint<Q, R> endpoint, Q request, TokenTarget token)
             throws CliException {
         String path = endpoint.operation().pathWith() + "?" + RequestFields.query(request);
-        return Response.read(exchange("GET", path, null, token.headers(), ApiReply::document), endpoint.response());
+        return Response.read(
+                exchange("GET", path, null, token.headers(), false, ApiReply::document), endpoint.response());
     }
 
     /** One request. */
@@ -164,7 +178,7 @@ public final class AdminClient {
 
     /** The metrics of the node, in the text format of Prometheus. */
     public String metrics() throws CliException {
-        return exchange("GET", AdminOperation.METRICS_READ.path(), null, Map.of(), ApiReply::text);
+        return exchange("GET", AdminOperation.METRICS_READ.path(), null, Map.of(), false, ApiReply::text);
     }
 
     /** Turns a response into the result of a call. */
@@ -174,30 +188,40 @@ public final class AdminClient {
 
     /** Wipes {@code body}. */
     private <T> T exchange(
-            String method, String path, byte @Nullable [] body, Map<String, String> headers, ReplyReader<T> reader)
+            String method,
+            String path,
+            byte @Nullable [] body,
+            Map<String, String> headers,
+            boolean isRepeatable,
+            ReplyReader<T> reader)
             throws CliException {
         Request request = new Request(method, path, headers, body == null ? new byte[0] : body, readTimeout);
         try {
-            return atAnyNode(request, reader);
+            // After hours of waiting, the token would have forgotten the first attempt.
+            return atAnyNode(request, isRepeatable && readTimeout.equals(READ_TIMEOUT), reader);
         } finally {
             Arrays.fill(request.body(), (byte) 0);
         }
     }
 
     /** Starts with the preferred node. If none can serve the request, the failure has the reason of each. */
-    private <T> T atAnyNode(Request request, ReplyReader<T> reader) throws CliException {
+    private <T> T atAnyNode(Request request, boolean isRepeatable, ReplyReader<T> reader) throws CliException {
         List<String> reasons = new ArrayList<>();
         CliException refusal = null;
+        String key = UUID.randomUUID().toString();
         while (reasons.size() < endpoints.size()) {
             String endpoint = endpoints.get(preferred);
             boolean hasChoice = !hasHeardFromANode && reasons.size() + 1 < endpoints.size();
             try {
-                ApiReply reply = atNode(endpoint, request, hasChoice ? FIRST_SET_UP_TIMEOUT : SET_UP_TIMEOUT);
+                ApiReply reply = atNode(endpoint, request, key, hasChoice ? FIRST_SET_UP_TIMEOUT : SET_UP_TIMEOUT);
                 hasHeardFromANode = true;
                 return reader.read(reply);
             } catch (NoAnswerException e) {
                 reasons.add(endpoint + " (" + e.getMessage() + ")");
             } catch (CliException e) {
+                if (isRepeatable && e.exitCode() == ExitCode.UNAVAILABLE && !e.hasKind("sealed")) {
+                    return repeated(request, key, reader, e);
+                }
                 // A sealed node has done nothing, so even a change can go to the next one.
                 boolean mayMoveOn = request.changes() ? e.hasKind("sealed") : e.exitCode() == ExitCode.UNAVAILABLE;
                 if (!mayMoveOn || endpoints.size() == 1) {
@@ -217,10 +241,30 @@ public final class AdminClient {
                                 + "; check that the nodes are running, or use --endpoint to specify one that is");
     }
 
+    /**
+     * Sends a change with an unknown outcome once more to each node, its first node last. Only a success settles the
+     * matter: a refusal says nothing about the first attempt.
+     */
+    private <T> T repeated(Request request, String key, ReplyReader<T> reader, CliException unknown)
+            throws CliException {
+        long start = System.nanoTime();
+        for (int i = 1; i <= endpoints.size() && System.nanoTime() - start < REPEAT_WINDOW.toNanos(); i++) {
+            int node = (preferred + i) % endpoints.size();
+            try {
+                T result = reader.read(transport.exchange(
+                        endpoints.get(node), request, Map.of("Idempotency-Key", key), FIRST_SET_UP_TIMEOUT));
+                preferred = node;
+                return result;
+            } catch (NoAnswerException | CliException _) {
+                // The next node may know more, and otherwise the first failure is reported.
+            }
+        }
+        throw unknown;
+    }
+
     /** @throws NoAnswerException only if the request has certainly changed nothing */
-    private ApiReply atNode(String endpoint, Request request, Duration setUpTimeout)
+    private ApiReply atNode(String endpoint, Request request, String key, Duration setUpTimeout)
             throws CliException, NoAnswerException {
-        String key = UUID.randomUUID().toString();
         for (int connections = 1; ; connections++) {
             try {
                 return transport.exchange(

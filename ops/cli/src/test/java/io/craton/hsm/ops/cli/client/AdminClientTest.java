@@ -10,6 +10,8 @@ import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.api.cluster.ClusterApi;
 import io.craton.hsm.ops.api.cluster.NodeApi;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.Rotations;
 import io.craton.hsm.ops.cli.TrainingCertificates;
 import io.craton.hsm.ops.cli.TrainingServer;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
@@ -134,6 +136,22 @@ class AdminClientTest {
 
             assertThat(sent("Idempotency-Attempt")).containsExactly("1", "2", "3");
             assertThat(sent("Idempotency-Key").stream().distinct()).hasSize(1);
+        }
+    }
+
+    @Test
+    void repeatsAChangeThatItsTokenRemembersAtAnotherNode() throws Exception {
+        String rotated = "HTTP/1.1 200 OK\r\nConnection: close\r\n\r\n"
+                + "{\"slot\":0,\"newest\":\"7\",\"version\":2,\"newestStage\":\"current\",\"warnings\":[],\"words\":\"\"}";
+        try (TrainingServer restarted = node(CLOSE, SEALED);
+                TrainingServer other = node(rotated)) {
+            client(restarted.endpoint(), other.endpoint())
+                    .call(KeyApi.ROTATE, new Rotations.Rotate(null, null), "shop", "name:www");
+
+            assertThat(sent("Idempotency-Attempt")).containsExactly("1", "2");
+            assertThat(sent("Idempotency-Key"))
+                    .hasSize(3)
+                    .containsOnly(sent("Idempotency-Key").getFirst());
         }
     }
 

@@ -131,7 +131,9 @@ public record PendingRevocations(
                 }
                 pending.put(revocation, record.time());
             }
-            if (record.succeeded()) {
+            // A repetition reports a change that may be older than the revocation.
+            if (record.succeeded()
+                    && record.parts().stream().noneMatch(it -> it.details().has("retry"))) {
                 Revocation.liftedBy(record, record.time().isBefore(backup)).forEach(pending::remove);
             }
         }

@@ -170,14 +170,17 @@ class CredentialsIT {
         KmsApplication.create(cluster, "cloud", "use");
         List<AccessKey> keys;
         try (ApiClient api = ApiClient.demo(cluster.home(), "n1")) {
-            keys = Stream.generate(
-                            () -> api.post("/api/v1/applications/cloud/access-keys", "{}", "Idempotency-Key", "same"))
-                    .limit(2)
-                    .map(reply -> AccessKey.of(reply.at("")))
+            String path = "/api/v1/applications/cloud/access-keys";
+            keys = Stream.of("first", "second")
+                    .map(id -> AccessKey.of(
+                            api.post(path, "{}", "Idempotency-Key", id).at("")))
                     .toList();
+            assertThat(api.post(path, "{}", "Idempotency-Key", "first").status())
+                    .as("no secret is kept for a repetition")
+                    .isEqualTo(409);
         }
         AccessKey key = keys.getFirst();
-        assertThat(keys).as("no response is kept for a repetition").doesNotHaveDuplicates();
+        assertThat(keys).doesNotHaveDuplicates();
         assertThat(admin.run("application credential create --access-key cloud").err())
                 .contains("2 valid access keys");
         assertThat(cluster.nodes()).allMatch(node -> key.isAcceptedBy(cluster.home(), node));
