@@ -18,6 +18,7 @@ public final class KmipCall {
     private final Supplier<KeyService> token;
     private @Nullable KeyService keys;
     private @Nullable String placeholder;
+    private @Nullable UndoLog undoLog;
 
     /** @param token is asked only if an operation needs keys */
     public KmipCall(ProtocolVersion version, Authenticated application, Supplier<KeyService> token) {
@@ -53,6 +54,15 @@ public final class KmipCall {
                 .or(() -> Optional.ofNullable(placeholder))
                 .orElseThrow(() -> ResultReason.MISSING_DATA.because(
                         "The request names no object, and no earlier operation of its batch has given exactly one."));
+    }
+
+    /** Present while a later operation can still fail a batch with the option Undo. */
+    public Optional<UndoLog> undoLog() {
+        return Optional.ofNullable(undoLog);
+    }
+
+    public void setUndoLog(@Nullable UndoLog log) {
+        undoLog = log;
     }
 
     /** The batch calls this with the results of operations. */

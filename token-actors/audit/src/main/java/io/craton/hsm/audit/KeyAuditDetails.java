@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 final class KeyAuditDetails {
     private static final String CREATE = "CreateObject";
     private static final String DESTROY_OBJECT = "DestroyObject";
+    private static final String SET_ATTRIBUTES = "SetAttributeValue";
     private static final String ADD_VERSION = "AddKeyVersion";
 
     private KeyAuditDetails() {}
@@ -164,6 +165,7 @@ final class KeyAuditDetails {
                         .map(step ->
                                 about(of(step), slot, request.target(), names).with(List.of(versions(it))));
             case KeyChange.Either it -> asked(it.ifMet(), request, report, names);
+            case KeyChange.RequireUnused _ -> Stream.empty();
             case KeyChange.OfOther it -> it.change().steps().map(step -> about(of(step), slot, it.target(), names));
         };
     }
@@ -181,8 +183,8 @@ final class KeyAuditDetails {
     private static AuditAction of(KeyReport.Step step, SlotId slot) {
         return switch (step) {
             case KeyReport.Changed it
-            when it.change() instanceof KeyChange.DestroyObject && it.objects().size() == 1 ->
-                about(of(it.change()), slot, it.key());
+            when (it.change() instanceof KeyChange.DestroyObject || it.change() instanceof KeyChange.SetAttributes)
+                    && it.objects().size() == 1 -> about(of(it.change()), slot, it.key());
             case KeyReport.Changed it -> about(of(it.change()), slot, it.key()).with(objects(it.objects()));
             case KeyReport.Created it ->
                 AuditAction.of(CREATE, detail("slot", slot.value()))
@@ -205,7 +207,7 @@ final class KeyAuditDetails {
     }
 
     private static AuditAction about(AuditAction act, SlotId slot, ObjectHandle key) {
-        String role = act.name().equals(DESTROY_OBJECT) ? "object" : "key";
+        String role = act.name().equals(DESTROY_OBJECT) || act.name().equals(SET_ATTRIBUTES) ? "object" : "key";
         return act.with(List.of(detail("slot", slot.value()), detail(role, key)));
     }
 
@@ -266,6 +268,9 @@ final class KeyAuditDetails {
             case KeyChange.RepeatEdit it -> AuditAction.of("RepeatKeyEdit", EditDetail.of(it.edit()));
             case KeyChange.CancelDeletion it -> AuditAction.of("CancelKeyDeletion", detail("disables", it.disables()));
             case KeyChange.Destroy it -> AuditAction.of("DestroyKey", detail("all_versions", it.allVersions()));
+            case KeyChange.SetAttributes it ->
+                AuditAction.of(SET_ATTRIBUTES, RequestAuditDetails.set(Template.of(it.changes())));
+            case KeyChange.MarkFetched _ -> AuditAction.of("MarkFetched");
             case KeyChange.DestroyObject _ -> AuditAction.of(DESTROY_OBJECT);
             case KeyChange.DestroyIfDue _, KeyChange.Purge _ ->
                 AuditAction.of("DestroyKey", detail("all_versions", true));

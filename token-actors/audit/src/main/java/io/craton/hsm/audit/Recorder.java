@@ -22,6 +22,7 @@ import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.RequestDescription.Recording;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Caller;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.object.rules.ModeRefusal;
 import java.time.Clock;
@@ -101,9 +102,10 @@ public final class Recorder implements RequestTrace.Log {
         return call.principal() instanceof Principal.Operator || traceOf(call).isPresent();
     }
 
-    /** How a larger request enters its session and cleans up is no part of its record. A refused login is. */
+    /** How a larger request enters its session and cleans up is no part of its record, nor are statistics. A refused login is. */
     private static boolean isHousekeeping(HsmRequest<?> request, Recording recording, Outcome<?> outcome) {
         return (recording == Recording.LOGIN && (outcome.isDone() || request instanceof HsmRequest.Logout))
+                || (request instanceof KeyRequest.Change mark && mark.change() instanceof KeyChange.MarkFetched)
                 || (request instanceof HsmRequest.DestroyObject it
                         && it.object().isSessionObject());
     }

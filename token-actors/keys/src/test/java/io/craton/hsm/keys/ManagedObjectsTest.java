@@ -12,6 +12,7 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -19,6 +20,7 @@ import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
+import io.craton.hsm.keys.managed.ObjectChange;
 import io.craton.hsm.keys.managed.ObjectSettings;
 import io.craton.hsm.keys.token.KeyWording;
 import java.time.Duration;
@@ -41,7 +43,7 @@ class ManagedObjectsTest {
 
     ManagedObjectsTest(FakeCluster cluster) {
         token = new UnattendedToken(cluster);
-        keys = token.at("n1", "nas", "owner=nas allow=use,create,destroy,lifecycle");
+        keys = token.at("n1", "nas", "owner=nas allow=use,export,create,destroy,lifecycle");
         objects = new ManagedObjects(keys);
         ObjectSettings settings = revision(1);
         settings.start(KeyDates.NEVER);
@@ -80,10 +82,14 @@ class ManagedObjectsTest {
     void doesNotReviveAKeyThatHasEnded() {
         ObjectSettings settings = new ObjectSettings(ObjectClass.SECRET_KEY);
         settings.end(1);
-        assertThat(objects.change(waiting, settings)).isTrue();
+        change(waiting, settings);
 
         settings.end(KeyDates.NEVER);
-        assertThatThrownBy(() -> objects.change(waiting, settings)).isInstanceOf(Refusal.class);
+        ManagedObject ended = objects.readAgain(waiting).orElseThrow();
+        assertThatThrownBy(() -> change(ended, settings))
+                .isInstanceOfSatisfying(
+                        Refusal.class,
+                        it -> assertThat(ManagedObjects.isOutdated(it)).isFalse());
     }
 
     @Test
@@ -92,8 +98,8 @@ class ManagedObjectsTest {
         assertThat(elsewhere.lookUp("tape", it -> it.metadata().revision(), _ -> true))
                 .containsExactly(1L);
 
-        assertThat(objects.change(waiting, revision(2))).isTrue();
-        assertThat(objects.change(waiting, revision(2))).isFalse();
+        change(waiting, revision(2));
+        assertOutdated(() -> change(waiting, revision(2)));
         assertThat(elsewhere.lookUp("tape", it -> it.metadata().revision(), _ -> true))
                 .containsExactly(2L);
     }
@@ -114,6 +120,38 @@ class ManagedObjectsTest {
         assertThat(List.of("label=k*", "label=k", "keys=all", "owner=other", "label=k* owner=nas", "owner=*"))
                 .map(it -> token.at("n1", "shop", it).list("").keys().size())
                 .containsExactly(0, 0, 0, 0, 1, 1);
+    }
+
+    @Test
+    void destroysNoObjectThatWasActivatedAfterItWasRead() {
+        objects.commit(List.of(new ObjectChange(waiting).setState(KeyState.ACTIVE, "test")));
+
+        assertOutdated(() -> objects.commit(List.of(new ObjectChange(waiting).destroy())));
+        assertThat(objects.search("tape")).hasSize(1);
+    }
+
+    @Test
+    void showsAFetchOnANodeThatHasCachedTheObject() {
+        ManagedObjects elsewhere = new ManagedObjects(token.at("n2", "spare", "owner=nas allow=use"));
+        ManagedObject cached = elsewhere.lookUp("tape", it -> it, _ -> true).getFirst();
+
+        objects.markFetched(waiting);
+
+        assertThat(cached.isFetched()).isFalse();
+        assertThat(elsewhere.withExactFetch(cached).orElseThrow().isFetched()).isTrue();
+        assertThat(elsewhere.lookUp("tape", ManagedObject::isFetched, _ -> true))
+                .containsExactly(true);
+    }
+
+    private void change(ManagedObject object, ObjectSettings settings) {
+        objects.commit(List.of(new ObjectChange(object).set(settings)));
+    }
+
+    private static void assertOutdated(Runnable change) {
+        assertThatThrownBy(change::run)
+                .isInstanceOfSatisfying(
+                        Refusal.class,
+                        it -> assertThat(ManagedObjects.isOutdated(it)).isTrue());
     }
 
     private ObjectHandle copy(Attributes changes) {

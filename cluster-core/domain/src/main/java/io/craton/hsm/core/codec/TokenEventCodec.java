@@ -116,6 +116,8 @@ public final class TokenEventCodec {
             case TokenEvent.KeyRotated it -> proto.setKeyRotated(RotationRecords.write(it));
             case TokenEvent.PartsRecorded it -> proto.setPartsRecorded(PartRecords.write(it));
             case TokenEvent.PartsDestroyed it -> proto.setPartsDestroyed(PartRecords.write(it));
+            case TokenEvent.ObjectFetched it ->
+                proto.setObjectFetched(it.object().value());
             case TokenEvent.KeysOutdated it -> proto.setKeysOutdated(PartRecords.write(it));
             case TokenEvent.DeletionScheduled it -> proto.setDeletionScheduled(RotationRecords.write(it));
             case TokenEvent.RequestRemembered it -> proto.setRequestRemembered(RequestRecords.write(it));
@@ -250,6 +252,7 @@ public final class TokenEventCodec {
             case KEY_ROTATED -> RotationRecords.read(proto.getKeyRotated());
             case PARTS_RECORDED -> PartRecords.read(proto.getPartsRecorded());
             case PARTS_DESTROYED -> PartRecords.read(proto.getPartsDestroyed());
+            case OBJECT_FETCHED -> UsageRecords.readFetched(proto.getObjectFetched());
             case KEYS_OUTDATED -> PartRecords.readOutdated(proto.getKeysOutdated());
             case DELETION_SCHEDULED -> RotationRecords.read(proto.getDeletionScheduled());
             case REQUEST_REMEMBERED -> RequestRecords.read(proto.getRequestRemembered());

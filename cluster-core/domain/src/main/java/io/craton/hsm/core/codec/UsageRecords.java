@@ -65,6 +65,10 @@ final class UsageRecords {
         return new UsageReport.Entry(new ObjectHandle(proto.getKey()), read(proto.getCount()));
     }
 
+    static TokenEvent readFetched(long object) {
+        return new TokenEvent.ObjectFetched(new ObjectHandle(Check.within(1, Long.MAX_VALUE, object, "object handle")));
+    }
+
     static void write(UsageLedger ledger, TokenStateProto.Builder proto) {
         ledger.totals()
                 .forEach((key, totals) -> proto.addKeyStatistics(write(totals).toBuilder()
@@ -84,7 +88,7 @@ final class UsageRecords {
         KeyStatisticsProto.Builder proto = KeyStatisticsProto.newBuilder();
         totals.created().ifPresent(created -> proto.setCreated(write(created)));
         totals.used().ifPresent(used -> proto.setUsed(write(used)));
-        return proto.build();
+        return proto.setIsFetched(totals.isFetched()).build();
     }
 
     static KeyStatisticsProto write(RecentKeyUse history) {
@@ -97,7 +101,8 @@ final class UsageRecords {
         Check.known(proto);
         return new KeyTotals(
                 proto.hasCreated() ? Optional.of(read(proto.getCreated())) : Optional.empty(),
-                proto.hasUsed() ? Optional.of(read(proto.getUsed())) : Optional.empty());
+                proto.hasUsed() ? Optional.of(read(proto.getUsed())) : Optional.empty(),
+                proto.getIsFetched());
     }
 
     static RecentKeyUse history(KeyStatisticsProto proto) {

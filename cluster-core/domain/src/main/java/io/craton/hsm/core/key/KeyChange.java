@@ -1,5 +1,7 @@
 package io.craton.hsm.core.key;
 
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
@@ -7,6 +9,8 @@ import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectMetadata;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,12 +34,16 @@ public sealed interface KeyChange {
             case RequireAbsent _ -> Stream.empty();
             case Promote _ -> Stream.of(new CompleteRotation(RotationSchedule.MAX_MILLIS, false));
             case Either it -> Stream.concat(it.ifMet().steps(), it.otherwise().steps());
+            case RequireUnused _ -> Stream.empty();
             case Single it -> Stream.of(it);
         };
     }
 
     /** A change that is not composed of others. */
     sealed interface Single extends KeyChange {}
+
+    /** A part of a command that does not concern the command's own key, so it can precede a creation. */
+    sealed interface Independent extends KeyChange {}
 
     /** Makes these changes one after another, or none of them. Nobody sees a state in between. */
     record All(List<KeyChange> changes) implements KeyChange {
@@ -68,7 +76,36 @@ public sealed interface KeyChange {
     record RequireAbsent(KeyTarget other) implements KeyChange {}
 
     /** Changes another key, as a part of the same command. */
-    record OfOther(KeyTarget target, KeyChange change) implements KeyChange {}
+    record OfOther(KeyTarget target, KeyChange change) implements Independent {}
+
+    /**
+     * Changes nothing, but refuses the command with {@link ObjectRefusal#NAME_IN_DOUBT} if a search for the name finds
+     * an object that the requester sees and has not looked at. What the command itself creates does not count.
+     *
+     * @param searchedTo the last object that the requester's own search has reached; the start if it has made none
+     * @param others the first {@link #MAX_COMPARED} results of that search
+     */
+    record RequireUnused(Octets name, ObjectHandle searchedTo, List<Revision> others) implements Independent {
+        public static final int MAX_COMPARED = 256;
+    }
+
+    /** An object with the revision of its metadata. */
+    record Revision(ObjectHandle object, long number) {
+        public static Revision of(ObjectHandle object, Attributes attributes) {
+            return new Revision(object, ObjectMetadata.of(attributes).revision());
+        }
+    }
+
+    /**
+     * Changes the metadata, times, limits or protection of exactly the named object, under the rules of
+     * C_SetAttributeValue. Metadata without the next revision is refused with {@link ObjectRefusal#OUTDATED}.
+     *
+     * @param isOptional whether the command goes on without it after any other refusal
+     */
+    record SetAttributes(Attributes changes, boolean isOptional) implements Single {}
+
+    /** Records beside the named object that a client has got its value. Idempotent. It revokes nothing. */
+    record MarkFetched() implements Single {}
 
     /**
      * Changes the state of the named version, and of all keys that share its value. Idempotent. Refused with

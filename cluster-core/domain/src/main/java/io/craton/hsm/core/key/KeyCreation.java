@@ -1,7 +1,9 @@
 package io.craton.hsm.core.key;
 
+import io.craton.hsm.core.Octets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Marks the objects of a request as one new key. The token then refuses them if another key has their label or ID,
@@ -15,6 +17,8 @@ import java.util.Optional;
  * @param basis for a placeholder, and for the key that replaces one
  * @param hasHistory whether each further private or secret key among the objects begins a further version. The result
  *     lists only the objects of the first.
+ * @param before conditions and changes of other objects, which come first in the same command
+ * @param uid 16 random bytes for the CKA_UNIQUE_ID of the first object, if the command refers to that
  */
 public record KeyCreation(
         int firstVersion,
@@ -22,7 +26,9 @@ public record KeyCreation(
         boolean ignoresCase,
         List<KeyChange> then,
         Optional<CreationBasis> basis,
-        boolean hasHistory) {
+        boolean hasHistory,
+        List<KeyChange.Independent> before,
+        Optional<Octets> uid) {
     /** A key that begins with version 1. */
     public static final KeyCreation DEFAULT = new KeyCreation(1);
 
@@ -31,7 +37,7 @@ public record KeyCreation(
     }
 
     public KeyCreation(int firstVersion, List<KeyEdit> edits) {
-        this(firstVersion, edits, false, List.of(), Optional.empty(), false);
+        this(firstVersion, edits, false, List.of(), Optional.empty(), false, List.of(), Optional.empty());
     }
 
     public KeyCreation {
@@ -42,23 +48,44 @@ public record KeyCreation(
     }
 
     public KeyCreation with(List<KeyEdit> chosen) {
-        return new KeyCreation(firstVersion, chosen, ignoresCase, then, basis, hasHistory);
+        return new KeyCreation(firstVersion, chosen, ignoresCase, then, basis, hasHistory, before, uid);
     }
 
     public KeyCreation ignoringCase(boolean chosen) {
-        return new KeyCreation(firstVersion, edits, chosen, then, basis, hasHistory);
+        return new KeyCreation(firstVersion, edits, chosen, then, basis, hasHistory, before, uid);
     }
 
     public KeyCreation followedBy(List<KeyChange> chosen) {
-        return new KeyCreation(firstVersion, edits, ignoresCase, chosen, basis, hasHistory);
+        return new KeyCreation(firstVersion, edits, ignoresCase, chosen, basis, hasHistory, before, uid);
     }
 
     public KeyCreation basedOn(CreationBasis.Relation relation, KeyTarget key) {
         return new KeyCreation(
-                firstVersion, edits, ignoresCase, then, Optional.of(new CreationBasis(relation, key)), hasHistory);
+                firstVersion,
+                edits,
+                ignoresCase,
+                then,
+                Optional.of(new CreationBasis(relation, key)),
+                hasHistory,
+                before,
+                uid);
     }
 
     public KeyCreation withHistory() {
-        return new KeyCreation(firstVersion, edits, ignoresCase, then, basis, true);
+        return new KeyCreation(firstVersion, edits, ignoresCase, then, basis, true, before, uid);
+    }
+
+    public KeyCreation after(List<KeyChange.Independent> chosen) {
+        return new KeyCreation(firstVersion, edits, ignoresCase, then, basis, hasHistory, List.copyOf(chosen), uid);
+    }
+
+    public KeyCreation withUid(Octets chosen) {
+        return new KeyCreation(firstVersion, edits, ignoresCase, then, basis, hasHistory, before, Optional.of(chosen));
+    }
+
+    /** All that it may change besides storing the objects. */
+    public Stream<KeyChange> changes() {
+        return Stream.concat(
+                Stream.concat(before.stream(), basis.stream().flatMap(CreationBasis::changes)), then.stream());
     }
 }

@@ -16,6 +16,7 @@ public record SearchPage(List<Hit> hits, ObjectHandle reached, boolean isLast) i
      * @param attributes all public ones except CKA_VALUE
      * @param status of the object itself, which need not be the main part
      * @param createdMillis 0 if the token does not know
+     * @param isFetched see {@link KeyChange.MarkFetched}, which does not end the validity of a cached result
      */
-    public record Hit(Key key, Attributes attributes, KeyStatus status, long createdMillis) {}
+    public record Hit(Key key, Attributes attributes, KeyStatus status, long createdMillis, boolean isFetched) {}
 }

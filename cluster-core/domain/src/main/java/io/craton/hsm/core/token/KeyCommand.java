@@ -1,7 +1,6 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.key.CreationBasis;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
@@ -30,9 +29,7 @@ public sealed interface KeyCommand {
     default Stream<KeyChange> changes() {
         return switch (this) {
             case Apply it -> Stream.of(it.change());
-            case Create it ->
-                Stream.concat(
-                        it.creation().basis().stream().flatMap(CreationBasis::changes), it.creation().then().stream());
+            case Create it -> it.creation().changes();
             case AddVersion it -> it.options().stream().flatMap(options -> options.then().stream());
             case ChangeSecret it -> it.change().changes();
             case ReplaceCertificates _ -> Stream.empty();
@@ -66,6 +63,8 @@ public sealed interface KeyCommand {
                     KeyChange.CancelDeletion _,
                     KeyChange.Destroy _,
                     KeyChange.DestroyObject _,
+                    KeyChange.SetAttributes _,
+                    KeyChange.MarkFetched _,
                     KeyChange.Purge _,
                     KeyChange.Rename _,
                     KeyChange.AssignAlias _,

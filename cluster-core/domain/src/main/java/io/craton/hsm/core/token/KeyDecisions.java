@@ -81,6 +81,8 @@ final class KeyDecisions {
                         it.allVersions() ? allVersions() : version(),
                         keys.loss(key, it.allVersions(), access.by().user().isOperator()));
             case KeyChange.DestroyObject _ -> destroyObject();
+            case KeyChange.SetAttributes it -> objects().setAttributes(access, key, it.changes());
+            case KeyChange.MarkFetched _ -> objects().markFetched(access, key);
             case KeyChange.Purge _ -> purge();
             case KeyChange.DestroyIfDue _ -> destroyIfDue();
         };
@@ -98,6 +100,10 @@ final class KeyDecisions {
 
     private Optional<Decision<TokenEvent>> deletionByOperator() {
         return keys.deletionByOperator(key, access.by().user()).map(Decision::<TokenEvent>refused);
+    }
+
+    private ObjectDecisions objects() {
+        return new ObjectDecisions(keys, clock.millis());
     }
 
     private RotationDecisions rotation() {

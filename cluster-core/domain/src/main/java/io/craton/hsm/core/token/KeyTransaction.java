@@ -14,6 +14,7 @@ import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.ObjectRefusal;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.repeat.ClientChange;
@@ -34,6 +35,10 @@ import java.util.stream.Stream;
 final class KeyTransaction {
     private final Requester by;
     private final KeyClock clock;
+
+    /** The counter of objects before the command. */
+    private final long newestBefore;
+
     private final List<TokenEvent> events = new ArrayList<>();
     private final List<KeyReport.Step> steps = new ArrayList<>();
     private final Map<ObjectHandle, KeyReport.Name> names = new LinkedHashMap<>();
@@ -50,6 +55,7 @@ final class KeyTransaction {
         this.keys = keys;
         this.by = by;
         this.clock = clock;
+        this.newestBefore = keys.state().objectCounter();
     }
 
     /** A command in a session, or of a request with an ID, also records its result, which a repetition gets. */
@@ -223,7 +229,11 @@ final class KeyTransaction {
                 new UserAndTime(by.user(), clock.millis()),
                 by.grants(),
                 Optional.of(creation));
-        return add(TokenMachine.createObjects(access().keys(), command))
+        if (creation.before().size() > KeyChange.All.MAX_CHANGES) {
+            return Outcome.refused(Fault.ARGUMENTS_BAD);
+        }
+        return each(creation.before(), this::apply)
+                .flatMap(_ -> add(TokenMachine.createObjects(access().keys(), command)))
                 .flatMap(created -> followedBy(created, creation.then()));
     }
 
@@ -236,10 +246,14 @@ final class KeyTransaction {
 
     /** Applies changes to the version that the objects of a result belong to. */
     Outcome<Result> followedBy(Result created, List<KeyChange> changes) {
-        return changes.isEmpty()
-                ? Outcome.done(created)
-                : apply(access().keys().mainOf(objectsOf(created).getFirst()), new KeyChange.All(changes))
-                        .map(_ -> created);
+        if (changes.isEmpty()) {
+            return Outcome.done(created);
+        }
+        // A new public key or certificate may have joined an older key.
+        List<ObjectHandle> objects = objectsOf(created);
+        ObjectHandle main = access().keys().mainOf(objects.getFirst());
+        return apply(objects.contains(main) ? main : objects.getFirst(), new KeyChange.All(changes))
+                .map(_ -> created);
     }
 
     /** Changes the key of an object that the requester sees. */
@@ -255,13 +269,41 @@ final class KeyTransaction {
             case KeyChange.OfOlderVersions it ->
                 each(olderVersions(key, it.number()), main -> apply(main, it.change()));
             case KeyChange.RequireAbsent it -> absent(it.other());
-            case KeyChange.OfOther it -> find(it.target()).flatMap(other -> apply(other, it.change()));
+            case KeyChange.Independent it -> apply(it);
             case KeyChange.Promote it ->
                 new RotationDecisions(access(), clock)
                         .promotion(key, it)
                         .flatMap(step -> applyOne(step.key(), step.change()));
+            case KeyChange.SetAttributes it -> setAttributes(key, it);
             case KeyChange.Single it -> applyOne(key, it);
         };
+    }
+
+    private Outcome<Result> apply(KeyChange.Independent change) {
+        return switch (change) {
+            case KeyChange.OfOther it -> find(it.target()).flatMap(other -> apply(other, it.change()));
+            case KeyChange.RequireUnused it -> {
+                KeyAccess now = access();
+                yield new ObjectDecisions(now.keys(), clock.millis()).requireUnused(now, it, newestBefore);
+            }
+        };
+    }
+
+    /** Each such step writes a whole object again, and all of them must fit one write. */
+    private Outcome<Result> setAttributes(ObjectHandle object, KeyChange.SetAttributes change) {
+        long bytes = access().keys().state().outline(object).orElseThrow().bytes()
+                + events.stream()
+                        .flatMap(it -> it instanceof TokenEvent.KeyEvent key ? key.written().stream() : Stream.empty())
+                        .mapToLong(StoredObject::bytes)
+                        .sum();
+        Outcome<Result> outcome = bytes > RotationDecisions.MAX_ATTRIBUTE_BYTES
+                ? Outcome.refused(Fault.DEVICE_MEMORY)
+                : applyOne(object, change);
+        if (outcome.isDone() || !change.isOptional() || outcome.isRefused(ObjectRefusal.OUTDATED)) {
+            return outcome;
+        }
+        refused = Optional.empty();
+        return Outcome.done(Result.NOTHING);
     }
 
     private Outcome<Result> absent(KeyTarget other) {

@@ -437,7 +437,8 @@ public final class KeyViews {
                         .totals()
                         .created()
                         .map(UserAndTime::atMillis)
-                        .orElse(0L));
+                        .orElse(0L),
+                state.usage().isFetched(handle));
     }
 
     private Part brief(Part object) {

@@ -239,6 +239,9 @@ public sealed interface TokenEvent {
         }
     }
 
+    /** A client has got the value of an existing object for the first time. */
+    record ObjectFetched(ObjectHandle object) implements KeyEvent {}
+
     /** Usage limits or their counters have changed. */
     record LimitsChanged(LimitEvent change) implements KeyEvent {
         @Override

@@ -212,6 +212,7 @@ final class TokenEvolution {
                 state.withLifecycles(keys.with(keys.duplicates().with(it.object(), it.isBackup())));
             case TokenEvent.DeviceLedgerChanged it ->
                 state.withLifecycles(keys.with(keys.devices().with(it.device(), it.noted(), it.forgotten())));
+            case TokenEvent.ObjectFetched it -> state.withUsage(state.usage().withFetched(it.object()));
             case TokenEvent.KeysOutdated _ -> state.restamped();
             case TokenEvent.RequestRemembered it -> Repetitions.evolve(state, it);
             case TokenEvent.KeyRequestDone it -> remember(state, it.cause(), new Result.Objects(it.objects()));

@@ -55,6 +55,16 @@ public record UsageLedger(
         return totals.find(object).flatMap(KeyTotals::created).map(UserAndTime::user);
     }
 
+    public boolean isFetched(ObjectHandle object) {
+        return totals.find(object).filter(KeyTotals::isFetched).isPresent();
+    }
+
+    /** @param object must exist */
+    public UsageLedger withFetched(ObjectHandle object) {
+        return with(
+                totals.plus(object, totals.find(object).orElse(KeyTotals.NONE).fetched()));
+    }
+
     public UsageLedger withTotals(Map<ObjectHandle, KeyTotals> more) {
         return with(totals.plusAll(more));
     }

@@ -178,6 +178,7 @@ final class Samples {
             new TokenEvent.PartsDestroyed(List.of(OBJECT.handle(), ObjectHandle.ofToken(6))),
             new TokenEvent.DeletionScheduled(OBJECT.handle(), Optional.of(new ScheduledDeletion(3_000, BY, 2, true))),
             new TokenEvent.DeletionScheduled(OBJECT.handle(), Optional.empty()),
+            new TokenEvent.ObjectFetched(OBJECT.handle()),
             new TokenEvent.KeysOutdated(List.of(OBJECT.handle(), ObjectHandle.ofToken(6))),
             new TokenEvent.HoldChanged(List.of(OBJECT.handle()), KeyHold.ARCHIVE, true),
             new TokenEvent.ConstraintsChanged(

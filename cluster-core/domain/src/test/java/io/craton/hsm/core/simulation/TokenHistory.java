@@ -109,6 +109,7 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.UnattendedChanged _,
                     TokenEvent.KeyRotated _,
                     TokenEvent.PartsRecorded _,
+                    TokenEvent.ObjectFetched _,
                     TokenEvent.KeysOutdated _,
                     TokenEvent.RequestRemembered _,
                     TokenEvent.PartsDestroyed _,

@@ -37,9 +37,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Derive Key (KMIP 1.4, section 4.6). The first object is the secret, and a second one is the data or the public key of the peer. */
 public final class DeriveKey {
-    /** Links to further derived keys would use up the room for the attributes of a source. */
-    private static final int MAX_LINKS = 16;
-
     private DeriveKey() {}
 
     public static List<Ttlv> derive(KmipCall call, Ttlv payload) {
@@ -61,14 +58,13 @@ public final class DeriveKey {
         Kdf how = kdf(payload.get(Tag.DERIVATION_METHOD), payload.get(Tag.DERIVATION_PARAMETERS), sources);
         List<Ttlv> attributes = new ArrayList<>(KmipAttributes.read(payload));
         sources.forEach(it -> attributes.add(KmipObject.linkTo(LinkType.DERIVATION_BASE_OBJECT_LINK, it.id())));
-        String id = create(call, sources.getFirst(), how, payload.get(ObjectType.class), attributes);
-        sources.stream()
-                .filter(it -> it.attributes(Tag.LINK).size() < MAX_LINKS)
-                .forEach(it -> it.annotate(List.of(KmipObject.linkTo(LinkType.DERIVED_KEY_LINK, id))));
-        return List.of(Tag.UNIQUE_IDENTIFIER.of(id));
+        return List.of(Tag.UNIQUE_IDENTIFIER.of(create(call, sources, how, payload.get(ObjectType.class), attributes)));
     }
 
-    private static String create(KmipCall call, KmipObject base, Kdf how, ObjectType type, List<Ttlv> attributes) {
+    private static String create(
+            KmipCall call, List<KmipObject> sources, Kdf how, ObjectType type, List<Ttlv> attributes) {
+        KmipObject base = sources.getFirst();
+        ObjectCreation creation = new ObjectCreation(call, sources);
         Ttlv wanted = Tag.ATTRIBUTES.of(attributes);
         Ttlv length = wanted.get(Tag.CRYPTOGRAPHIC_LENGTH);
         KeySpec spec = type == ObjectType.SYMMETRIC_KEY ? KeyAlgorithms.secret(wanted) : null;
@@ -80,10 +76,10 @@ public final class DeriveKey {
 
         ExplicitEstablishment establishment = new ExplicitEstablishment(call.keys(), base.stored());
         if (spec != null && !establishment.isReadable()) {
-            return ObjectCreation.create(
-                    call,
+            return creation.create(
                     new ObjectCreation.Part(ObjectClass.SECRET_KEY, spec, attributes),
-                    (label, properties) -> establishment.deriveKey(how, new NewKey(label, spec, properties)));
+                    (label, properties, whole) ->
+                            establishment.deriveKey(how, new NewKey(label, spec, properties), whole));
         }
         ManagedObjects.requireNotWithheld(base.stored());
         Ttlv form = spec == null
@@ -92,7 +88,7 @@ public final class DeriveKey {
                         Tag.KEY_BLOCK.of(KeyFormatType.RAW.item(), wanted.get(Tag.CRYPTOGRAPHIC_ALGORITHM), length));
         try (ObjectValue material =
                 new ObjectValue(ObjectValue.kindOf(form), spec, establishment.deriveValue(how, bytes), form)) {
-            return ObjectCreation.store(call, material, attributes);
+            return creation.store(material, attributes);
         }
     }
 

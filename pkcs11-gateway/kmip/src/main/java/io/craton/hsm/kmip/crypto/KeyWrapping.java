@@ -174,7 +174,8 @@ public final class KeyWrapping {
             return value;
         }
         Set<AttributeName> wanted = Set.copyOf(names);
-        List<Ttlv> attributes = object.attributes().stream()
+        KmipObject exact = wanted.contains(AttributeName.of(Tag.FRESH)) ? object.withExactFresh() : object;
+        List<Ttlv> attributes = exact.attributes().stream()
                 .filter(it -> wanted.contains(AttributeName.of(it)))
                 .toList();
         return value.withItems(Stream.concat(
@@ -218,7 +219,7 @@ public final class KeyWrapping {
         if (isAsRegistered(payload) || key.isEmpty() || key.get().isStoredOnly()) {
             ObjectCreation.checkStorage(call, payload, ObjectClass.DATA);
             try (ObjectValue material = VerbatimObject.of(structure)) {
-                return ObjectCreation.store(call, material, attributes);
+                return new ObjectCreation(call).store(material, attributes);
             }
         }
         data.get()
@@ -239,7 +240,7 @@ public final class KeyWrapping {
                 .toList();
         try (ObjectValue material = ObjectValue.read(structure)) {
             ObjectCreation.checkStorage(call, payload, material.kind());
-            return ObjectCreation.store(call, material, AttributeTable.merged(attributes, inside));
+            return new ObjectCreation(call).store(material, AttributeTable.merged(attributes, inside));
         }
     }
 
@@ -276,10 +277,11 @@ public final class KeyWrapping {
         if (spec.type().isSecret() != (kind == ObjectClass.SECRET_KEY)) {
             throw ResultReason.INVALID_FIELD.because("The algorithm does not fit the type of the object.");
         }
-        return ObjectCreation.create(
-                call,
-                ObjectCreation.Part.ofForm(kind, spec, attributes, ObjectValue.formOf(structure)),
-                (label, properties) -> establishment.unwrap(cipher, wrapped, new NewKey(label, spec, properties)));
+        return new ObjectCreation(call)
+                .create(
+                        ObjectCreation.Part.ofForm(kind, spec, attributes, ObjectValue.formOf(structure)),
+                        (label, properties, creation) ->
+                                establishment.unwrap(cipher, wrapped, new NewKey(label, spec, properties), creation));
     }
 
     /** Wipes the array. */

@@ -5,6 +5,8 @@ import io.craton.hsm.kmip.KmipAttributes;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.object.AttributeTable;
 import io.craton.hsm.kmip.object.KmipObject;
+import io.craton.hsm.kmip.object.ObjectUpdate;
+import io.craton.hsm.kmip.object.UsageLimit;
 import io.craton.hsm.kmip.ttlv.ItemType;
 import io.craton.hsm.kmip.ttlv.ProtocolVersion;
 import io.craton.hsm.kmip.ttlv.ResultReason;
@@ -25,9 +27,10 @@ public final class AttributeOperations {
 
     public static List<Ttlv> get(KmipCall call, Ttlv payload, RecentObjectCache recent) {
         String id = call.identifier(payload);
-        Optional<KmipObject> object = KmipObject.lookUp(call, id);
-        List<Ttlv> all = attributes(call, id, object, recent);
         List<AttributeName> names = AttributeName.readAll(payload);
+        boolean showsFresh = names.isEmpty() || names.contains(AttributeName.of(Tag.FRESH));
+        Optional<KmipObject> object = KmipObject.lookUp(call, id).map(it -> showsFresh ? it.withExactFresh() : it);
+        List<Ttlv> all = attributes(call, id, object, recent);
         Stream<Ttlv> wanted = names.isEmpty()
                 ? all.stream()
                 : names.stream().distinct().flatMap(name -> all.stream().filter(name::names));
@@ -64,52 +67,51 @@ public final class AttributeOperations {
     }
 
     /** Only 1.x repeats the attribute. Usage Limits then have their count. */
-    private static List<Ttlv> answer(KmipCall call, KmipObject object, Ttlv attribute, int index) {
+    private static List<Ttlv> answer(KmipCall call, ObjectUpdate made, Ttlv attribute, int index) {
+        Ttlv id = made.before().identifier();
         if (call.version().is2()) {
-            return List.of(object.identifier());
+            return List.of(id);
         }
         Ttlv shown = attribute.is(Tag.USAGE_LIMITS)
-                ? KmipObject.withId(call, object.id())
-                        .attribute(Tag.USAGE_LIMITS)
-                        .orElse(attribute)
+                ? made.usageLimit().map(UsageLimit::item).orElse(attribute)
                 : attribute;
-        return List.of(object.identifier(), KmipAttributes.named(shown, index));
+        return List.of(id, KmipAttributes.named(shown, index));
     }
 
     public static List<Ttlv> add(KmipCall call, Ttlv payload) {
-        KmipObject object = KmipObject.of(call, payload);
         Ttlv added = given(payload);
         AttributeName name = AttributeName.of(added);
-        object.update((present, next) -> {
+        boolean isMultiple = AttributeTable.is(added.tag(), AttributeTable.Trait.MULTIPLE);
+        ObjectUpdate made = ObjectUpdate.make(call, payload, (present, update) -> {
             // Products that send this retired attribute send it again after the creation.
-            if (!AttributeTable.is(added.tag(), AttributeTable.Trait.MULTIPLE)
-                    && !instances(present, name).isEmpty()
-                    && !added.is(Tag.OPERATION_POLICY_NAME)) {
+            if (!isMultiple && !instances(present, name).isEmpty() && !added.is(Tag.OPERATION_POLICY_NAME)) {
                 throw ResultReason.ATTRIBUTE_SINGLE_VALUED.because(
                         "The object already has " + name + ". Modify it instead.");
             }
-            next.put(checked(call, present, added, ""));
+            checkState(call, present, added.tag());
+            update.check(added, false);
+            update.attributes(next -> next.put(added));
         });
+        KmipObject before = made.before();
         return answer(
                 call,
-                object,
+                made,
                 added,
-                AttributeTable.is(added.tag(), AttributeTable.Trait.MULTIPLE)
-                        ? object.index(name, instances(object, name).size())
-                        : 0);
+                isMultiple ? before.index(name, instances(before, name).size()) : 0);
     }
 
     public static List<Ttlv> modify(KmipCall call, Ttlv payload) {
-        KmipObject object = KmipObject.of(call, payload);
         Ttlv after = given(payload);
         AttributeName name = AttributeName.of(after);
-        object.update((present, next) -> {
-            Ttlv checked = checked(call, present, after, present.id());
+        int[] index = {0};
+        ObjectUpdate made = ObjectUpdate.make(call, payload, (present, update) -> {
+            checkState(call, present, after.tag());
+            update.check(after, true);
             int at = only(selected(call, payload, present, name)).orElseThrow();
-            next.replace(instances(present, name).get(at), at, checked);
+            index[0] = present.index(name, at);
+            update.attributes(next -> next.replace(instances(present, name).get(at), at, after));
         });
-        int position = selected(call, payload, object, name).getFirst();
-        return answer(call, object, after, object.index(name, position));
+        return answer(call, made, after, index[0]);
     }
 
     public static List<Ttlv> set(KmipCall call, Ttlv payload) {
@@ -155,28 +157,30 @@ public final class AttributeOperations {
 
     private static List<Ttlv> set(
             KmipCall call, Ttlv payload, AttributeName name, Function<Optional<Ttlv>, Ttlv> value) {
-        KmipObject object = KmipObject.of(call, payload);
-        object.update((present, next) -> {
+        ObjectUpdate made = ObjectUpdate.make(call, payload, (present, update) -> {
             Optional<Ttlv> before = only(instances(present, name));
-            Ttlv after = checked(call, present, value.apply(before), present.id());
-            before.ifPresentOrElse(it -> next.replace(it, 0, after), () -> next.put(after));
+            Ttlv after = value.apply(before);
+            checkState(call, present, after.tag());
+            update.check(after, true);
+            update.attributes(next -> before.ifPresentOrElse(it -> next.replace(it, 0, after), () -> next.put(after)));
         });
-        return List.of(object.identifier());
+        return List.of(made.before().identifier());
     }
 
     public static List<Ttlv> delete(KmipCall call, Ttlv payload) {
-        KmipObject object = KmipObject.of(call, payload);
         AttributeName name = AttributeName.readAll(payload).stream()
                 .findFirst()
                 .orElseGet(() -> AttributeName.of(KmipAttributes.readOne(payload.get(Tag.CURRENT_ATTRIBUTE))));
-        int first = selected(call, payload, object, name).getFirst();
-        require(name, AttributeTable.Trait.DELETABLE);
-        object.update((present, next) -> {
+        ObjectUpdate made = ObjectUpdate.make(call, payload, (present, update) -> {
+            List<Integer> positions = selected(call, payload, present, name);
+            require(name, AttributeTable.Trait.DELETABLE);
             checkState(call, present, name.tag());
             List<Ttlv> instances = instances(present, name);
-            selected(call, payload, present, name).reversed().forEach(at -> next.remove(instances.get(at), at));
+            update.attributes(next -> positions.reversed().forEach(at -> next.remove(instances.get(at), at)));
         });
-        return answer(call, object, instances(object, name).get(first), object.index(name, first));
+        KmipObject before = made.before();
+        int first = selected(call, payload, before, name).getFirst();
+        return answer(call, made, instances(before, name).get(first), before.index(name, first));
     }
 
     private static Ttlv given(Ttlv payload) {
@@ -224,13 +228,6 @@ public final class AttributeOperations {
                     "The attribute has several instances. Use ModifyAttribute with a Current Attribute.");
         }
         return instances.stream().findFirst();
-    }
-
-    private static Ttlv checked(KmipCall call, KmipObject object, Ttlv attribute, String replacedId) {
-        checkState(call, object, attribute.tag());
-        KmipObject.check(call, attribute, replacedId);
-
-        return attribute;
     }
 
     /** A restriction that has taken effect stays. */

@@ -14,6 +14,7 @@ import io.craton.hsm.kmip.material.KeyAlgorithms;
 import io.craton.hsm.kmip.material.ObjectValue;
 import io.craton.hsm.kmip.object.AttributeTable;
 import io.craton.hsm.kmip.object.KmipObject;
+import io.craton.hsm.kmip.object.NameClaims;
 import io.craton.hsm.kmip.object.ObjectCreation;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
@@ -63,7 +64,7 @@ public final class CreateOperations {
                         Tag.KEY_VALUE.of(
                                 Tag.KEY_MATERIAL.of(call.keys().operations().random(bytes)))));
         try (ObjectValue material = ObjectValue.read(seed)) {
-            return ObjectCreation.store(call, material, attributes);
+            return new ObjectCreation(call).store(material, attributes);
         } finally {
             seed.wipe();
         }
@@ -109,8 +110,11 @@ public final class CreateOperations {
                 && (!spec.type().isSecret() || Integer.parseInt(spec.size()) < QUANTUM_SAFE_BITS)) {
             throw ResultReason.GENERAL_FAILURE.because(spec + " is not quantum safe.");
         }
-        return ObjectCreation.create(
-                call, parts, (label, properties) -> call.keys().generate(label, spec, properties));
+        return new ObjectCreation(call)
+                .create(
+                        parts,
+                        (label, properties, creation) ->
+                                new ManagedObjects(call.keys()).generate(label, spec, properties, creation));
     }
 
     private static ObjectCreation.Part part(ObjectClass kind, List<Ttlv> given) {
@@ -128,7 +132,8 @@ public final class CreateOperations {
         KmipObject old = KmipObject.of(call, payload);
         List<Ttlv> changes = changes(call, old, payload, KmipAttributes.read(payload));
         List<ObjectSettings> parts = changes.isEmpty() ? List.of() : List.of(old.successor(changes));
-        String id = ManagedObject.uniqueId(rotate(call, old, ObjectType.SYMMETRIC_KEY, parts), ObjectClass.SECRET_KEY)
+        String id = ManagedObject.uniqueId(
+                        rotate(call, old, ObjectType.SYMMETRIC_KEY, parts, changes), ObjectClass.SECRET_KEY)
                 .orElseThrow();
         return List.of(Tag.UNIQUE_IDENTIFIER.of(id));
     }
@@ -143,22 +148,21 @@ public final class CreateOperations {
                 oldPublic.map(it -> it.successor(ofPublic)).orElseGet(() -> KmipObject.firstPublicKey(ofPublic));
         List<ObjectSettings> parts =
                 ofPrivate.isEmpty() && ofPublic.isEmpty() ? List.of() : List.of(old.successor(ofPrivate), half);
-        return identifiers(rotate(call, old, ObjectType.PRIVATE_KEY, parts));
+        List<Ttlv> changes =
+                Stream.concat(ofPrivate.stream(), ofPublic.stream()).toList();
+        return identifiers(rotate(call, old, ObjectType.PRIVATE_KEY, parts, changes));
     }
 
-    private static Key.Version rotate(KmipCall call, KmipObject old, ObjectType expected, List<ObjectSettings> parts) {
+    private static Key.Version rotate(
+            KmipCall call, KmipObject old, ObjectType expected, List<ObjectSettings> parts, List<Ttlv> changes) {
         old.requireOnline();
         if (old.type() != expected || !old.stored().object().isKey()) {
             throw ResultReason.ILLEGAL_OBJECT_TYPE.because(
                     "ReKey needs a symmetric key, and ReKeyKeyPair a private key.");
         }
-        int number = old.stored().version().number();
         return new ManagedObjects(call.keys())
-                .rotate(old.stored(), parts).versions().stream()
-                        .filter(it -> it.number() > number
-                                && old.stored().key().version(it.number()).isEmpty())
-                        .findFirst()
-                        .orElseThrow();
+                .rotate(old.stored(), parts, new NameClaims(call, true).ofNames(changes, ""))
+                .selectedVersion();
     }
 
     /** What the new key gets besides the attributes that it inherits. It is checked before the key is made. */
@@ -169,7 +173,7 @@ public final class CreateOperations {
             if (!old.attributes().contains(attribute)
                     || !AttributeTable.is(attribute.tag(), AttributeTable.Trait.INHERITED)) {
                 AttributeOperations.require(AttributeName.of(attribute), AttributeTable.Trait.CHANGEABLE);
-                KmipObject.check(call, attribute, "");
+                AttributeTable.check(attribute);
                 changes.add(attribute);
             }
         }

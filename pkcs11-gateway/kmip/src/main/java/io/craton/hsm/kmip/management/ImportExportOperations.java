@@ -1,9 +1,5 @@
 package io.craton.hsm.kmip.management;
 
-import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.keys.managed.ManagedObject;
-import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipAttributes;
 import io.craton.hsm.kmip.KmipCall;
@@ -11,9 +7,9 @@ import io.craton.hsm.kmip.crypto.KeyWrapping;
 import io.craton.hsm.kmip.material.VerbatimObject;
 import io.craton.hsm.kmip.object.AttributeTable;
 import io.craton.hsm.kmip.object.KmipObject;
+import io.craton.hsm.kmip.object.ObjectCreation;
 import io.craton.hsm.kmip.object.RecordedAttributes;
 import io.craton.hsm.kmip.object.UsageLimit;
-import io.craton.hsm.kmip.ttlv.KmipError;
 import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
@@ -44,51 +40,21 @@ public final class ImportExportOperations {
         return KeyWrapping.store(call, payload, value, AttributeTable.merged(attributes, names));
     }
 
-    /** An object that is replaced goes last, so that a failure loses nothing. */
     public static List<Ttlv> importObject(KmipCall call, Ttlv payload) {
         Ttlv id = payload.get(Tag.UNIQUE_IDENTIFIER);
         if (id.text().isEmpty()) {
             throw ResultReason.INVALID_FIELD.because("The Unique Identifier is empty.");
         }
-        List<ManagedObject> existing = withId(call, id);
-        if (!existing.isEmpty() && !payload.flag(Tag.REPLACE_EXISTING)) {
-            throw alreadyExists();
-        }
-        ManagedObjects objects = new ManagedObjects(call.keys());
-        existing.forEach(objects::requireDestroyable);
         Ttlv given = Tag.ATTRIBUTES.of(KmipAttributes.read(payload));
-        ManagedObject created = KmipObject.withId(
-                        call,
-                        store(
-                                call,
-                                payload,
-                                imported(id, given, call.keys().time().instant())))
-                .stored();
-        // Of concurrent imports, the first one stands.
-        List<ObjectHandle> replaced =
-                existing.stream().map(ManagedObject::handle).toList();
-        if (withId(call, id).stream()
-                .map(ManagedObject::handle)
-                .anyMatch(it -> it.compareTo(created.handle()) < 0 && !replaced.contains(it))) {
-            objects.destroy(created);
-            throw alreadyExists();
+        List<Ttlv> attributes = imported(id, given, call.keys().time().instant());
+        if (payload.flag(Tag.REPLACE_EXISTING)) {
+            attributes.add(ObjectCreation.REPLACING);
         }
         if (given.items().contains(State.COMPROMISED.item())) {
-            objects.setState(created, KeyState.COMPROMISED, "Imported as compromised");
+            attributes.add(ObjectCreation.COMPROMISED);
         }
-        existing.forEach(it -> objects.replace(it, created));
+        var _ = store(call, payload, attributes);
         return List.of(id);
-    }
-
-    private static List<ManagedObject> withId(KmipCall call, Ttlv id) {
-        return KmipObject.search(call, id.text())
-                .filter(it -> it.hasId(id.text()))
-                .map(KmipObject::stored)
-                .toList();
-    }
-
-    private static KmipError alreadyExists() {
-        return ResultReason.OBJECT_ALREADY_EXISTS.because("An object already has this identifier.");
     }
 
     /** Of the attributes that the other server has set, only the state, the count and the deletion protection are kept. */
@@ -121,16 +87,15 @@ public final class ImportExportOperations {
     public static List<Ttlv> export(KmipCall call, Ttlv payload) {
         KmipObject object = KmipObject.of(call, payload);
         List<Ttlv> items = new ArrayList<>(List.of(object.type().item(), object.identifier()));
-        items.addAll(KmipAttributes.write(call.version(), object.exported(), object::index));
+        items.addAll(
+                KmipAttributes.write(call.version(), object.withExactFresh().exported(), object::index));
         items.add(served(call, object, payload));
         return items;
     }
 
     private static Ttlv served(KmipCall call, KmipObject object, Ttlv payload) {
         Ttlv value = KeyWrapping.read(call, object, payload);
-        if (object.isFresh()) {
-            object.annotate(List.of(Tag.FRESH.of(false)));
-        }
+        object.markFetched();
         return value;
     }
 }

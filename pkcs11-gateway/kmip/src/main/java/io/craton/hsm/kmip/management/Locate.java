@@ -78,7 +78,7 @@ public final class Locate {
         boolean wantsDestroyed = StorageStatusMask.DESTROYED_STORAGE.isIn(storage) && !onlyFresh;
         List<Ttlv> found = new ArrayList<>(wantsDestroyed ? destroyed(call, criteria, recent) : List.of());
         long[] bytes = {0};
-        Predicate<KmipObject> isWanted =
+        Predicate<KmipObject> meetsAll =
                 it -> (it.stored().isArchived() ? StorageStatusMask.ARCHIVAL_STORAGE : StorageStatusMask.ONLINE_STORAGE)
                                 .isIn(storage)
                         && (!onlyFresh || it.isFresh())
@@ -87,6 +87,8 @@ public final class Locate {
                                 .allMatch(wanted -> recent.digest(call, it)
                                         .filter(own -> matches(own, wanted))
                                         .isPresent());
+        boolean asksForFresh = onlyFresh || byTag.containsKey(Tag.FRESH);
+        Predicate<KmipObject> isWanted = it -> meetsAll.test(asksForFresh ? it.withExactFresh() : it);
         boolean isByName = criteria.stream()
                 .anyMatch(it -> it.is(Tag.NAME) && AttributeTable.term(it).isPresent());
         (isByName ? named(call, term, isWanted) : KmipObject.search(call, term).filter(isWanted)).forEach(it -> {

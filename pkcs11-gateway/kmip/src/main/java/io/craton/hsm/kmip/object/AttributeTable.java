@@ -138,7 +138,7 @@ public final class AttributeTable {
     }
 
     /** @throws KmipError unless a client may set this attribute, and it has the fields that the server reads */
-    static void check(Ttlv attribute) {
+    public static void check(Ttlv attribute) {
         AttributeName name = AttributeName.of(attribute);
         if (!isOfClients(attribute.tag()) || name.vendor().equals("y")) {
             throw ResultReason.ATTRIBUTE_READ_ONLY.because("A client cannot set " + name + ".");

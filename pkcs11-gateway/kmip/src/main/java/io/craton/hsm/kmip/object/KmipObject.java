@@ -1,7 +1,5 @@
 package io.craton.hsm.kmip.object;
 
-import io.craton.hsm.core.Printable;
-import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.AvailabilityRules;
@@ -12,6 +10,7 @@ import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
+import io.craton.hsm.keys.managed.ObjectChange;
 import io.craton.hsm.keys.managed.ObjectSettings;
 import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipCall;
@@ -34,7 +33,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -45,9 +44,6 @@ import org.slf4j.LoggerFactory;
 /** A snapshot of a managed object for one KMIP operation. Methods throw a KmipError or a Refusal. Not thread-safe. */
 public final class KmipObject {
     private static final Logger LOG = LoggerFactory.getLogger(KmipObject.class);
-
-    /** Each failed attempt means that another change of the same object has succeeded. */
-    private static final int MAX_ATTEMPTS = 64;
 
     private static final Pattern UUID_FORM = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
@@ -66,7 +62,7 @@ public final class KmipObject {
     private final List<Ttlv> recorded;
     private @Nullable List<Ttlv> all;
 
-    private KmipObject(KmipCall call, ManagedObject stored) {
+    KmipObject(KmipCall call, ManagedObject stored) {
         this.call = call;
         this.objects = new ManagedObjects(call.keys());
         this.stored = stored;
@@ -123,25 +119,9 @@ public final class KmipObject {
         return new ManagedObjects(call.keys()).search(term).map(it -> new KmipObject(call, it));
     }
 
-    /**
-     * Checks an attribute that a client wants to give to an object.
-     *
-     * @param replacedId the object that may have the same name; empty for none
-     */
-    public static void check(KmipCall call, Ttlv attribute, String replacedId) {
-        AttributeTable.check(attribute);
-        Optional<String> name = AttributeTable.term(attribute).filter(_ -> attribute.is(Tag.NAME));
-        if (name.isPresent() && !call.keys().mayGiveName(name.get())) {
-            throw ResultReason.PERMISSION_DENIED.because("The application has no grant to create keys named "
-                    + Wording.quote(Printable.shortened(name.get())) + ".");
-        }
-        if (name.isPresent()
-                && search(call, name.get())
-                        .filter(it -> !it.id().equals(replacedId))
-                        .anyMatch(it -> it.hasName(name.get()))) {
-            throw ResultReason.NON_UNIQUE_NAME_ATTRIBUTE.because(
-                    "An object already has the name " + Wording.quote(Printable.shortened(name.get())) + ".");
-        }
+    /** The object as the token has it now. */
+    KmipObject readAgain() {
+        return new KmipObject(call, objects.readAgain(stored).orElseThrow(KmipObject::notFound));
     }
 
     public String id() {
@@ -248,9 +228,33 @@ public final class KmipObject {
         return recorded.stream().filter(it -> it.is(tag)).findFirst();
     }
 
-    /** Whether it was made through KMIP, and no client has fetched it. */
+    /** Whether it was made through KMIP, and no client has fetched it. True can be out of date; see {@link #withExactFresh}. */
     public boolean isFresh() {
+        return isRecordedAsFresh() && !stored.isFetched();
+    }
+
+    /** A client can create an object that is not fresh, and version 1.0.0 has recorded the first Get in the same way. */
+    private boolean isRecordedAsFresh() {
         return recorded(Tag.FRESH).map(Ttlv::bool).orElse(stored.metadata().revision() > 0);
+    }
+
+    /** The object for an answer that shows Fresh. A Get through another node does not reach the cache of this one. */
+    public KmipObject withExactFresh() {
+        return isFresh() ? new KmipObject(call, objects.withExactFetch(stored).orElse(stored)) : this;
+    }
+
+    /**
+     * Ends the freshness, if the caller may change the object. A failure does not fail the operation, because a machine
+     * must get its key.
+     */
+    public void markFetched() {
+        try {
+            if (isFresh() && objects.isChangeable(stored)) {
+                objects.markFetched(stored);
+            }
+        } catch (Refusal refusal) {
+            LOG.debug("the first Get of an object was not recorded: {}", refusal.getMessage());
+        }
     }
 
     public Optional<KeySpec> spec() {
@@ -335,6 +339,15 @@ public final class KmipObject {
         return UsageLimit.of(call.keys(), stored, RecordedAttributes.usedElsewhere(recorded));
     }
 
+    /** The same as a change has left it. */
+    Optional<UsageLimit> usageLimitIn(Key changed) {
+        return changed.selectedVersion().parts().stream()
+                .filter(it -> it.handle().equals(stored.handle()))
+                .flatMap(it -> it.limits().stream())
+                .findFirst()
+                .flatMap(it -> UsageLimit.of(it, RecordedAttributes.usedElsewhere(recorded)));
+    }
+
     /** The index in KMIP 1.x of the instance at a position. */
     public int index(AttributeName name, int position) {
         return AttributeIndexes.of(recorded, name, position + 1).getLast();
@@ -356,18 +369,19 @@ public final class KmipObject {
     }
 
     /**
-     * Records attributes that only inform, if the caller may change the object. A failure does not fail the operation: a
-     * machine must get its key, and a revocation stands, even if the token has no room for this.
+     * Attributes that only inform, to be recorded together with another change. Empty if the object has them already, or
+     * has no room for them: a revocation must stand without its reason.
      */
-    public void annotate(List<Ttlv> attributes) {
+    Optional<ObjectChange.Note> note(List<Ttlv> attributes) {
+        List<Ttlv> added =
+                attributes.stream().filter(it -> !recorded.contains(it)).toList();
         try {
-            if (objects.isChangeable(stored)) {
-                update((present, next) -> attributes.stream()
-                        .filter(it -> !present.recorded.contains(it))
-                        .forEach(next::put));
-            }
+            return Optional.of(added)
+                    .filter(it -> !it.isEmpty())
+                    .map(it -> new ObjectChange.Note(stored, edited(next -> it.forEach(next::put))));
         } catch (Refusal | KmipError e) {
-            LOG.debug("the attributes {} of an object were not recorded: {}", attributes, e.getMessage());
+            LOG.debug("the attributes {} of an object are not recorded: {}", attributes, e.getMessage());
+            return Optional.empty();
         }
     }
 
@@ -397,24 +411,12 @@ public final class KmipObject {
         }
     }
 
-    /** Changes attributes atomically. After a concurrent change, {@code change} gets the object again as it then is. */
-    public void update(BiConsumer<KmipObject, RecordedAttributes> change) {
-        KmipObject present = this;
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            RecordedAttributes next = new RecordedAttributes(present.stored, present.recorded);
-            next.put(Tag.FRESH.of(present.isFresh()));
-            next.put(Tag.LAST_CHANGE_DATE.of(call.keys().time().instant()));
-            change.accept(present, next);
-            if (objects.change(
-                    present.stored,
-                    next.settings(present.stored.metadata().revision() + 1, present.stored.isCurrent()))) {
-                return;
-            }
-            present = search(call, stored.uniqueId())
-                    .filter(it -> it.stored.handle().equals(stored.handle()))
-                    .findFirst()
-                    .orElseThrow(KmipObject::notFound);
-        }
-        throw Refusal.conflict("Too many clients are changing the object at the same time. Try again.");
+    /** The settings that give the object other attributes, unless somebody else does so first. */
+    ObjectSettings edited(Consumer<RecordedAttributes> edit) {
+        RecordedAttributes next = new RecordedAttributes(stored, recorded);
+        next.put(Tag.FRESH.of(isRecordedAsFresh()));
+        next.put(Tag.LAST_CHANGE_DATE.of(call.keys().time().instant()));
+        edit.accept(next);
+        return next.settings(stored.metadata().revision() + 1, stored.isCurrent());
     }
 }

@@ -23,7 +23,10 @@ public record UsageLimit(Limit limit, long left, long usedElsewhere) {
         if (object.limits().limits().stream().noneMatch(UsageLimit::canShow)) {
             return Optional.empty();
         }
-        LimitStatus status = keys.limits().status(object.object());
+        return of(keys.limits().status(object.object()), usedElsewhere);
+    }
+
+    static Optional<UsageLimit> of(LimitStatus status, long usedElsewhere) {
         return status.limits().limits().stream()
                 .filter(UsageLimit::canShow)
                 .map(it -> new UsageLimit(it, status.left(it), usedElsewhere))
@@ -56,7 +59,7 @@ public record UsageLimit(Limit limit, long left, long usedElsewhere) {
         return RecordedAttributes.USED_ELSEWHERE.longInteger(total - Math.clamp(left, 0, total));
     }
 
-    Ttlv item() {
+    public Ttlv item() {
         UsageLimitsUnit unit =
                 limit.operation() == LimitedOperation.PROTECT_BYTES ? UsageLimitsUnit.BYTE : UsageLimitsUnit.OBJECT;
         long total = limit.max() + Math.min(usedElsewhere, Long.MAX_VALUE - limit.max());

@@ -1,10 +1,6 @@
 package io.craton.hsm.kmip.server;
 
-import io.craton.hsm.core.application.ApplicationInterface;
-import io.craton.hsm.core.audit.RequestTrace;
-import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.hsm.IndicatorMark;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.ttlv.ItemType;
 import io.craton.hsm.kmip.ttlv.KmipError;
@@ -15,7 +11,6 @@ import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.value.BatchErrorContinuationOption;
 import io.craton.hsm.kmip.ttlv.value.Operation;
 import io.craton.hsm.kms.KmsAccess;
-import io.craton.hsm.kms.KmsRequest;
 import java.util.List;
 
 /** The operations of one request message, which are carried out in their order. Not thread-safe. */
@@ -78,61 +73,27 @@ final class Batch {
         items.forEach(it -> response.fail(it, failure));
     }
 
-    /** Each operation gets an audit record of its own. */
+    /** @throws KmipError if nothing was carried out, because the option Undo could not be followed */
     void run(KmipCall call, KmsAccess access, Operations operations, long deadlineNanos) {
+        BatchRunner runner = new BatchRunner(call, access, operations, response);
         BatchErrorContinuationOption onError =
                 header.find(BatchErrorContinuationOption.class).orElse(BatchErrorContinuationOption.STOP);
+        if (onError == BatchErrorContinuationOption.UNDO) {
+            new UndoBatch(items, runner).run(deadlineNanos);
+            return;
+        }
         EarlierResults earlier = new EarlierResults(call);
         for (Ttlv item : items) {
             try {
-                if (System.nanoTime() - deadlineNanos > 0) {
-                    throw new Refusal(ProblemKind.UNAVAILABLE, "The batch has run out of time before this operation.");
-                }
-                KmsRequest.reserveResult(response.bytes());
-                Ttlv operation = item.get(Tag.OPERATION);
-                IndicatorMark mark = new IndicatorMark();
-                Ttlv result = access.audited(
-                        traceOf(call),
-                        () -> mark.collect(() -> carryOut(call, operations, earlier, item)),
-                        response::wipeOnClose);
-                response.succeed(item, result, mark.isApproved());
-                earlier.succeeded(operation, result);
+                runner.run(item, earlier, deadlineNanos);
             } catch (KmipError | Refusal e) {
-                // The AES-XTS profile asks for Undo even with Destroy. It works as Stop, and no result says "undone".
-                response.fail(
-                        item,
-                        e,
-                        onError == BatchErrorContinuationOption.UNDO
-                                ? " Earlier operations of the batch were not undone."
-                                : "");
+                response.fail(item, e);
                 earlier.failed(item.get(Tag.OPERATION));
-                if (onError != BatchErrorContinuationOption.CONTINUE
+                if (onError == BatchErrorContinuationOption.STOP
                         || (e instanceof KmipError error && error.reason() == ResultReason.RESPONSE_TOO_LARGE)) {
                     return;
                 }
             }
         }
-    }
-
-    private static Ttlv carryOut(KmipCall call, Operations operations, EarlierResults earlier, Ttlv item) {
-        Ttlv operation = item.get(Tag.OPERATION);
-        RequestTrace.noteCall(operation.valueName());
-        try {
-            return Tag.RESPONSE_PAYLOAD.of(operations
-                    .handler(operation, call.version())
-                    .handle(call, earlier.resolved(item.get(Tag.REQUEST_PAYLOAD))));
-        } catch (KmipError error) {
-            RequestTrace.noteFailure(error.reason().name());
-            throw error;
-        }
-    }
-
-    private static RequestTrace traceOf(KmipCall call) {
-        RequestTrace trace = new RequestTrace(ApplicationInterface.KMIP.text());
-        trace.madeBy(
-                call.application().peer().caller(),
-                call.application().credential(),
-                call.application().subject());
-        return trace;
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets an operation refer to the object of an earlier one in its batch: by the ID placeholder, and in 2.x by the kind or
@@ -38,9 +39,20 @@ final class EarlierResults {
     private final KmipCall call;
     private final List<Ttlv> byPosition = new ArrayList<>();
     private final Map<String, Ttlv> byOperation = new HashMap<>();
+    private @Nullable String placeholder;
 
     EarlierResults(KmipCall call) {
         this.call = call;
+    }
+
+    /** For operations that may be run again. The call gets the ID placeholder of these results back. */
+    EarlierResults copy() {
+        EarlierResults copy = new EarlierResults(call);
+        copy.byPosition.addAll(byPosition);
+        copy.byOperation.putAll(byOperation);
+        copy.placeholder = placeholder;
+        call.setPlaceholder(placeholder);
+        return copy;
     }
 
     void failed(Ttlv operation) {
@@ -51,7 +63,8 @@ final class EarlierResults {
         byPosition.add(result);
         byOperation.put(operation.valueName(), result);
         if (SET_PLACEHOLDER.stream().anyMatch(operation::is)) {
-            call.setPlaceholder(onlyObject(result).orElse(null));
+            placeholder = onlyObject(result).orElse(null);
+            call.setPlaceholder(placeholder);
         }
     }
 

@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.ObjectRefusal;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.keys.FaultText;
 import io.craton.hsm.kmip.ttlv.KmipError;
@@ -47,6 +48,9 @@ final class Refusals {
     private Refusals() {}
 
     static KmipError inKmip(Refusal refusal) {
+        if (refusal.is(ObjectRefusal.NAME_IN_DOUBT)) {
+            return ResultReason.NON_UNIQUE_NAME_ATTRIBUTE.because("Another object has just been given this name.");
+        }
         String hint = refusal.is(KeyRule.OPERATION_NOT_PERMITTED) ? " See its Cryptographic Usage Mask." : "";
         return refusal.reason()
                 .map(BY_REASON::get)

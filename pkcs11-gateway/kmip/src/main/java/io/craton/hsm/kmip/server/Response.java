@@ -11,6 +11,7 @@ import io.craton.hsm.kmip.ttlv.ResultReason;
 import io.craton.hsm.kmip.ttlv.Tag;
 import io.craton.hsm.kmip.ttlv.Ttlv;
 import io.craton.hsm.kmip.ttlv.TtlvCodec;
+import io.craton.hsm.kmip.ttlv.value.BatchErrorContinuationOption;
 import io.craton.hsm.kmip.ttlv.value.ResultStatus;
 import io.craton.hsm.kms.KmsRequest;
 import java.util.ArrayList;
@@ -21,6 +22,9 @@ import java.util.stream.Stream;
 final class Response implements AutoCloseable {
     /** The longest result of a cipher, and room for the other fields. */
     private static final int MAX_BYTES = OperationStreams.MAX_AUTHENTICATED_BYTES + (4 << 10);
+
+    /** A status, and a payload with a type and two of the token's identifiers. */
+    private static final int IDENTIFIERS_BYTES = 128;
 
     /** Stands for the batch item of a request that could not be read. */
     static final Ttlv NO_ITEM = Tag.BATCH_ITEM.of();
@@ -34,6 +38,7 @@ final class Response implements AutoCloseable {
     private final List<Ttlv> toWipe = new ArrayList<>();
     private int maxBytes = MAX_BYTES;
     private int itemBytes;
+    private boolean isUndoable;
 
     Response(ProtocolVersion version) {
         this.version = version;
@@ -45,6 +50,7 @@ final class Response implements AutoCloseable {
 
     /** Takes over what the header of the request says about the response. */
     void follow(Ttlv header) {
+        isUndoable = header.items().contains(BatchErrorContinuationOption.UNDO.item());
         // Some clients send 0 for no limit.
         header.find(Tag.MAXIMUM_RESPONSE_SIZE)
                 .map(Ttlv::integer)
@@ -70,10 +76,43 @@ final class Response implements AutoCloseable {
         Ttlv shown = request.flag(Tag.EPHEMERAL) ? payload.withItems(payload.all(Tag.UNIQUE_IDENTIFIER)) : payload;
         Ttlv item = item(request, isApproved, ResultStatus.SUCCESS.item(), new VersionFilter(version).payload(shown));
         if (bytes() + TtlvCodec.size(item) > maxBytes) {
-            throw ResultReason.RESPONSE_TOO_LARGE.because(
-                    "Carried out, but the response exceeds " + maxBytes + " bytes.");
+            throw tooLarge();
         }
         add(item);
+    }
+
+    /** @throws KmipError unless an operation that answers with identifiers is sure to fit */
+    void requireRoomForIdentifiers(Ttlv request) {
+        Ttlv named = Tag.RESPONSE_PAYLOAD.of(request.get(Tag.REQUEST_PAYLOAD).all(Tag.UNIQUE_IDENTIFIER));
+        if (bytes() + TtlvCodec.size(item(request, false, named)) + IDENTIFIERS_BYTES > maxBytes) {
+            throw tooLarge();
+        }
+    }
+
+    private KmipError tooLarge() {
+        return ResultReason.RESPONSE_TOO_LARGE.because(
+                (isUndoable ? "The" : "Carried out, but the") + " response exceeds " + maxBytes + " bytes.");
+    }
+
+    /** The number of batch items so far. */
+    int size() {
+        return items.size();
+    }
+
+    void keepFirst(int count) {
+        while (items.size() > count) {
+            itemBytes -= TtlvCodec.size(items.removeLast());
+        }
+    }
+
+    /** @param position of an operation that has succeeded */
+    void markUndone(int position) {
+        Ttlv item = items.get(position);
+        items.set(
+                position,
+                item.withItems(item.items().stream()
+                        .map(it -> it.is(Tag.RESULT_STATUS) ? ResultStatus.OPERATION_UNDONE.item() : it)
+                        .toList()));
     }
 
     /** @param failure a KmipError or a Refusal */
@@ -85,7 +124,7 @@ final class Response implements AutoCloseable {
         KmipError error = failure instanceof Refusal refusal ? Refusals.inKmip(refusal) : (KmipError) failure;
         KmsRequest.countAs(failure instanceof Refusal refusal ? refusal.kind() : ProblemKind.REFUSED);
         // PyKMIP cannot read other characters.
-        String text = error.text().replace("…", "...").replaceAll("[^ -~]", "?") + note;
+        String text = (error.text() + note).replace("…", "...").replaceAll("[^ -~]", "?");
         add(item(
                 request,
                 false,

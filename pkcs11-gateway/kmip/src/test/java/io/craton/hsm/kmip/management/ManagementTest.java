@@ -27,6 +27,7 @@ import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.keys.managed.ManagedObjects;
+import io.craton.hsm.keys.managed.ObjectChange;
 import io.craton.hsm.keys.managed.ObjectSettings;
 import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipAttributes;
@@ -700,8 +701,8 @@ class ManagementTest {
                 Octets.EMPTY,
                 Octets.wrap(TtlvCodec.encode(Tag.ATTRIBUTES.of(RecordedAttributes.IMPORTED_ID.of(7))))));
 
-        assertThat(objects.change(objects.search(key.text()).findFirst().orElseThrow(), forged))
-                .isTrue();
+        objects.commit(
+                List.of(new ObjectChange(objects.search(key.text()).findFirst().orElseThrow()).set(forged)));
         assertThat(client.refused(Operation.GET, key)).isEqualTo(ResultReason.NOT_EXTRACTABLE);
         assertThat(located(client)).containsExactly(key);
     }

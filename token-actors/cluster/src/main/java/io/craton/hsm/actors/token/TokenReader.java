@@ -22,11 +22,8 @@ import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.leader.ReadSet;
 import io.craton.hsm.core.leader.Revocations;
 import io.craton.hsm.core.lifecycle.Constraints;
-import io.craton.hsm.core.lifecycle.KeyDates;
-import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.token.ContextLogins;
 import io.craton.hsm.core.token.Decision;
@@ -34,6 +31,7 @@ import io.craton.hsm.core.token.DueScan;
 import io.craton.hsm.core.token.EncryptionLedger;
 import io.craton.hsm.core.token.KeyDecision;
 import io.craton.hsm.core.token.KeyViews;
+import io.craton.hsm.core.token.ObjectDecisions;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.Result;
@@ -408,15 +406,8 @@ final class TokenReader {
         if (object.isEmpty()) {
             return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
         }
-        Attributes current = withLimits(object.get(), state);
-        KeyValidity validity = KeyValidity.of(state.lifecycles().states().overlayWithOriginals(it.object(), current));
-        Outcome<Attributes> changed = ObjectRules.changed(current, it.changes())
-                .flatMap(next -> ObjectRules.checkTrust(current, next, state.login(application))
-                        .or(() -> state.policy().keyPolicy().checkChange(current, next))
-                        .or(() -> KeyDates.checkChange(current, next))
-                        .or(() -> validity.checkChange(current, next, nowMillis))
-                        .map(rule -> Outcome.<Attributes>refused(rule))
-                        .orElseGet(() -> Outcome.done(next)));
+        Outcome<Attributes> changed = new ObjectDecisions(vault.keys(state), nowMillis)
+                .changed(object.get(), it.changes(), state.login(application));
         return switch (changed) {
             case Outcome.Refused<Attributes> refused -> Decision.refused(refused);
             case Outcome.Done<Attributes>(Attributes next) ->

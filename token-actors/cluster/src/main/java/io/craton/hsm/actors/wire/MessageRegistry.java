@@ -80,6 +80,7 @@ import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
+import io.craton.hsm.core.key.ObjectRefusal;
 import io.craton.hsm.core.key.PinnedGrants;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.ScheduledDeletion;
@@ -87,6 +88,7 @@ import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
+import io.craton.hsm.core.key.Unchanged;
 import io.craton.hsm.core.key.UsefulLimit;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lease.Invalidation;
@@ -604,6 +606,15 @@ public final class MessageRegistry {
             new Entry(1371, KeyEdit.AddAwsGrant.class),
             new Entry(1372, KeyEdit.RemoveAwsGrant.class));
 
+    /** 1440 to 1479: changes of single objects. */
+    private static final List<Entry> OBJECT_CHANGES = List.of(
+            new Entry(1440, KeyChange.SetAttributes.class),
+            new Entry(1441, KeyChange.MarkFetched.class),
+            new Entry(1442, KeyChange.RequireUnused.class),
+            new Entry(1443, KeyChange.Revision.class),
+            new Entry(1444, Unchanged.class),
+            new Entry(1445, ObjectRefusal.class));
+
     private static final MessageRegistry STANDARD = new MessageRegistry(Stream.of(
                     VALUES,
                     ROUTING,
@@ -615,6 +626,7 @@ public final class MessageRegistry {
                     LIMITS,
                     KEYS,
                     KEY_COMMANDS,
+                    OBJECT_CHANGES,
                     AWS,
                     REPETITIONS,
                     EDITS,

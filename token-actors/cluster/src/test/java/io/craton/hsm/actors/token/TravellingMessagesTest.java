@@ -59,6 +59,7 @@ import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
+import io.craton.hsm.core.key.ObjectRefusal;
 import io.craton.hsm.core.key.PinnedGrants;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.ScheduledDeletion;
@@ -66,6 +67,7 @@ import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
+import io.craton.hsm.core.key.Unchanged;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.Revocation;
@@ -295,6 +297,9 @@ class TravellingMessagesTest {
                         new KeyChange.Purge()),
                 new KeyChange.UndoRotation(2, 1),
                 new KeyChange.DestroyIfDue(),
+                new KeyChange.OfOther(KeyTarget.of(OBJECT).provided(Unchanged.since(KEY)), new KeyChange.MarkFetched()),
+                new KeyChange.SetAttributes(ATTRIBUTES, true),
+                new KeyChange.RequireUnused(BLOB, OBJECT, List.of(new KeyChange.Revision(OBJECT, 2))),
                 new KeyChange.All(new KeyChange.Purge(), new KeyChange.RemoveSchedule()),
                 new KeyChange.OfVersions(List.of(1, 3), new KeyChange.Destroy(false)),
                 new KeyChange.OfOther(KeyTarget.of(KeySelector.name("web"), KindOfKey.KEY), new KeyChange.Purge()),
@@ -347,7 +352,7 @@ class TravellingMessagesTest {
                 new KeyQuestion.Listed(new KeyPage("demo", List.of(KEY), OBJECT, true, Optional.of(DEVICE), 1, false)),
                 new KeyQuestion.ObjectsListed(new ObjectPage(List.of(new Key.Part(OBJECT, ATTRIBUTES)), OBJECT, false)),
                 new KeyQuestion.Searched(
-                        new SearchPage(List.of(new SearchPage.Hit(KEY, ATTRIBUTES, STATUS, 5)), OBJECT, true)),
+                        new SearchPage(List.of(new SearchPage.Hit(KEY, ATTRIBUTES, STATUS, 5, true)), OBJECT, true)),
                 new KeyQuestion.StateRead(STATUS),
                 new KeyQuestion.Planned(KEY.current(), Optional.of(PLAN)),
                 new KeyQuestion.DueListed(new DueKeys(
@@ -557,6 +562,7 @@ class TravellingMessagesTest {
                 new TokenReply.KeysRead(new KeyQuestion.Found(KEY)),
                 new TokenReply.LeasedKeyState(OBJECT, KeyValidity.UNRESTRICTED, true, 3, 4, List.of(REVOCATION)),
                 new TokenReply.Resealed(3),
+                new TokenReply.Refusal(Fault.ACTION_PROHIBITED, Optional.of(ObjectRefusal.OUTDATED)),
                 new TokenReply.LookedUp(
                         new KeyQuestion.Searched(new SearchPage(List.of(), OBJECT, true)),
                         new TokenReply.LeasedObject(

@@ -14,6 +14,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -106,20 +107,20 @@ public record ExplicitEstablishment(KeyService keys, ManagedObject object) {
     }
 
     /** Stores a wrapped key as a sensitive one, and a private key without its public key. */
-    public Key unwrap(CipherChoice cipher, byte[] wrapped, NewKey target) {
+    public Key unwrap(CipherChoice cipher, byte[] wrapped, NewKey target, KeyCreation creation) {
         KeyOperations.checkLength("wrapped key", wrapped, ObjectLimits.MAX_OBJECT_BYTES);
         boolean mayLeave = target.properties().exposure() != KeyProperties.Exposure.NONE;
         Attributes wanted = attributes(target, mayLeave ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.NONE);
         return inUse(Operation.UNWRAP, cipher.mechanism())
                 .create(
                         target.name(),
-                        target.properties().creation(),
+                        creation,
                         cipher.parameters(),
                         (session, use) -> new HsmRequest.UnwrapKey(session, use, wrapped, Template.of(wanted)));
     }
 
     /** Derives a secret key that never leaves the token. */
-    public Key deriveKey(Kdf how, NewKey target) {
+    public Key deriveKey(Kdf how, NewKey target, KeyCreation creation) {
         Attributes wanted = attributes(target, KeyProperties.Exposure.NONE);
         long bytes = wanted.number(AttributeType.VALUE_LEN).orElse(0L);
         if (wanted.flag(AttributeType.EXTRACTABLE) || bytes < MIN_CONFINED_BYTES || bytes % CONFINED_STEP_BYTES != 0) {
@@ -140,7 +141,7 @@ public record ExplicitEstablishment(KeyService keys, ManagedObject object) {
         return inUse(Operation.DERIVE, how.choice())
                 .create(
                         target.name(),
-                        target.properties().creation(),
+                        creation,
                         how.parameters(),
                         (session, use) -> new HsmRequest.DeriveKey(session, use, Template.of(wanted)));
     }

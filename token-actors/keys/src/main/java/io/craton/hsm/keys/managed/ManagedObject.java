@@ -25,8 +25,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A managed object of KMIP: a snapshot of one part of a key version, or of a version of a secret. Immutable. */
-public record ManagedObject(SearchPage.Hit hit) {
+/**
+ * A managed object of KMIP: a snapshot of one part of a key version, or of a version of a secret. Immutable.
+ *
+ * @param term by which it was found
+ */
+public record ManagedObject(SearchPage.Hit hit, String term, Source source) {
+    /** Where a snapshot comes from. They differ only in how recent {@link #isFetched} is. */
+    public enum Source {
+        SEARCH,
+        /** The token has answered without a leadership check. */
+        LOOKUP,
+        CACHE
+    }
+
     /** The key, with this object selected. */
     public Key key() {
         return hit.key();
@@ -109,6 +121,11 @@ public record ManagedObject(SearchPage.Hit hit) {
 
     public KeyStatus status() {
         return hit.status();
+    }
+
+    /** Whether a client has got its value. False can be out of date, unless the object is the result of a search. */
+    public boolean isFetched() {
+        return hit.isFetched();
     }
 
     public boolean isArchived() {

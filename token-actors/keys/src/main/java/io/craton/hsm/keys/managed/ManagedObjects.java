@@ -12,17 +12,18 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
-import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.NameRules;
-import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.key.ObjectRefusal;
 import io.craton.hsm.core.key.SearchPage;
-import io.craton.hsm.core.key.Staging;
-import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
@@ -30,7 +31,6 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.Template;
@@ -39,16 +39,18 @@ import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.exchange.ReadableKey;
 import io.craton.hsm.keys.lifecycle.SuppliedKey;
+import io.craton.hsm.keys.managed.ManagedObject.Source;
 import io.craton.hsm.keys.secret.SecretVersion;
 import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -70,17 +72,20 @@ public record ManagedObjects(KeyService keys) {
      * @param term empty for all objects
      */
     public Stream<ManagedObject> search(String term) {
-        return from(term, page(term, FoundObjects.START));
+        return from(term, page(term, FoundObjects.START), Source.SEARCH);
     }
 
     /**
-     * The results of a {@link #search} that have a unique property. A repetition sends no request until the token changes an
-     * object, so it does not find a second object that was created with the same property.
+     * The results of a {@link #search} that have a unique property. A repetition sends no request until the token changes
+     * one of them.
      */
     public <T> List<T> lookUp(String term, Function<ManagedObject, T> view, Predicate<T> isWanted) {
-        SearchPage first =
-                token().found(term, () -> token().ask(new KeyRequest.LookUp(token().scope(), KeyWording.utf8(term))));
-        List<T> known = from(term, first)
+        Source[] source = {Source.CACHE};
+        SearchPage first = token().found(term, () -> {
+            source[0] = Source.LOOKUP;
+            return ask(term);
+        });
+        List<T> known = from(term, first, source[0])
                 .map(view)
                 .filter(isWanted)
                 .limit(MAX_NAMESAKES)
@@ -107,19 +112,29 @@ public record ManagedObjects(KeyService keys) {
         return namesakes.stream().filter(it -> distance.applyAsInt(it) == least);
     }
 
+    /** Also replaces what this node has cached for the term. */
+    private SearchPage ask(String term) {
+        return token().ask(new KeyRequest.LookUp(token().scope(), KeyWording.utf8(term)));
+    }
+
     private SearchPage page(String term, ObjectHandle after) {
         return token().ask(new KeyRequest.Search(token().scope(), KeyWording.utf8(term), after));
     }
 
-    private Stream<ManagedObject> from(String term, SearchPage first) {
+    private Stream<ManagedObject> from(String term, SearchPage first, Source source) {
+        return pages(term, first)
+                .flatMap(page -> page.hits().stream())
+                .map(it -> new ManagedObject(it, term, source))
+                .filter(this::isManaged);
+    }
+
+    private Stream<SearchPage> pages(String term, SearchPage first) {
         long endNanos = token().scanEndNanos();
         return Stream.iterate(
                         Optional.of(first),
                         Optional::isPresent,
                         page -> page.filter(it -> !it.isLast()).map(it -> next(term, it, endNanos)))
-                .flatMap(page -> page.orElseThrow().hits().stream())
-                .map(ManagedObject::new)
-                .filter(this::isManaged);
+                .map(Optional::orElseThrow);
     }
 
     private SearchPage next(String term, SearchPage previous, long endNanos) {
@@ -180,17 +195,18 @@ public record ManagedObjects(KeyService keys) {
      * Generates the next version with its settings in one change. The old one stays active as long as the schedule allows.
      *
      * @param parts none, or the private or secret key and then a public key. Where they share a date, the first stands.
+     * @param names the new ones among the settings
      */
-    public Key rotate(ManagedObject old, List<ObjectSettings> parts) {
-        Duration overlap = old.key().overlapOr(RotationSchedule.LONGEST_OVERLAP);
+    public Key rotate(ManagedObject old, List<ObjectSettings> parts, List<KeyChange.RequireUnused> names) {
         List<KeyEdit> edits =
                 parts.reversed().stream().flatMap(it -> it.edits().stream()).toList();
         return keys.rotation()
                 .rotate(
-                        old.key(),
-                        keys.rotation()
-                                .nextVersion(old.key(), overlap, Staging.REFUSE)
-                                .with(edits, Attributes.NONE),
+                        KeyTarget.of(old.handle()),
+                        VersionOptions.NEXT
+                                .after(old.version().number())
+                                .with(edits, Attributes.NONE)
+                                .followedBy(List.copyOf(names)),
                         parts.isEmpty() ? Attributes.NONE : parts.getFirst().attributes(),
                         parts.size() < 2 ? Attributes.NONE : parts.getLast().attributes());
     }
@@ -217,13 +233,39 @@ public record ManagedObjects(KeyService keys) {
         return key.flag(AttributeType.SENSITIVE) ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.READABLE;
     }
 
+    /** As {@link KeyService#generate}, with a creation that has conditions. */
+    public Key generate(String label, KeySpec spec, KeyProperties properties, KeyCreation creation) {
+        NameRules.check(label);
+        Function<ObjectClass, Template> part = it -> Template.of(spec.template(label, properties, it));
+        return spec.type().isSecret()
+                ? token().createKey(
+                                label,
+                                creation,
+                                session -> new HsmRequest.GenerateKey(
+                                        session, spec.mechanism(), part.apply(ObjectClass.SECRET_KEY)))
+                : token().createKey(
+                                label,
+                                creation,
+                                session -> new HsmRequest.GenerateKeyPair(
+                                        session,
+                                        spec.mechanism(),
+                                        part.apply(ObjectClass.PUBLIC_KEY),
+                                        part.apply(ObjectClass.PRIVATE_KEY)));
+    }
+
     /**
      * Stores one object, so a private key gets no public key.
      *
      * @param spec of a secret key
      * @param value a secret key, data, PKCS#8, a SubjectPublicKeyInfo or an X.509 certificate; the caller wipes it
      */
-    public Key store(String label, KeyProperties properties, ObjectClass part, @Nullable KeySpec spec, byte[] value) {
+    public Key store(
+            String label,
+            KeyProperties properties,
+            KeyCreation creation,
+            ObjectClass part,
+            @Nullable KeySpec spec,
+            byte[] value) {
         try (Template template = switch (part) {
             case SECRET_KEY ->
                 SuppliedKey.ofValue(Objects.requireNonNull(spec), value.clone(), keys.secretMemory())
@@ -237,7 +279,7 @@ public record ManagedObjects(KeyService keys) {
                         .template(label, ObjectCreator.randomId());
             default -> data(value);
         }) {
-            return store(label, properties, template);
+            return store(label, properties, creation, template);
         }
     }
 
@@ -250,7 +292,7 @@ public record ManagedObjects(KeyService keys) {
                 .build());
     }
 
-    private Key store(String label, KeyProperties properties, Template value) {
+    private Key store(String label, KeyProperties properties, KeyCreation creation, Template value) {
         NameRules.check(label);
         ObjectClass part = value.attributes().objectClass().orElseThrow();
         Attributes chosen = value.attributes()
@@ -259,7 +301,7 @@ public record ManagedObjects(KeyService keys) {
                 .orElseGet(() -> properties.ofPart(part));
         Template whole =
                 Template.of(value.attributes().toBuilder().putAll(chosen).build(), value.keyMaterial());
-        return new ObjectCreator(token()).createKey(label, properties.creation(), List.of(whole));
+        return new ObjectCreator(token()).createKey(label, creation, List.of(whole));
     }
 
     /**
@@ -352,7 +394,7 @@ public record ManagedObjects(KeyService keys) {
         }
     }
 
-    /** The token checks this again. This check only keeps a request with several changes from being done in part. */
+    /** Explains why the caller cannot give attributes to the object or to its successor. */
     public void requireChangeable(ManagedObject object) {
         if (!object.attributes().flag(AttributeType.MODIFIABLE)) {
             throw TokenAccess.refusal(KeyRefusal.NOT_MODIFIABLE);
@@ -363,89 +405,114 @@ public record ManagedObjects(KeyService keys) {
         }
     }
 
-    /** Whether the caller's grants and the object allow {@link #change}. */
+    /** Whether the caller's grants and the object allow a change of its attributes. */
     public boolean isChangeable(ManagedObject object) {
         return object.attributes().flag(AttributeType.MODIFIABLE)
                 && token().permits(Right.CREATE, object.attributes())
                 && token().permits(Right.DESTROY, object.attributes());
     }
 
-    /**
-     * Changes the attributes, and then the constraints and the schedule. Returns false, and changes nothing, if the metadata
-     * has changed since the object was found.
-     */
-    public boolean change(ManagedObject object, ObjectSettings settings) {
-        List<KeyEdit> edits = new ArrayList<>(settings.edits());
-        if (!object.isCurrent()) {
-            // The schedule is that of the current version.
-            edits.removeIf(new KeyEdit.RotationPeriod(0)::equals);
-            if (KeyEdits.periodMillis(edits).isPresent()) {
-                throw TokenAccess.refusal(KeyRefusal.NOT_CURRENT);
-            }
-        }
-        boolean isChanged = changeAttributes(object, settings);
-        if (isChanged) {
-            keys.edit(object.key(), edits);
-        }
-        return isChanged;
+    /** Whether the caller's grants allow destroying a new key with these {@link #properties}. */
+    public boolean mayDestroy(KeyProperties properties, ObjectClass part) {
+        return token().permits(Right.DESTROY, properties.ofPart(part));
     }
 
-    private boolean changeAttributes(ManagedObject object, ObjectSettings settings) {
+    /**
+     * Makes changes of different objects with one command, all or none. Returns the key of the last object as they have
+     * left it; empty if that is destroyed.
+     *
+     * @throws Refusal for which {@link #isOutdated} is true, if the changes must be prepared again
+     */
+    public Optional<Key> commit(List<ObjectChange> changes) {
         try {
-            token().inSession(session ->
-                    new HsmRequest.SetAttributes(session, object.handle(), Template.of(settings.attributes())));
-            return true;
+            return commit(changes, true);
         } catch (Refusal refusal) {
-            if (refusal.is(Fault.ATTRIBUTE_READ_ONLY)
-                    && search(object.uniqueId())
-                            .anyMatch(it -> it.handle().equals(object.handle())
-                                    && !it.metadata().equals(object.metadata()))) {
-                return false;
+            // A revocation must stand even if the token has no room for its reason.
+            if (refusal.kind() == ProblemKind.FULL && changes.stream().anyMatch(ObjectChange::hasNotes)) {
+                return commit(changes, false);
             }
             throw refusal;
         }
     }
 
-    /** Leaves the other half of a pair as it is. */
-    public void setState(ManagedObject object, KeyState to, String reason) {
-
-        keys.states().setOfPart(object.key(), to, reason);
+    /** All objects are compared first, because the halves of a pair have a version in common. */
+    private Optional<Key> commit(List<ObjectChange> changes, boolean withNotes) {
+        List<KeyChange> steps = new ArrayList<>();
+        changes.subList(0, changes.size() - 1)
+                .forEach(it -> steps.add(new KeyChange.OfOther(it.target(), new KeyChange.All())));
+        for (ObjectChange change : changes) {
+            Predicate<ObjectHandle> getsNote = object -> withNotes
+                    && changes.stream()
+                            .noneMatch(
+                                    it -> it != change && it.object().handle().equals(object));
+            steps.add(new KeyChange.OfOther(KeyTarget.of(change.object().handle()), change.steps(getsNote)));
+        }
+        return keys.change(changes.getLast().target(), new KeyChange.All(steps)).key();
     }
 
-    public void setArchived(ManagedObject object, boolean isArchived) {
-        keys.states().setHold(object.key(), KeyHold.ARCHIVE, isArchived);
+    /** Whether a change was refused because another one has come between its reads and its commit. */
+    public static boolean isOutdated(Refusal refusal) {
+        return refusal.is(ObjectRefusal.OUTDATED)
+                || refusal.is(ObjectRefusal.NAME_IN_DOUBT)
+                || refusal.is(KeyRefusal.NO_SUCH_KEY);
     }
 
-    /** The token checks this again. This check only keeps a request with several changes from being done in part. */
-    public void requireDestroyable(ManagedObject object) {
-        if (object.version().holds().contains(KeyHold.OPERATOR)) {
-            throw TokenAccess.refusal(KeyRefusal.DISABLED_BY_OPERATOR);
-        }
-        if (object.status().record().constraints().protectFromDeletion()) {
-            throw TokenAccess.refusal(KeyRefusal.DELETION_PROTECTED);
-        }
-        if (!token().permits(Right.DESTROY, object.attributes())) {
-            throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right destroy on the object.");
-        }
-        keys.requireDestroyable(List.of(object.handle()));
+    /** The condition that no visible object has this unique ID, label or term. It needs no read. */
+    public static KeyChange.RequireUnused unusedName(String name) {
+        return new KeyChange.RequireUnused(KeyWording.utf8(name), FoundObjects.START, List.of());
     }
 
-    /** Destroys an object, and passes its label to another one if that frees it. */
-    public void replace(ManagedObject old, ManagedObject next) {
-        destroy(old);
-        String label = old.object().label();
-        if (NameRules.isValid(label)
-                && keys.lookUp(KeySelector.name(NameKind.of(next.attributes()), label))
-                        .isEmpty()) {
-            Attributes named = Attributes.builder()
-                    .put(AttributeType.LABEL, KeyWording.utf8(label))
-                    .build();
-            token().inSession(session -> new HsmRequest.SetAttributes(session, next.handle(), Template.of(named)));
+    /**
+     * The condition that only the objects of a {@link #search} have the term, and that they have not changed since.
+     *
+     * @param check gets each of them, and throws if it has the term as its name
+     */
+    public KeyChange.RequireUnused unusedName(String name, Consumer<ManagedObject> check) {
+        List<KeyChange.Revision> others = new ArrayList<>();
+        ObjectHandle reached = FoundObjects.START;
+        for (Iterator<SearchPage> pages = pages(name, page(name, reached)).iterator(); pages.hasNext(); ) {
+            SearchPage page = pages.next();
+            page.hits().stream()
+                    .map(it -> new ManagedObject(it, name, Source.SEARCH))
+                    .filter(this::isManaged)
+                    .forEach(check);
+            page.hits().stream()
+                    .limit(KeyChange.RequireUnused.MAX_COMPARED - others.size())
+                    .forEach(it -> others.add(KeyChange.Revision.of(it.key().selected(), it.attributes())));
+            reached = page.reached();
         }
+        return new KeyChange.RequireUnused(KeyWording.utf8(name), reached, others);
     }
 
-    public void destroy(ManagedObject object) {
-        keys.destroyObjects(List.of(object.object()));
+    /** The object as the token has it now, if it still exists. */
+    public Optional<ManagedObject> readAgain(ManagedObject object) {
+        return search(object.uniqueId())
+                .filter(it -> it.handle().equals(object.handle()))
+                .findFirst();
+    }
+
+    /** The object with an exact {@link ManagedObject#isFetched}. No node is told when another one serves it. */
+    public Optional<ManagedObject> withExactFetch(ManagedObject object) {
+        if (object.isFetched() || object.source() == Source.SEARCH || object.wasNeverExtractable()) {
+            return Optional.of(object);
+        }
+        Optional<ManagedObject> latest = readAgain(object);
+        if (latest.filter(ManagedObject::isFetched).isPresent()) {
+            var _ = ask(object.term());
+        }
+        return latest;
+    }
+
+    /** Records that a client has got the value. A cached object may lack an earlier record, which needs no commit. */
+    public void markFetched(ManagedObject object) {
+        boolean isMarked = object.isFetched()
+                || (object.source() == Source.CACHE
+                        && ask(object.term()).hits().stream()
+                                .anyMatch(it ->
+                                        it.isFetched() && it.key().selected().equals(object.handle())));
+        if (!isMarked) {
+            keys.change(KeyTarget.of(object.handle()), new KeyChange.MarkFetched());
+        }
     }
 
     private TokenAccess token() {

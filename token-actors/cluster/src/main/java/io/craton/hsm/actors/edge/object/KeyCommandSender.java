@@ -21,6 +21,7 @@ import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyReport;
+import io.craton.hsm.core.key.ObjectRefusal;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.repeat.ClientChange;
@@ -98,6 +99,8 @@ public record KeyCommandSender(TokenClient tokens, SessionService sessions) {
                 Outcome.refused(Fault.ACTION_PROHIBITED, new MissingRight(Denial.CREATE_NOT_GRANTED, Right.CREATE));
             case KeyRefusal.REPLACEMENT_NOT_GRANTED ->
                 Outcome.refused(Fault.ACTION_PROHIBITED, new MissingRight(Denial.LIFECYCLE_NOT_GRANTED, Right.DESTROY));
+            case ObjectRefusal.CHANGE_NOT_GRANTED ->
+                Outcome.refused(Fault.ACTION_PROHIBITED, Denial.CHANGE_NOT_GRANTED);
             case KeyRefusal.NOT_GRANTED ->
                 Outcome.refused(
                         Fault.ACTION_PROHIBITED,

@@ -32,6 +32,7 @@ import io.craton.hsm.crypto.seal.Sealer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Seals new objects and passes them to their token or session, which creates them once per request. Thread-safe. */
 public final class ObjectPlacement {
@@ -97,8 +98,12 @@ public final class ObjectPlacement {
         }
         boolean hasHistory = creation.filter(KeyCreation::hasHistory).isPresent();
         Sealer sealer = onToken ? transit : kept;
-        List<NewObject> objects = drafts.stream()
-                .map(draft -> sealed(session.slot(), draft, sealer))
+        List<NewObject> objects = IntStream.range(0, drafts.size())
+                .mapToObj(i -> sealed(
+                        session.slot(),
+                        drafts.get(i),
+                        sealer,
+                        creation.flatMap(KeyCreation::uid).filter(_ -> i == 0).orElseGet(uids::next)))
                 .toList();
         Outcome<Result> result = onToken
                 ? store(call, session, objects, creation)
@@ -185,7 +190,10 @@ public final class ObjectPlacement {
     }
 
     NewObject sealed(SlotId slot, Draft draft, Sealer sealer) {
-        Octets uid = uids.next();
+        return sealed(slot, draft, sealer, uids.next());
+    }
+
+    private static NewObject sealed(SlotId slot, Draft draft, Sealer sealer, Octets uid) {
         byte[] encoded = AttributesCodec.encode(draft.attributes().toBuilder()
                 .put(AttributeType.UNIQUE_ID, Octets.copyOf(uid.toHex().getBytes(StandardCharsets.US_ASCII)))
                 .build());

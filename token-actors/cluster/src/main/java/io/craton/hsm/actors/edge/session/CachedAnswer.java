@@ -76,7 +76,11 @@ final class CachedAnswer {
     private SearchPage compact(SearchPage page) {
         List<SearchPage.Hit> hits = page.hits().stream()
                 .map(it -> new SearchPage.Hit(
-                        compact(it.key()), compact(it.attributes()), compact(it.status()), it.createdMillis()))
+                        compact(it.key()),
+                        compact(it.attributes()),
+                        compact(it.status()),
+                        it.createdMillis(),
+                        it.isFetched()))
                 .toList();
         return new SearchPage(hits, page.reached(), page.isLast());
     }
