@@ -48,6 +48,7 @@ import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.time.ClusterTime;
@@ -326,20 +327,22 @@ class UseOnApprovalTest {
     }
 
     @Test
-    void aRepeatedChangeThatHasMadeItsObjectReadOnlySucceeds() {
+    void aRepeatedChangeSucceedsAlthoughItsFirstAttemptHasMadeItImpossible() {
         Application ci = withGrants("label=release allow=use,create,destroy");
-        Supplier<Outcome<?>> freeze = () -> ci.ask(new HsmRequest.SetAttributes(
+        Supplier<Outcome<?>> revise = () -> ci.ask(new HsmRequest.SetAttributes(
                 ci.session,
                 release,
                 Template.of(Attributes.builder()
-                        .put(AttributeType.MODIFIABLE, false)
+                        .put(
+                                AttributeType.VENDOR_METADATA,
+                                new ObjectMetadata(1, List.of(), Octets.EMPTY, Octets.EMPTY).encoded())
                         .build())));
-        assertThat(freeze.get()).matches(Outcome::isDone);
+        assertThat(revise.get()).matches(Outcome::isDone);
 
         ci.again();
 
-        assertThat(freeze.get()).matches(Outcome::isDone);
-        assertThat(freeze.get().isDone()).isFalse();
+        assertThat(revise.get()).matches(Outcome::isDone);
+        assertThat(revise.get().isDone()).isFalse();
     }
 
     @Test
