@@ -35,6 +35,7 @@ import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.hsm.Principal;
+import io.craton.hsm.core.hsm.RetryMark;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -138,8 +139,11 @@ class UseOnApprovalTest {
 
         <R> Outcome<R> ask(HsmRequest<R> request) {
             sequence++;
-            Call call =
-                    new Call(principal, id, sequence, sequence, System.nanoTime() + TimeUnit.MINUTES.toNanos(1), moves);
+            // The gateway gives each change a digest.
+            Optional<Octets> content =
+                    Optional.of(Octets.wrap(new byte[16])).filter(_ -> request instanceof HsmRequest.SetAttributes);
+            long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+            Call call = new Call(principal, id, sequence, sequence, deadline, moves, content, new RetryMark());
             return hsm.ask(client.map(call::partOf).orElse(call), request);
         }
 
