@@ -8,7 +8,7 @@ import java.util.List;
  * How a version is added to a key.
  *
  * @param ifVersion the number that the current version must have, so that only the first of several requests counts; or
- *     {@link #ANY_VERSION}
+ *     {@link #ANY_VERSION}. In that case, a supplied key pair that the key already has adds no version.
  * @param overlapMillis how long the previous version stays active
  * @param prefersSchedule whether the overlap of the key's schedule comes first, if it has one
  * @param edits of the texts and the constraints of the new version
@@ -45,11 +45,6 @@ public record VersionOptions(
     /** For a version that another system has made after the one with this number. */
     public static VersionOptions ofHistory(int predecessor) {
         return NEXT.after(predecessor).staging(Staging.NEVER);
-    }
-
-    /** Whether the caller needs exactly the next number for its version, even if the key has its value already. */
-    public boolean needsNextNumber() {
-        return ifVersion != ANY_VERSION && staging == Staging.NEVER;
     }
 
     /** Only if this version is the current one. */

@@ -162,7 +162,7 @@ final class RotationDecisions {
 
     private Optional<KeyRefusal> obstacle(Member current, Optional<VersionOptions> options) {
         VersionRecord version = current.version();
-        int expected = options.map(VersionOptions::ifVersion).orElse(VersionOptions.ANY_VERSION);
+        int expected = expected(options);
         if (expected != VersionOptions.ANY_VERSION && expected != version.number()) {
             return Optional.of(KeyRefusal.NOT_CURRENT);
         }
@@ -189,6 +189,10 @@ final class RotationDecisions {
         return isLabelTaken(current, version.number()) || isLabelTaken(current, Rotation.nextNumber(current))
                 ? Optional.of(KeyRefusal.LABEL_IN_USE)
                 : Optional.empty();
+    }
+
+    private static int expected(Optional<VersionOptions> options) {
+        return options.map(VersionOptions::ifVersion).orElse(VersionOptions.ANY_VERSION);
     }
 
     private static boolean mayStage(Staging staging) {
@@ -288,8 +292,7 @@ final class RotationDecisions {
             Member current, List<Part> parts, KeyCommand.AddVersion it) {
         Octets publicKey = parts.getFirst().bytes(AttributeType.PUBLIC_KEY_INFO);
         return keys.seriesOf(current.version().key()).reversed().stream()
-                .filter(_ -> !publicKey.isEmpty()
-                        && it.options().filter(VersionOptions::needsNextNumber).isEmpty())
+                .filter(_ -> !publicKey.isEmpty() && expected(it.options()) == VersionOptions.ANY_VERSION)
                 .flatMap(version -> keys.part(version.key()).stream())
                 .filter(main -> main.bytes(AttributeType.PUBLIC_KEY_INFO).equals(publicKey))
                 .findFirst()

@@ -71,7 +71,8 @@ public final class KeyRotation {
 
     /**
      * Like {@link #rotate}, with a value that the caller gives and closes. The new version has the same attributes as a
-     * generated one. If the newest version already has this public key, it gets the edits instead.
+     * generated one. With {@link VersionOptions#ANY_VERSION}, a newest version that has this public key gets the edits
+     * instead.
      */
     public Key addVersion(KeyTarget key, VersionOptions options, SuppliedKey material) {
         return addVersions(key, options, List.of(material));

@@ -231,25 +231,12 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
         return rotation.promote(KeyTarget.of(key));
     }
 
-    /** As {@link #rotate}, with the staged version. */
-    public Key rotateToStaged(Key key) {
-        return complete(key);
-    }
-
     /** As {@link #rotate}, with a value that the caller gives and closes. */
     public Key addVersion(Key key, SuppliedKey material, List<KeyEdit> edits) {
         return rotation.addVersion(
-                KeyTarget.of(key).provided(KeyOrigin.IMPORTED), after(key).with(edits, Attributes.NONE), material);
-    }
-
-    public static void requireImported(Key key) {
-        if (!isImported(key)) {
-            throw TokenAccess.refusal(KeyRefusal.NOT_IMPORTED);
-        }
-    }
-
-    public static boolean isImported(Key key) {
-        return KeyOrigin.IMPORTED.includes(key);
+                KeyTarget.of(key).provided(KeyOrigin.IMPORTED),
+                VersionOptions.NEXT.with(edits, Attributes.NONE),
+                material);
     }
 
     /** Stores a key that has only this public key, so that it verifies and encrypts. It gets no further versions. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
@@ -94,8 +95,8 @@ record VaultBackupWriter(VaultCall call, Key key, TransitKeyType type) {
                 .put("min_decryption_version", Math.max(oldest, settings.minDecryptionVersion()))
                 .put("min_encryption_version", minEncryption == 0 ? 0 : Math.max(oldest, minEncryption))
                 .put("auto_rotate_period", NamedKeys.periodOf(key).toNanos())
-                .put("Imported", NamedKeys.isImported(key))
-                .put("AllowImportedKeyRotation", NamedKeys.isImported(key) && !settings.isImportOnly());
+                .put("Imported", KeyOrigin.IMPORTED.includes(key))
+                .put("AllowImportedKeyRotation", KeyOrigin.IMPORTED.includes(key) && !settings.isImportOnly());
     }
 
     private ObjectNode entry(Key.Version version) {
