@@ -1,5 +1,6 @@
 package io.craton.hsm.keys.lifecycle;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -28,8 +29,10 @@ import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import io.craton.hsm.keys.token.TokenObject;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -68,7 +71,7 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
         List<Attributes> facts = versions.stream().map(it -> checked(keys, it)).toList();
         Key created;
         try {
-            created = create(keys, first, versions);
+            created = create(keys, first, versions, endOfChange(facts, 0));
         } catch (Refusal refusal) {
             if (refusal.kind() != ProblemKind.NAME_TAKEN) {
                 throw refusal;
@@ -76,20 +79,32 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
             Key found = resumed(keys, keys.lookUp(KeySelector.name(name)).orElseThrow(() -> refusal), first, facts);
             return found.versions().size() == versions.size()
                     ? keys.edit(found, schedule())
-                    : completed(named, found, versions, false);
+                    : completed(named, found, versions, facts, false);
         }
-        return completed(named, created, versions, true);
+        return completed(named, created, versions, facts, true);
     }
 
-    private int versionsPerChange() {
-        return ObjectCreator.MAX_PER_CHANGE / (spec.type().isSecret() ? 1 : 2);
+    /** Where the change ends that begins with this version. A change gives one ID to all keys with one public key. */
+    private int endOfChange(List<Attributes> facts, int start) {
+        int limit = Math.min(
+                facts.size(),
+                start + ObjectCreator.MAX_PER_CHANGE / (spec.type().isSecret() ? 1 : 2));
+        Set<Octets> publicKeys = new HashSet<>();
+        int end = start;
+        while (end < limit
+                && facts.get(end)
+                        .bytes(AttributeType.PUBLIC_KEY_INFO)
+                        .map(publicKeys::add)
+                        .orElse(true)) {
+            end++;
+        }
+        return end;
     }
 
-    private Key create(TokenKeyAccess keys, int first, List<SuppliedKey> versions) {
-        List<KeyEdit> more =
-                versions.size() <= versionsPerChange() ? schedule() : unfinished(first + versions.size() - 1);
+    private Key create(TokenKeyAccess keys, int first, List<SuppliedKey> versions, int count) {
+        List<KeyEdit> more = versions.size() == count ? schedule() : unfinished(first + versions.size() - 1);
         List<Template> parts = versions.stream()
-                .limit(versionsPerChange())
+                .limit(count)
                 .flatMap(version ->
                         version.parts(keys.token(), it -> properties.attributes(name, it, version.type())).stream())
                 .toList();
@@ -98,12 +113,13 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
     }
 
     /** @param isNew whether this call has created the key, and so must not leave it unfinished */
-    private Key completed(NamedKeys named, Key begun, List<SuppliedKey> versions, boolean isNew) {
+    private Key completed(
+            NamedKeys named, Key begun, List<SuppliedKey> versions, List<Attributes> facts, boolean isNew) {
         Key key = begun;
         int stored = begun.versions().size();
         try {
             while (stored < versions.size()) {
-                int end = Math.min(stored + versionsPerChange(), versions.size());
+                int end = endOfChange(facts, stored);
                 VersionOptions options = VersionOptions.ofHistory(key.current().number())
                         .followedBy(end < versions.size() ? List.of() : List.of(finish()));
                 key = named.rotation().addVersions(KeyTarget.of(key), options, versions.subList(stored, end));
