@@ -2,6 +2,7 @@ package io.craton.hsm.kmip.management;
 
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.kmip.KmipCall;
 import io.craton.hsm.kmip.object.KmipObject;
@@ -65,7 +66,8 @@ public final class LifecycleOperations {
                 object.requireState(
                         "be destroyed. Revoke it first", State.PRE_ACTIVE, State.DEACTIVATED, State.COMPROMISED);
             }
-            List<Ttlv> attributes = object.attributes();
+            boolean isCached = object.stored().source() == ManagedObject.Source.CACHE;
+            List<Ttlv> attributes = (isCached ? object.withExactFresh() : object).attributes();
             // The other half keeps its links, although the token forgets the relation.
             object.stored()
                     .otherHalf()
