@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.ops.chaos.ChaosClients.Token;
+import io.craton.hsm.ops.chaos.Endpoint.Reply;
 import io.craton.hsm.ops.cluster.AccessKey;
 import io.craton.hsm.ops.cluster.AdminProgram;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -26,7 +28,8 @@ import java.util.stream.IntStream;
 
 /**
  * Sixteen clients of the Vault, AWS and native APIs on all nodes, which compete for a right to sign three times. In each
- * round, the right is for another message, so that every signature belongs to one right.
+ * round, the right is for another message, so that every signature belongs to one right. They repeat their
+ * requests, which must not use up the right.
  */
 final class ApprovedSigners implements AutoCloseable {
     private static final int CLIENTS = 16;
@@ -39,13 +42,16 @@ final class ApprovedSigners implements AutoCloseable {
 
     private static final Duration GROUP_INTERVAL = Duration.ofMillis(700);
     private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration PERIOD = Duration.ofSeconds(20);
 
     private final ChaosCluster cluster;
     private final HttpClient anonymous;
     private final HttpClient approver;
+    private final Repeater repeater;
     private final String apiToken;
     private final AccessKey accessKey;
     private final List<Long> signatures = new CopyOnWriteArrayList<>();
+    private final List<String> violations = new CopyOnWriteArrayList<>();
     private final Thread rounds = Thread.ofVirtual().unstarted(this::repeat);
     private int round;
 
@@ -63,6 +69,7 @@ final class ApprovedSigners implements AutoCloseable {
         apiToken = officer.done("application credential create release").strip();
         accessKey = AccessKey.of(officer.json("application credential create --access-key release"));
         anonymous = operators.client(null);
+        repeater = Repeater.of(cluster, anonymous);
         approver = operators.client(operators.files(Operators.APPROVER));
     }
 
@@ -91,9 +98,10 @@ final class ApprovedSigners implements AutoCloseable {
 
     /** Returns how many clients have received a signature. */
     private long round(int groups) throws IOException, InterruptedException {
+        long start = System.nanoTime();
         byte[] message = ("release " + ++round).getBytes(StandardCharsets.UTF_8);
-        String terms = "{'uses': " + USES + ", 'periodSeconds': 20, 'reason': 'chaos', 'digests': ['"
-                + Sha256.hex(message) + "']}";
+        String terms = "{'uses': " + USES + ", 'periodSeconds': " + PERIOD.toSeconds()
+                + ", 'reason': 'chaos', 'digests': ['" + Sha256.hex(message) + "']}";
         String id = bearing(kms(round), KEY + "/access-requests", terms)
                 .requireSuccess()
                 .json()
@@ -102,19 +110,20 @@ final class ApprovedSigners implements AutoCloseable {
         Endpoint admin = new Endpoint(approver, kms(round + 1).host(), Operators.ADMIN_PORT);
         admin.send(admin.request("POST", "/api/v1/approvals/" + id + "/approve", "{}"))
                 .requireSuccess();
-        List<Callable<Boolean>> clients = IntStream.range(0, CLIENTS)
-                .<Callable<Boolean>>mapToObj(client -> () -> {
+        List<Callable<List<Reply>>> clients = IntStream.range(0, CLIENTS)
+                .<Callable<List<Reply>>>mapToObj(client -> () -> {
                     Thread.sleep(GROUP_INTERVAL.multipliedBy(
                             ThreadLocalRandom.current().nextInt(groups)));
-                    return sign(client, Base64.getEncoder().encodeToString(message))
-                                    .status()
-                            == 200;
+                    return repeater.sendTwice(
+                            client / 3, sign(client, Base64.getEncoder().encodeToString(message)));
                 })
                 .toList();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            return threads.invokeAll(clients).stream()
-                    .filter(it -> it.state() == Future.State.SUCCESS && it.resultNow())
-                    .count();
+            List<List<Reply>> answers =
+                    threads.invokeAll(clients).stream().map(Future::resultNow).toList();
+            ApprovedRound result = new ApprovedRound(round, answers, System.nanoTime() - start < PERIOD.toNanos());
+            result.violation(USES).ifPresent(violations::add);
+            return result.signers();
         }
     }
 
@@ -127,29 +136,27 @@ final class ApprovedSigners implements AutoCloseable {
         return kms.send(kms.request("POST", path, json).header("Authorization", "Bearer " + apiToken));
     }
 
-    private Endpoint.Reply sign(int client, String message) throws IOException, InterruptedException {
-        Endpoint kms = kms(client / 3);
+    private Repeater.Request sign(int client, String message) {
+        String id = UUID.randomUUID().toString();
         return switch (client % 3) {
-            case 0 -> bearing(kms, KEY + "/sign", "{'message': '" + message + "'}");
-            case 1 -> bearing(kms, "/v1/transit/sign/release", "{'input': '" + message + "'}");
+            case 0 -> Repeater.bearing(apiToken, id, KEY + "/sign", "{'message': '" + message + "'}");
+            case 1 -> Repeater.bearing(apiToken, id, "/v1/transit/sign/release", "{'input': '" + message + "'}");
             default ->
-                new KeyClient.Aws(kms, accessKey)
-                        .call(
-                                "Sign",
-                                "{'KeyId': 'release', 'SigningAlgorithm': 'ECDSA_SHA_256', 'Message': '" + message
-                                        + "'}");
+                Repeater.signed(
+                        accessKey,
+                        id,
+                        "Sign",
+                        "{'KeyId': 'release', 'SigningAlgorithm': 'ECDSA_SHA_256', 'Message': '" + message + "'}");
         };
     }
 
-    /** Fails if a right has allowed too many signatures. */
+    /** Fails if a right has allowed too many signatures, or has counted a repetition. */
     void finish() {
         rounds.interrupt();
         System.out.println("rights for three signatures, by signatures made: "
                 + signatures.stream().collect(Collectors.groupingBy(it -> it, TreeMap::new, Collectors.counting())));
-        assertThat(signatures)
-                .as("signatures for each right")
-                .contains((long) USES)
-                .allMatch(it -> it <= USES);
+        assertThat(violations).as("approved uses").isEmpty();
+        assertThat(signatures).as("signatures for each right").contains((long) USES);
     }
 
     @Override

@@ -22,8 +22,11 @@ record AvailabilityCheck(Duration recovery, List<String> misses) {
     /** The longest wait after the recovery. A revocation may have to wait 1.7 s for the lease of a sick node. */
     static final Duration LATER_WAIT = Duration.ofSeconds(3);
 
-    /** The longest request of a healthy cluster, which writes a secret, has this many. They are added to each limit. */
-    private static final int ROUND_TRIPS = 15;
+    /**
+     * Added to each limit. A change takes three: to the leader, to a majority, and to the holders of leases. A client
+     * that has just moved to the node needs two more for its session.
+     */
+    private static final int ROUND_TRIPS = 5;
 
     /** @param time what the step counts as: the time since the start of the outage, or only its own duration */
     private record Wait(Step step, Duration time, Duration limit) {

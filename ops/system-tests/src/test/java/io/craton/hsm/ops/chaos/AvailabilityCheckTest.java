@@ -33,11 +33,11 @@ class AvailabilityCheckTest {
     void allowsForTheRoundTripsBetweenDistantSites() {
         Outage distant = new Outage(0, nanos(20_000), List.of(2, 3), Duration.ofSeconds(5), Duration.ofMillis(100));
 
-        assertThat(check(distant, step(2, 100, 6_500), step(2, 9_000, 13_500)).misses())
+        assertThat(check(distant, step(2, 100, 5_500), step(2, 9_000, 12_500)).misses())
                 .isEmpty();
-        assertThat(check(distant, step(2, 4_900, 7_400)).misses()).isEmpty();
-        assertThat(check(distant, step(2, 100, 6_501)).misses()).hasSize(1);
-        assertThat(check(distant, step(2, 9_000, 13_501)).misses()).hasSize(1);
+        assertThat(check(distant, step(2, 4_900, 6_400)).misses()).isEmpty();
+        assertThat(check(distant, step(2, 100, 5_501)).misses()).hasSize(1);
+        assertThat(check(distant, step(2, 9_000, 12_501)).misses()).hasSize(1);
     }
 
     @Test

@@ -1,7 +1,9 @@
 package io.craton.hsm.ops.chaos;
 
+import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.CD_long;
+import static java.lang.constant.ConstantDescs.INIT_NAME;
 
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -10,6 +12,7 @@ import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.OperatorInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ClassDesc;
@@ -19,6 +22,7 @@ import java.lang.instrument.Instrumentation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
+import java.util.UUID;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -65,6 +69,23 @@ public final class BrokenBuild {
             @Override
             ClassTransform transform() {
                 return method("isValidAt", returning(code -> code.pop().iconst_1()));
+            }
+        },
+        /** Each attempt of a request gets an ID of its own, instead of the client's. */
+        IDS_IGNORED("io/craton/hsm/core/hsm/ClientRequest") {
+            @Override
+            ClassTransform transform() {
+                ClassDesc uuid = ClassDesc.of(UUID.class.getName());
+                return method(INIT_NAME, (code, element) -> {
+                    if (element instanceof FieldInstruction field
+                            && field.opcode() == Opcode.PUTFIELD
+                            && field.name().equalsString("id")) {
+                        code.pop()
+                                .invokestatic(uuid, "randomUUID", MethodTypeDesc.of(uuid))
+                                .invokevirtual(uuid, "toString", MethodTypeDesc.of(CD_String));
+                    }
+                    code.with(element);
+                });
             }
         };
 

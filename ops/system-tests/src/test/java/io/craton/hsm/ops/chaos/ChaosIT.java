@@ -81,7 +81,8 @@ class ChaosIT {
         boolean canStick = plan.kinds().stream().anyMatch(Fault::needsStuckMethod);
         ChaosCluster cluster = ChaosCluster.start(new Setup(NODES, null, canStick, false, Duration.ZERO));
         try (Probes probes = IS_REQUESTED ? new Probes(cluster) : null;
-                ApprovedSigners signers = ApprovedSigners.start(cluster)) {
+                ApprovedSigners signers = ApprovedSigners.start(cluster);
+                RepeatingClient repeating = RepeatingClient.start(cluster)) {
             System.out.printf("seed %d, %d nodes%n", SEED, NODES);
             if (probes != null) {
                 probes.start();
@@ -89,7 +90,9 @@ class ChaosIT {
             Findings findings = new ChaosRun(cluster, plan, probes).run();
             print(findings);
             System.out.println(cluster.disks());
+            List<String> repetitions = repeating.finish();
             signers.finish();
+            assertThat(repetitions).as("repeated changes, seed %d", SEED).isEmpty();
             requireSafety(cluster, findings);
             assertThat(findings.recoveries().misses()).as("seed %d", SEED).isEmpty();
         } finally {
@@ -249,6 +252,7 @@ class ChaosIT {
                 case NO_MAJORITY -> faultsExposeABug(cluster, seed, Fault.ISOLATE_LEADER, Fault.MUTE_LEADER);
                 case FENCE_OFF -> faultsExposeABug(cluster, seed, Fault.LOSS, Fault.BROKEN_LINK);
                 case LEASE_IGNORED -> destroyedKeySigns(cluster);
+                case IDS_IGNORED -> repetitionsChangeAgain(cluster);
             };
         } catch (AssertionError e) {
             // Nodes also fail to serve on an overloaded machine, which says nothing about the checker.
@@ -259,6 +263,13 @@ class ChaosIT {
         } finally {
             cluster.logs().keep(ChaosCluster.LOGS.resolve(mistake.name()));
             cluster.close();
+        }
+    }
+
+    /** Needs no fault, because the client also repeats requests that have succeeded. */
+    private static boolean repetitionsChangeAgain(ChaosCluster cluster) {
+        try (RepeatingClient repeating = RepeatingClient.start(cluster)) {
+            return !repeating.finish().isEmpty();
         }
     }
 

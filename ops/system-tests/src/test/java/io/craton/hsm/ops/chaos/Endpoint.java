@@ -17,12 +17,16 @@ record Endpoint(HttpClient http, String host, int port) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     record Reply(int status, String body) {
+        boolean isSuccess() {
+            return status / 100 == 2;
+        }
+
         /** For a request with a valid credential. */
         Reply requireSuccess() throws IOException {
             if (status == 401 || status == 403 || body.matches("(?s).*(UnrecognizedClient|InvalidSignature).*")) {
                 throw new Probe.RejectedException(toString());
             }
-            if (status / 100 != 2) {
+            if (!isSuccess()) {
                 throw new IOException(toString());
             }
             return this;
@@ -50,8 +54,12 @@ record Endpoint(HttpClient http, String host, int port) {
     }
 
     Reply send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        return send(request, DEADLINE);
+    }
+
+    Reply send(HttpRequest.Builder request, Duration timeout) throws IOException, InterruptedException {
         HttpResponse<String> response =
-                http.send(request.timeout(DEADLINE).build(), HttpResponse.BodyHandlers.ofString());
+                http.send(request.timeout(timeout).build(), HttpResponse.BodyHandlers.ofString());
         return new Reply(response.statusCode(), response.body());
     }
 }

@@ -27,8 +27,10 @@ sealed interface KeyClient {
 
     void encrypt(String name) throws IOException, InterruptedException;
 
+    record Write(Step.Task task, Probe.Attempt attempt) {}
+
     /** Further requests that change something, and that come before the revocation. */
-    default List<Probe.Attempt> writes(String name) {
+    default List<Write> writes(String name) {
         return List.of();
     }
 
@@ -49,12 +51,16 @@ sealed interface KeyClient {
         }
 
         @Override
-        public List<Probe.Attempt> writes(String name) {
+        public List<Write> writes(String name) {
             return List.of(
-                    () -> call("POST", "secret/data/" + kms.host(), "{'data': {'value': '" + SECRET + "'}}")
-                            .requireSuccess(),
-                    () -> call("POST", "transit/keys/" + name + "/config", "{'deletion_allowed': true}")
-                            .requireSuccess());
+                    new Write(
+                            Step.Task.WRITE_SECRET,
+                            () -> call("POST", "secret/data/" + kms.host(), "{'data': {'value': '" + SECRET + "'}}")
+                                    .requireSuccess()),
+                    new Write(
+                            Step.Task.EDIT_KEY,
+                            () -> call("POST", "transit/keys/" + name + "/config", "{'deletion_allowed': true}")
+                                    .requireSuccess()));
         }
 
         @Override

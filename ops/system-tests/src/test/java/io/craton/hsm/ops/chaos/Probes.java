@@ -153,8 +153,8 @@ final class Probes implements AutoCloseable {
             note(created, Act.CREATE, name);
             note(probe.step(Task.FIRST_USE, () -> client.encrypt(name)), Act.SIGN, name);
             note(probe.step(Task.USE, () -> client.encrypt(name)), Act.SIGN, name);
-            for (Probe.Attempt write : client.writes(name)) {
-                probe.step(Task.OTHER_WRITE, write);
+            for (KeyClient.Write write : client.writes(name)) {
+                probe.step(write.task(), write.attempt());
                 Thread.sleep(pause);
             }
             long now = System.nanoTime();

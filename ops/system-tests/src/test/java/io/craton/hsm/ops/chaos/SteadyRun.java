@@ -79,6 +79,11 @@ final class SteadyRun {
         misses.addAll(elections());
         misses.addAll(probes.takeRejections());
         printLatencies(steps);
+        if (cluster.roundTrip().isPositive()) {
+            System.out.println();
+            ChangeLatencies.table(steps, cluster.network()::site, cluster.roundTrip())
+                    .forEach(System.out::println);
+        }
         return misses;
     }
 

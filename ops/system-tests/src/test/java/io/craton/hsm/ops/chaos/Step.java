@@ -23,7 +23,8 @@ record Step(int node, Client client, Task task, long start, long end) {
         /** The node may have to ask the leader for the key. */
         FIRST_USE,
         USE,
-        OTHER_WRITE,
+        WRITE_SECRET,
+        EDIT_KEY,
         /** Destroys or disables the key. */
         REVOKE_KEY,
         REVOKE_CREDENTIAL,
