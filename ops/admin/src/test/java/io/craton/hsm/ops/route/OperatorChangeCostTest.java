@@ -1,0 +1,76 @@
+package io.craton.hsm.ops.route;
+
+import static io.craton.hsm.ops.route.KeyFixture.done;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.actors.edge.TokenTraffic.Cost;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.http.RouteCaller;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What an operator's change costs the token's leader. {@code ChangeCostTest} has the changes of applications. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class OperatorChangeCostTest {
+    private final KeyFixture keys = new KeyFixture();
+    private int number;
+
+    /** As a new token is by default. */
+    @BeforeAll
+    void makeUnattended() {
+        done(keys.asSecurityOfficer(
+                AdminOperation.TOKEN_SET_UNATTENDED, Map.of("unattended", true, "userPin", "1234")));
+    }
+
+    @AfterAll
+    void close() {
+        keys.close();
+    }
+
+    /**
+     * The change itself is one message and one commit. The table gives the most for the whole request, which also finds
+     * the token and the key, and for most operations opens a session, logs in and ends both.
+     */
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            # operation      | body                                           | messages | commits
+            KEY_GENERATE     | {'type':'aes','label':'$-new'}                 | 8        | 4
+            KEY_GENERATE     | {'type':'ec','label':'$-new'}                  | 8        | 4
+            KEY_IMPORT       | {'secret':true,'label':'$-new','file':'AAAA'}  | 8        | 4
+            KEY_ROTATE       | {}                                             | 10       | 4
+            KEY_ROTATION_SET | {'every':'30d'}                                | 9        | 4
+            KEY_RENAME       | {'label':'$-new'}                              | 9        | 4
+            KEY_TAG          | {'set':'a=b'}                                  | 8        | 4
+            KEY_LIMIT_SET    | {'operation':'encrypt','total':9}              | 13       | 4
+            KEY_DISABLE      | {'reason':'test'}                              | 4        | 1
+            KEY_COMPROMISE   | {'reason':'test'}                              | 4        | 1
+            KEY_DELETION_SET | {'after':'30d'}                                | 8        | 4
+            KEY_DESTROY      | {}                                             | 8        | 4
+            """)
+    void keepsItsCost(AdminOperation operation, String body, int messages, int commits) {
+        String name = newKey();
+        String json = operation.method().hasBody() ? body.replace("$", name).replace('\'', '"') : "";
+        Map<String, String> path =
+                operation.variables().contains("key") ? Map.of("slot", "0", "key", name) : Map.of("slot", "0");
+        RouteCaller.Caller withoutPin = keys.caller.offering(TokenCredential.WithoutPin.ROLE);
+
+        Cost cost = keys.token()
+                .costOf(() -> done(keys.json.ask(withoutPin, operation, path, Map.of(), json.getBytes(UTF_8))));
+
+        System.out.printf("%s | %s%n", operation, cost);
+        assertThat(cost.messages()).as("messages of %s", cost).isNotEmpty().hasSizeLessThanOrEqualTo(messages);
+        assertThat(cost.commits()).as("commits of %s", cost).isBetween(1L, (long) commits);
+        assertThat(cost.messages()).containsOnlyOnce("ChangeKey");
+    }
+
+    private String newKey() {
+        String name = "key" + ++number;
+        keys.generate("aes", name);
+        return name;
+    }
+}
