@@ -285,6 +285,7 @@ class TravellingMessagesTest {
                         new KeyExpectation.CanBeginAt(2))),
                 new KeyChange.Promote(new PinnedGrants(List.of(List.of("slot=1 id=01 allow=use")))),
                 new KeyChange.Rename("web"),
+                new KeyChange.AssignAlias("a"),
                 new KeyChange.Either(AwsRequirement.DELETED, new KeyChange.AssignAlias("a"), new KeyChange.Purge()),
                 new KeyChange.OfOther(
                         new AwsKeyId("k", 1)
