@@ -34,6 +34,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.TokenPolicy;
+import io.craton.hsm.core.repeat.ClientChange;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.session.ReceiptState;
@@ -198,7 +199,15 @@ final class Samples {
                     true),
             new TokenEvent.AttributesChanged(List.of(OBJECT)),
             new TokenEvent.KeyRequestDone(CAUSE, List.of(OBJECT.handle())),
-            new TokenEvent.SessionsRenumbered(1L << 33));
+            new TokenEvent.SessionsRenumbered(1L << 33),
+            new TokenEvent.RequestRemembered(
+                    Octets.ofHex("01".repeat(16)),
+                    Octets.ofHex("02".repeat(16)),
+                    new ClientChange.Signature(Octets.ofHex("03".repeat(16)), Octets.ofHex("04".repeat(16)), -5),
+                    3_000,
+                    2_000,
+                    Optional.of(OBJECT.handle()),
+                    List.of(OBJECT.handle())));
 
     static final TokenState TOKEN_STATE = TokenState.withoutObjects(
                     SLOT,
